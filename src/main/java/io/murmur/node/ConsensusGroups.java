@@ -287,7 +287,7 @@ final class ConsensusGroups implements AutoCloseable {
                 openShard::isWaitingForDisk,
                 settings.commands().millis() + STUCK_MARGIN_MILLIS,
                 dependencies.busyLinks());
-        data.reclaimer().add(openShard::reclaim, openShard::hasManyDeletions);
+        data.reclaimer().add(openShard::space);
         scrub = rowScrub;
         // Publish the shard only when it is fully set up. Client commands are let in last.
         shard = openShard;

@@ -45,6 +45,7 @@ import io.murmur.shard.hosting.ShardThread;
 import io.murmur.shard.peers.Detours;
 import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.FreeSpace;
+import io.murmur.storage.SpaceReclaimer;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
@@ -57,7 +58,6 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
-import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -353,14 +353,9 @@ public final class Shard implements AutoCloseable {
         });
     }
 
-    /// Runs one step of a compaction that frees disk space. See [StoredRows#reclaim]. May be called from any thread.
-    public boolean reclaim(LongPredicate fits) throws IOException {
-        return files.stored().reclaim(fits);
-    }
-
-    /// Returns whether many rows have been deleted. See [StoredRows#hasManyDeletions]. May be called from any thread.
-    public boolean hasManyDeletions() {
-        return files.stored().hasManyDeletions();
+    /// Returns the rows that are currently open, for freeing their dead space. May be called from any thread.
+    public SpaceReclaimer.Store space() {
+        return files.stored();
     }
 
     /// Returns the count of the log records that are on disk. May be called from any thread.

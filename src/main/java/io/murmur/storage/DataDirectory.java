@@ -99,11 +99,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                         .factory());
         this.objects = new ObjectTable(database, writeBack);
         this.reclaimer = new SpaceReclaimer(diskSpace);
-        reclaimer.add(hasSpaceFor -> {
-            // RocksDB can free a deleted object only after its tables have the delete.
-            writeBack.settleAll(hasSpaceFor);
-            return database.reclaim(hasSpaceFor);
-        });
+        LeaderlessSpace space = new LeaderlessSpace(database, writeBack);
+        reclaimer.add(() -> space);
         committer.start();
     }
 
@@ -235,7 +232,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return diskSpace.hasSpace();
     }
 
-    /// Returns the task that frees the space of deleted keys when the disk is nearly full.
+    /// Returns the task that frees the space of deleted keys.
     public SpaceReclaimer reclaimer() {
         return reclaimer;
     }

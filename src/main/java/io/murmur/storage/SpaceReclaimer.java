@@ -6,15 +6,16 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Returns the space of deleted keys to the file system when the free disk space falls to the reserve. Thread-safe.
+/// Returns the space of deleted keys to the file system, on a thread of its own. Thread-safe.
 ///
-/// The work continues for some minutes after the shortage, because the first freed bytes end the shortage before most
-/// deletions are flushed.
+/// Normally a database is compacted only if that frees a good part of it. When the free disk space falls to the
+/// reserve, every deletion is compacted. That work continues for some minutes after the shortage, because
+/// the first freed bytes end the shortage before most deletions are flushed.
 public final class SpaceReclaimer implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(SpaceReclaimer.class);
@@ -25,63 +26,96 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// clients write.
     private static final int ROUND_INTERVAL_AFTER_SHORTAGE = 10;
 
-    /// A database whose space can be reclaimed.
-    @FunctionalInterface
+    /// The number of rounds between two inspections, normally and during a shortage.
+    private static final int INSPECTION_ROUNDS = 10;
+
+    private static final int SHORTAGE_INSPECTION_ROUNDS = 3;
+
+    /// The number of steps after which a round ends, so that a long series of compactions does not hide a shortage.
+    private static final int ROUND_STEPS_MAX = 32;
+
+    /// A database whose space can be reclaimed. All methods block, and are called on one thread. Their parameter
+    /// `hasSpaceFor` tests whether the disk has space for a given number of bytes.
     public interface Store {
 
-        /// Does a bounded amount of work. Blocks.
+        /// Looks for dead space. It is called at regular intervals, and costs nothing if nothing was written.
+        void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException;
+
+        /// Does a bounded amount of the work that is worthwhile even without a shortage.
         ///
-        /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
+        /// @return false if there was nothing to do, or not enough space to do it
+        boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException;
+
+        /// Does a bounded amount of any work that may free space.
+        ///
         /// @return false if there was nothing to do, or not enough space to do it
         boolean reclaim(LongPredicate hasSpaceFor) throws IOException;
     }
 
     private final DiskSpace diskSpace;
-    private final List<Store> stores = new CopyOnWriteArrayList<>();
-    /// The stores that are reclaimed even without a shortage, if they have many deletions.
-    private final List<Store> eagerStores = new CopyOnWriteArrayList<>();
+    private final List<Supplier<? extends Store>> stores = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-reclaim").daemon(true).factory());
 
     /// The number of rounds until the work after a shortage ends, or -1 if it has ended.
     private int remainingRounds = -1;
 
+    private int roundsSinceInspection;
+
     SpaceReclaimer(DiskSpace diskSpace) {
         this.diskSpace = diskSpace;
         var _ = scheduler.scheduleWithFixedDelay(this::runRound, PERIOD_MILLIS, PERIOD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
-    /// Adds a database whose space is reclaimed during a shortage.
-    public void add(Store store) {
+    /// Adds a database.
+    ///
+    /// @param store returns the database that is currently open, because a corrupt one may be replaced
+    public void add(Supplier<? extends Store> store) {
         stores.add(store);
     }
 
-    /// Adds a database whose space is reclaimed during a shortage, and also whenever `hasManyDeletions` is true.
-    public void add(Store store, BooleanSupplier hasManyDeletions) {
-        add(store);
-        eagerStores.add(hasSpaceFor -> hasManyDeletions.getAsBoolean() && store.reclaim(hasSpaceFor));
-    }
-
     private void runRound() {
-        remainingRounds = diskSpace.hasSpace() ? Math.max(-1, remainingRounds - 1) : ROUNDS_AFTER_SHORTAGE;
-        // During a shortage the counter stays at its start value, which is a multiple of the interval. So every round
-        // then covers all stores.
-        List<Store> dueStores = remainingRounds % ROUND_INTERVAL_AFTER_SHORTAGE == 0 ? stores : eagerStores;
-        boolean hasMore = true;
-        while (hasMore && !scheduler.isShutdown()) {
-            // Counting gives every store a step. `anyMatch` would stop at the first store that has work.
-            hasMore = dueStores.stream().filter(this::reclaimOnce).count() > 0;
+        boolean isShortOfSpace = !diskSpace.hasSpace();
+        remainingRounds = isShortOfSpace ? ROUNDS_AFTER_SHORTAGE : Math.max(-1, remainingRounds - 1);
+        // During a shortage the counter stays at its start value, which is a multiple of the interval.
+        boolean reclaimsAll = remainingRounds % ROUND_INTERVAL_AFTER_SHORTAGE == 0;
+        boolean inspects = ++roundsSinceInspection >= (isShortOfSpace ? SHORTAGE_INSPECTION_ROUNDS : INSPECTION_ROUNDS);
+        if (inspects) {
+            roundsSinceInspection = 0;
+        }
+        for (Supplier<? extends Store> current : stores) {
+            Store store = current.get();
+            try {
+                if (inspects) {
+                    inspect(store, isShortOfSpace);
+                }
+                compact(store, reclaimsAll);
+            } catch (IOException failed) {
+                warn(failed);
+            }
         }
     }
 
-    private boolean reclaimOnce(Store store) {
+    /// Inspects a store. A failure must not prevent the compactions, which may be the only way out of a full disk.
+    private void inspect(Store store, boolean isShortOfSpace) {
         try {
-            return store.reclaim(diskSpace::hasSpaceFor);
+            store.inspectSpace(isShortOfSpace, diskSpace::hasSpaceFor);
         } catch (IOException failed) {
-            if (!scheduler.isShutdown()) {
-                LOG.warn("The space of deleted keys could not be freed: {}", failed.getMessage());
-            }
-            return false;
+            warn(failed);
+        }
+    }
+
+    private void compact(Store store, boolean reclaimsAll) throws IOException {
+        boolean hasMore = true;
+        for (int steps = 0; hasMore && steps < ROUND_STEPS_MAX && !scheduler.isShutdown(); steps++) {
+            hasMore = store.compactIfDue(diskSpace::hasSpaceFor)
+                    || (reclaimsAll && store.reclaim(diskSpace::hasSpaceFor));
+        }
+    }
+
+    private void warn(IOException failed) {
+        if (!scheduler.isShutdown()) {
+            LOG.warn("The space of deleted keys could not be freed: {}", failed.getMessage());
         }
     }
 

@@ -1,13 +1,13 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.machine.Key;
-import java.util.function.Function;
-import java.util.ArrayList;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// A request that may change a replica, together with the data that the lane has loaded from disk to decide it.
@@ -40,13 +40,14 @@ public record Loaded(
 
     /// Loads the objects of a request with several keys.
     ///
-    /// @param loader returns the stored object of a key, or null if it is damaged. Such a key counts as absent, so it
-    ///     gets no vote and is not purged
+    /// @param loader returns the stored object of a key, or null if it is damaged. Such a key counts as absent, so
+    ///     it gets no vote and is not purged
     public static Loaded ofBatch(
             NodeId from, ReplicaRequest.BatchChange request, Function<Key, @Nullable StoredObject> loader) {
         List<StoredObject> objects = new ArrayList<>(request.keys().size());
         for (long bytes = 0; objects.size() < request.keys().size() && bytes < OBJECT_BYTES_MAX; ) {
-            StoredObject object = loader.apply(request.keys().get(objects.size()).key());
+            StoredObject object =
+                    loader.apply(request.keys().get(objects.size()).key());
             objects.add(object == null ? StoredObject.ABSENT : object);
             bytes += objects.getLast().memoryBytes();
         }

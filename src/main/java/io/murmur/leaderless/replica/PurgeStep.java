@@ -1,17 +1,14 @@
 package io.murmur.leaderless.replica;
 
-import java.util.Set;
-import java.util.Collection;
-import java.util.LinkedHashSet;
-import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
-import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
@@ -28,7 +25,10 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Decides the requests that purge deleted keys: the vote of this replica, and the purge that follows when all
@@ -73,7 +73,8 @@ final class PurgeStep {
         if (!agrees
                 && hasDigest(current, request.digest())
                 && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
-            reportMissingEvents(replica, PurgeRule.writersWithGaps(current, replica.state().clock()));
+            reportMissingEvents(
+                    replica, PurgeRule.writersWithGaps(current, replica.state().clock()));
         }
     }
 
@@ -95,7 +96,8 @@ final class PurgeStep {
                 needsSync = needsSync || needsSync(key.key());
             } else {
                 votes.add(KeyVote.NOT_YET);
-                writersWithGaps.addAll(PurgeRule.writersWithGaps(current, replica.state().clock()));
+                writersWithGaps.addAll(
+                        PurgeRule.writersWithGaps(current, replica.state().clock()));
             }
         }
         if (needsSync) {
@@ -103,7 +105,8 @@ final class PurgeStep {
         }
         long incarnations = cluster.incarnationDigestOf(request.routing().partition());
         draft.replyAfterDurable(
-                loaded.from(), new ReplicaReply.PurgeBatchVoted(request.routing().correlation(), votes, incarnations));
+                loaded.from(),
+                new ReplicaReply.PurgeBatchVoted(request.routing().correlation(), votes, incarnations));
         reportMissingEvents(replica, writersWithGaps);
     }
 
@@ -203,8 +206,8 @@ final class PurgeStep {
     /// expiry but not the value. So the replica that starts the purge first replaces both with a delete, and the
     /// replicas then vote on that delete.
     ///
-    /// If this node may not create that delete, it purges the other keys and replies with a refusal. The initiator then
-    /// tries again later.
+    /// If this node may not create that delete, it purges the other keys and replies with a refusal. The initiator
+    /// then tries again later.
     private void purgeAll(
             ReplicaDraft replica,
             Loaded loaded,
@@ -269,8 +272,7 @@ final class PurgeStep {
         replica.recordPurge(hybridTimeAfterPurge(current, replica, now));
         RowChange row = new RowChange(partition, key.key(), current, StoredObject.ABSENT);
         draft.record(new Recorded(
-                new ReplicaEvent.Purged(
-                        partition, key.key().hash(), key.digest(), replica.hybridTime(), row.count()),
+                new ReplicaEvent.Purged(partition, key.key().hash(), key.digest(), replica.hybridTime(), row.count()),
                 row,
                 namespaces.of(key.key()).synced()));
     }

@@ -1,9 +1,15 @@
 package io.murmur.storage.rocks;
 
+import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
+import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
@@ -13,70 +19,169 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.Status;
 
-/// Frees the space of deleted rows on a disk that is nearly full.
+/// Runs the compactions that free the space of deleted and replaced rows, even on a disk that is nearly full.
 ///
-/// RocksDB frees this space only when a compaction moves a deletion down to the level of the old row, and only
-/// further writes trigger compactions. A manual compaction of a whole range may need gigabytes at once. So this class
-/// moves deletions down one level at a time, in steps that fit on the disk even if they free nothing.
+/// RocksDB frees this space only when a compaction moves the newer entry down to the level of the old row. A manual
+/// compaction of a whole range may need gigabytes at once, and cannot be interrupted. So this class moves files down
+/// one level at a time, in steps that fit on the disk even if they free nothing.
 public final class Compactions {
 
-    private static final long BOTTOM_FILE_BYTES = 64L << 20;
+    private static final long FILE_BYTES = 64L << 20;
 
-    /// The size of output files above the bottom level. A small file overlaps few files of the next level, which
-    /// keeps the next step small.
-    private static final long UPPER_FILE_BYTES = 4L << 20;
+    /// The size of output files above the bottom level, if the disk has no space for a copy of the family. A small
+    /// file overlaps few files of the next level, which keeps the next step small.
+    private static final long SMALL_FILE_BYTES = 4L << 20;
 
-    /// One compaction: its input files, and the level that receives its output.
-    private record Step(List<LiveFileMetaData> inputs, int outputLevel) {
+    /// A smaller file has too few blocks to be split.
+    private static final long SPLIT_BYTES_MIN = 16 << 10;
 
-        long bytes() {
-            return inputs.stream().mapToLong(LiveFileMetaData::size).sum();
+    /// The result of an attempt to move files down.
+    public enum Progress {
+        COMPACTED,
+        /// The disk has too little space, or RocksDB is compacting the files itself.
+        BLOCKED,
+        /// All selected files are in the bottom level.
+        FINISHED
+    }
+
+    /// One compaction.
+    ///
+    /// @param upperFiles the files that move
+    /// @param lowerFiles the files of the output level that they overlap
+    private record Step(List<LiveFileMetaData> upperFiles, List<LiveFileMetaData> lowerFiles, int outputLevel) {
+
+        int level() {
+            return upperFiles.getFirst().level();
+        }
+
+        List<LiveFileMetaData> inputs() {
+            return Stream.concat(upperFiles.stream(), lowerFiles.stream()).toList();
         }
     }
 
     private Compactions() {}
 
-    /// Runs one compaction, and prefers the files closest to the bottom level. Blocks.
+    /// Runs one compaction that moves deletions down. Blocks.
     ///
     /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
     /// @return false if there is no deletion to move, or not enough space to move one
     public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor)
             throws RocksDBException {
-        byte[] name = family.getName();
-        List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
-                .filter(file -> Arrays.equals(name, file.columnFamilyName()))
-                .toList();
-        int bottomLevel = rocks.numberLevels(family) - 1;
-        Step step = files.stream()
-                .filter(file -> file.numDeletions() > 0 && file.level() < bottomLevel)
-                .sorted(Comparator.comparingInt(LiveFileMetaData::level).reversed())
-                .map(file -> planStep(file, files, bottomLevel))
-                .filter(candidate -> candidate.inputs().stream().noneMatch(LiveFileMetaData::beingCompacted))
-                .filter(candidate -> hasSpaceFor.test(candidate.bytes()))
-                .findFirst()
-                .orElse(null);
-        return step != null
-                && compact(
-                        rocks, family, step, step.outputLevel() == bottomLevel ? BOTTOM_FILE_BYTES : UPPER_FILE_BYTES);
+        return moveDown(rocks, family, file -> file.numDeletions() > 0, hasSpaceFor) == Progress.COMPACTED;
     }
 
-    /// Returns the compaction that moves `file` down. The files of level 0 overlap each other, so they move together.
-    private static Step planStep(LiveFileMetaData file, List<LiveFileMetaData> allFiles, int bottomLevel) {
-        List<LiveFileMetaData> upperFiles = file.level() == 0
-                ? allFiles.stream().filter(candidate -> candidate.level() == 0).toList()
-                : List.of(file);
+    /// Runs one compaction that moves a selected file down. Blocks.
+    ///
+    /// With ample space it begins at the top, so that each level is rewritten only once. Otherwise it begins at the
+    /// bottom, where a step frees space soonest.
+    static Progress moveDown(
+            RocksDB rocks, ColumnFamilyHandle family, Predicate<LiveFileMetaData> isSelected, LongPredicate hasSpaceFor)
+            throws RocksDBException {
+        List<LiveFileMetaData> files = filesOf(rocks, family);
+        int bottomLevel = rocks.numberLevels(family) - 1;
+        List<LiveFileMetaData> selected = files.stream()
+                .filter(isSelected)
+                .filter(file -> file.level() < bottomLevel)
+                .toList();
+        if (selected.isEmpty()) {
+            return Progress.FINISHED;
+        }
+        boolean hasAmpleSpace = hasSpaceFor.test(bytesOf(files));
+        List<Step> steps = planSteps(selected, files, bottomLevel, hasSpaceFor);
+        steps.sort(Comparator.comparingInt(step -> hasAmpleSpace ? step.level() : -step.level()));
+        for (Step step : steps) {
+            if (step.inputs().stream().anyMatch(LiveFileMetaData::beingCompacted)) {
+                continue;
+            }
+            if (hasSpaceFor.test(bytesOf(step.inputs()))) {
+                long fileBytes = hasAmpleSpace || step.outputLevel() == bottomLevel ? FILE_BYTES : SMALL_FILE_BYTES;
+                return compact(rocks, family, step, fileBytes) < 0 ? Progress.BLOCKED : Progress.COMPACTED;
+            }
+            if (split(rocks, family, step, hasSpaceFor)) {
+                return Progress.COMPACTED;
+            }
+        }
+        return Progress.BLOCKED;
+    }
+
+    /// Returns the steps that move the selected files. If a step is too large, the files in its way must move too.
+    private static List<Step> planSteps(
+            List<LiveFileMetaData> selected, List<LiveFileMetaData> files, int bottomLevel, LongPredicate hasSpaceFor) {
+        List<Step> steps = new ArrayList<>();
+        Set<String> planned = new HashSet<>();
+        Deque<LiveFileMetaData> unplanned = new ArrayDeque<>(selected);
+        for (LiveFileMetaData file = unplanned.poll(); file != null; file = unplanned.poll()) {
+            // All files of level 0 have the same steps.
+            if (file.level() < bottomLevel && planned.add(file.level() == 0 ? "" : file.fileName())) {
+                for (List<LiveFileMetaData> upperFiles : upperFilesFor(file, files)) {
+                    Step step = planStep(upperFiles, files, bottomLevel);
+                    steps.add(step);
+                    if (!hasSpaceFor.test(bytesOf(step.inputs()))) {
+                        unplanned.addAll(step.lowerFiles());
+                    }
+                }
+            }
+        }
+        return steps;
+    }
+
+    static List<LiveFileMetaData> filesOf(RocksDB rocks, ColumnFamilyHandle family) throws RocksDBException {
+        byte[] name = family.getName();
+        return rocks.getLiveFilesMetaData().stream()
+                .filter(file -> Arrays.equals(name, file.columnFamilyName()))
+                .toList();
+    }
+
+    private static long bytesOf(List<LiveFileMetaData> files) {
+        return files.stream().mapToLong(LiveFileMetaData::size).sum();
+    }
+
+    /// Returns the sets of files whose move brings `file` closer to the bottom, best first. The files of level 0
+    /// overlap each other, so none may pass an older one. They move together, or else the oldest moves alone.
+    private static List<List<LiveFileMetaData>> upperFilesFor(LiveFileMetaData file, List<LiveFileMetaData> allFiles) {
+        if (file.level() > 0) {
+            return List.of(List.of(file));
+        }
+        List<LiveFileMetaData> oldestFirst = allFiles.stream()
+                .filter(candidate -> candidate.level() == 0)
+                .sorted(Comparator.comparingLong(LiveFileMetaData::largestSeqno))
+                .toList();
+        return List.of(oldestFirst, oldestFirst.subList(0, 1));
+    }
+
+    private static Step planStep(List<LiveFileMetaData> upperFiles, List<LiveFileMetaData> allFiles, int bottomLevel) {
         // The output level is the next lower level that has files.
         int outputLevel = allFiles.stream()
                 .mapToInt(LiveFileMetaData::level)
-                .filter(candidate -> candidate > file.level())
+                .filter(candidate -> candidate > upperFiles.getFirst().level())
                 .min()
                 .orElse(bottomLevel);
         // Include the files of the output level that overlap the key range of the upper files as a whole.
-        Stream<LiveFileMetaData> lowerFiles = allFiles.stream()
+        List<LiveFileMetaData> lowerFiles = allFiles.stream()
                 .filter(candidate -> candidate.level() == outputLevel)
                 .filter(candidate -> upperFiles.stream().anyMatch(upperFile -> !isBefore(candidate, upperFile))
-                        && upperFiles.stream().anyMatch(upperFile -> !isBefore(upperFile, candidate)));
-        return new Step(Stream.concat(upperFiles.stream(), lowerFiles).toList(), outputLevel);
+                        && upperFiles.stream().anyMatch(upperFile -> !isBefore(upperFile, candidate)))
+                .toList();
+        return new Step(upperFiles, lowerFiles, outputLevel);
+    }
+
+    /// Splits a file that overlaps too many files of the next level. Deletions are small, so one file of them may cover
+    /// the whole database. The pieces go to the level just above the files that they overlap.
+    ///
+    /// @return whether there are now pieces that overlap fewer files
+    private static boolean split(RocksDB rocks, ColumnFamilyHandle family, Step tooLarge, LongPredicate hasSpaceFor)
+            throws RocksDBException {
+        int level = tooLarge.outputLevel() - 1;
+        long bytes = bytesOf(tooLarge.upperFiles());
+        List<LiveFileMetaData> lowerFiles = tooLarge.lowerFiles();
+        long largest =
+                lowerFiles.stream().mapToLong(LiveFileMetaData::size).max().orElse(0);
+        // Even a small piece may overlap two files.
+        if (level == 0 || bytes < SPLIT_BYTES_MIN || lowerFiles.size() <= 2 || !hasSpaceFor.test(bytes + 2 * largest)) {
+            return false;
+        }
+        Step inPlace = new Step(tooLarge.upperFiles(), List.of(), level);
+        return compact(rocks, family, inPlace, bytes / (2L * lowerFiles.size())) > 1;
     }
 
     /// Returns whether all keys of the first file sort before all keys of the second.
@@ -84,20 +189,21 @@ public final class Compactions {
         return Arrays.compareUnsigned(candidate.largestKey(), other.smallestKey()) < 0;
     }
 
-    private static boolean compact(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
+    /// Returns the number of output files, or -1 if the compaction could not run.
+    private static int compact(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
             throws RocksDBException {
         try (CompactionOptions options = new CompactionOptions()) {
             options.setCompression(CompressionType.LZ4_COMPRESSION).setOutputFileSizeLimit(fileBytes);
             List<String> names =
                     step.inputs().stream().map(LiveFileMetaData::fileName).toList();
-            var _ = rocks.compactFiles(options, family, names, step.outputLevel(), 0, null);
-            return true;
+            return rocks.compactFiles(options, family, names, step.outputLevel(), 0, null)
+                    .size();
         } catch (RocksDBException failure) {
             Status.Code code =
                     failure.getStatus() == null ? null : failure.getStatus().getCode();
             if (code == Status.Code.Aborted || code == Status.Code.InvalidArgument) {
                 // An automatic compaction has taken one of the files in the meantime.
-                return false;
+                return -1;
             }
             throw failure;
         }

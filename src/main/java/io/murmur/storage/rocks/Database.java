@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Properties;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -60,6 +61,8 @@ public final class Database implements BatchWriter, AutoCloseable {
     private static final int ROW_JOURNAL_FILES = 10;
 
     private static final int RECYCLED_LOGS = 4;
+    /// The size of the write-ahead log at which a database with few writes flushes, so that RocksDB releases the log.
+    private static final long QUIET_LOG_BYTES_MAX = 8L << 20;
     /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
     private static final int CACHE_SHARD_BITS = 2;
 
@@ -75,6 +78,9 @@ public final class Database implements BatchWriter, AutoCloseable {
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
     private final RocksDB rocks;
     private final ObjectCache objectCache;
+    private final DeadSpace deadSpace;
+    /// The bytes written since all families were last flushed together.
+    private final AtomicLong loggedBytes = new AtomicLong();
     private final WriteOptions syncedWrite = closeLater(new WriteOptions().setSync(true));
     private final WriteOptions unsyncedWrite = closeLater(new WriteOptions().setSync(false));
     private final ReadOptions cachedRead = closeLater(new ReadOptions().setVerifyChecksums(true));
@@ -113,6 +119,7 @@ public final class Database implements BatchWriter, AutoCloseable {
             freeOptions();
             throw failed;
         }
+        this.deadSpace = new DeadSpace(rocks, families);
     }
 
     /// Returns options that make RocksDB record the names and lengths of its log files in its manifest. Otherwise a
@@ -296,6 +303,8 @@ public final class Database implements BatchWriter, AutoCloseable {
             objectCache.beginWrite(changedRows);
             rocks.write(sync ? syncedWrite : unsyncedWrite, rocksBatch);
             objectCache.endWrite(changedRows);
+            deadSpace.addWritten(batch.length);
+            loggedBytes.addAndGet(batch.length);
         } catch (RocksDBException cause) {
             throw new StorageFailure("a write failed", cause);
         } finally {
@@ -332,6 +341,38 @@ public final class Database implements BatchWriter, AutoCloseable {
                 }
             }
             return false;
+        } catch (RocksDBException cause) {
+            throw new StorageFailure("the database cannot be compacted", cause);
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    /// Looks for dead space. See [DeadSpace#inspect]. If there are few writes, it first releases the write-ahead log.
+    public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
+            if (deadSpace.hasFewWrites()
+                    && loggedBytes.get() > QUIET_LOG_BYTES_MAX
+                    && hasSpaceFor.test(rocks.getAggregatedLongProperty("rocksdb.cur-size-all-mem-tables"))) {
+                loggedBytes.set(0);
+                rocks.flush(flushOptions, families);
+                // The new files may have dead rows.
+                deadSpace.markChanged();
+            }
+            deadSpace.inspect(isShortOfSpace, hasSpaceFor);
+        } catch (RocksDBException cause) {
+            throw new StorageFailure("the files of the database cannot be measured", cause);
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    /// Runs one compaction that [#inspectSpace] has found worthwhile, and returns whether there was one.
+    public boolean compactIfDue(LongPredicate hasSpaceFor) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try {
+            return deadSpace.compact(hasSpaceFor);
         } catch (RocksDBException cause) {
             throw new StorageFailure("the database cannot be compacted", cause);
         } finally {

@@ -77,6 +77,9 @@ public final class WriteBack implements BatchWriter {
     private final Set<DirtyRows> nearlyFull = new LinkedHashSet<>();
     private final WriteOperations output = new WriteOperations(1 << 16);
     private long firstRecord = 1;
+    /// The number of the next record at the last call of [#settleIdle].
+    private long idleMark;
+
     private Position next = new Position(1, 0);
     private @Nullable StorageFailure failure;
     private volatile boolean isEnabled;
@@ -207,6 +210,34 @@ public final class WriteBack implements BatchWriter {
             }
         }
         return dirtySince.size() < dirtyBefore;
+    }
+
+    /// Settles the buffers that have held rows since before the previous call, as far as the disk has space. RocksDB
+    /// can free a deleted object only after its tables have the delete. Commits may run between two buffers.
+    public void settleIdle(LongPredicate hasSpaceFor) throws StorageFailure {
+        long before = advanceIdleMark();
+        boolean hasMore = true;
+        while (hasMore) {
+            hasMore = settleOldest(before, hasSpaceFor);
+        }
+    }
+
+    private synchronized long advanceIdleMark() {
+        long previous = idleMark;
+        idleMark = next.number();
+        return previous;
+    }
+
+    /// Settles the buffer with the oldest row, if that row is in a record before `recordNumber`.
+    private synchronized boolean settleOldest(long recordNumber, LongPredicate hasSpaceFor) throws StorageFailure {
+        Map.Entry<DirtyRows, Position> oldest = dirtySince.firstEntry();
+        boolean isDue = oldest != null
+                && oldest.getValue().number() < recordNumber
+                && hasSpaceFor.test(oldest.getKey().size());
+        if (isDue) {
+            settle(Set.of(oldest.getKey()));
+        }
+        return isDue;
     }
 
     /// Settles any number of buffers, in writes of bounded size.

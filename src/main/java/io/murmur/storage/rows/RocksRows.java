@@ -8,13 +8,13 @@ import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
-import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.BackgroundJobs;
 import io.murmur.storage.rocks.Compactions;
+import io.murmur.storage.rocks.DeadSpace;
 import io.murmur.storage.rocks.NativeLibrary;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -82,8 +82,13 @@ public final class RocksRows implements StoredRows {
     private static final int EXPIRED_BYTES_MAX = 4 << 20;
     /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
-    /// Rows are flushed and compacted early when the deletions reach the number of rows divided by this value.
+    /// Rows are flushed and compacted early when their number shrinks by the number of rows divided by this value.
     private static final int DELETED_SHARE_DIVISOR = 4;
+    /// The same for deletions that are matched by new rows. A full cache deletes a row for each one that it writes,
+    /// and must not be rewritten constantly.
+    private static final int REPLACED_SHARE_DIVISOR = 2;
+    /// The number of calls of [#compactIfDue] for which a compaction waits at most until the deletions pause.
+    private static final int POSTPONEMENTS_MAX = 15;
     /// The share of a write buffer that its Bloom filter takes.
     private static final double BUFFER_FILTER_SHARE = 0.02;
 
@@ -106,6 +111,11 @@ public final class RocksRows implements StoredRows {
     /// The number of bytes written since the last flush.
     private volatile long unflushedBytes;
     private volatile long unflushedDeletions;
+    private volatile long unflushedRows;
+    /// The number of rows that were deleted since the last call of [#compactIfDue].
+    private final AtomicLong recentDeletions = new AtomicLong();
+    private int postponements;
+    private final DeadSpace deadSpace;
     /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
     private volatile boolean hasNewTable;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
@@ -163,6 +173,7 @@ public final class RocksRows implements StoredRows {
             throw new IOException("the rows in " + directory + " cannot be opened: " + failure.getMessage(), failure);
         }
         checkpointBatch = new WriteBatchWithIndex(true);
+        deadSpace = new DeadSpace(rocks, List.of(rocks.getDefaultColumnFamily()));
     }
 
     private <T extends AbstractImmutableNativeReference> T closeLater(T option) {
@@ -209,6 +220,7 @@ public final class RocksRows implements StoredRows {
                 writeBatch(sorted, otherEntries.getWriteBatch());
             }
             writes.incrementAndGet();
+            countWritten(survey);
             pagedKeys.rebuildIfDue();
         } catch (RocksDBException | UncheckedIOException failure) {
             throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
@@ -219,6 +231,15 @@ public final class RocksRows implements StoredRows {
             }
             checkpointBatch.clear();
         }
+    }
+
+    private void countWritten(RowSurvey survey) {
+        long deletions = unflushedDeletions;
+        long rows = unflushedRows;
+        unflushedDeletions = deletions + survey.deletions();
+        unflushedRows = rows + survey.rows();
+        recentDeletions.addAndGet(survey.deletions());
+        deadSpace.addWritten(survey.bytes());
     }
 
     @FunctionalInterface
@@ -238,8 +259,7 @@ public final class RocksRows implements StoredRows {
         }
     }
 
-    /// Adds the expiry entry of a row and its entry for [PagedKeys] to a batch, and counts the row's database or its
-    /// deletion.
+    /// Adds the expiry entry of a row and its entry for [PagedKeys] to a batch, and records the row's database.
     private void indexRow(GroupId group, Key key, @Nullable Row row, WriteBatchWithIndex batch)
             throws RocksDBException {
         if (row != null && row.item().content().hasPages()) {
@@ -249,9 +269,6 @@ public final class RocksRows implements StoredRows {
             batch.delete(RowKeys.paged(group.number(), key));
         }
         if (row == null) {
-            long previous = unflushedDeletions;
-            // Deletions of transaction rows do not count, because these rows reuse the same few keys.
-            unflushedDeletions = previous + (key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES) ? 0 : 1);
             return;
         }
         int used = usedDatabases;
@@ -321,6 +338,7 @@ public final class RocksRows implements StoredRows {
             }
             if (!isClosed) {
                 rocks.write(syncedWrite, batch);
+                deadSpace.addWritten(batch.getDataSize());
                 writes.incrementAndGet();
             }
         } catch (RocksDBException failure) {
@@ -376,11 +394,18 @@ public final class RocksRows implements StoredRows {
         }
         Long stored = whileOpen(
                 () -> tables().stream().mapToLong(RowFiles.Table::entries).sum());
-        return stored != null && deletions >= stored / DELETED_SHARE_DIVISOR;
+        return stored != null && areManyDeleted(deletions, deletions - unflushedRows, stored + unflushedRows);
     }
 
-    @Override
-    public boolean hasManyDeletions() {
+    /// @param unmatched the part of the deletions that no new rows have accompanied
+    /// @param rows the number of rows, including the deleted ones
+    private static boolean areManyDeleted(long deletions, long unmatched, long rows) {
+        return deletions >= DELETIONS_MIN
+                && (unmatched >= rows / DELETED_SHARE_DIVISOR || deletions >= rows / REPLACED_SHARE_DIVISOR);
+    }
+
+    /// Returns whether the files have enough deletions that [#reclaim] would make scans faster.
+    boolean hasManyDeletions() {
         return Boolean.TRUE.equals(whileOpen(() -> hasManyDeletions(rocks.getLiveFilesMetaData())));
     }
 
@@ -395,7 +420,11 @@ public final class RocksRows implements StoredRows {
         long rows = files.stream()
                 .mapToLong(file -> file.numEntries() - file.numDeletions())
                 .sum();
-        return deletions >= Math.max(DELETIONS_MIN, rows / DELETED_SHARE_DIVISOR);
+        long unmatched = files.stream()
+                .filter(file -> file.level() < lastLevel)
+                .mapToLong(file -> Math.max(0, 2 * file.numDeletions() - file.numEntries()))
+                .sum();
+        return areManyDeleted(deletions, unmatched, rows);
     }
 
     @Override
@@ -406,6 +435,7 @@ public final class RocksRows implements StoredRows {
                 rocks.flush(blockingFlush);
                 unflushedBytes = 0;
                 unflushedDeletions = 0;
+                unflushedRows = 0;
                 hasNewTable = false;
             }
         } catch (RocksDBException failure) {
@@ -420,10 +450,43 @@ public final class RocksRows implements StoredRows {
     }
 
     @Override
+    public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
+        freeSpace(() -> {
+            deadSpace.inspect(isShortOfSpace, hasSpaceFor);
+            return true;
+        });
+    }
+
+    /// Frees dead space, or drops the deletions that slow down scans. The latter waits while rows are being deleted,
+    /// because it would compete with clients, and would have to be repeated.
+    @Override
+    public boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException {
+        boolean isDeleting = recentDeletions.getAndSet(0) > 0;
+        if (freeSpace(() -> deadSpace.compact(hasSpaceFor))) {
+            return true;
+        }
+        if (!hasManyDeletions()) {
+            postponements = 0;
+            return false;
+        }
+        return (!isDeleting || ++postponements > POSTPONEMENTS_MAX) && reclaim(hasSpaceFor);
+    }
+
+    @Override
     public boolean reclaim(LongPredicate hasSpaceFor) throws IOException {
+        return freeSpace(() -> Compactions.step(rocks, rocks.getDefaultColumnFamily(), hasSpaceFor));
+    }
+
+    @FunctionalInterface
+    private interface SpaceWork {
+        boolean run() throws RocksDBException;
+    }
+
+    /// Runs `work` and returns its result, or returns false if the database is closed.
+    private boolean freeSpace(SpaceWork work) throws IOException {
         closeLock.readLock().lock();
         try {
-            return !isClosed && Compactions.step(rocks, rocks.getDefaultColumnFamily(), hasSpaceFor);
+            return !isClosed && work.run();
         } catch (RocksDBException failure) {
             throw new IOException("rows cannot be compacted: " + failure.getMessage(), failure);
         } finally {

@@ -2,6 +2,7 @@ package io.murmur.storage.rows;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.machine.Key;
 import org.jspecify.annotations.Nullable;
 
@@ -10,6 +11,8 @@ import org.jspecify.annotations.Nullable;
 final class RowSurvey {
 
     private long bytes;
+    private long rows;
+    private long deletions;
     private boolean isSorted = true;
     private int previousGroup;
     private @Nullable Key previousKey;
@@ -20,6 +23,11 @@ final class RowSurvey {
                 + Long.BYTES
                 + key.length()
                 + (row == null ? 0 : row.item().weight());
+        // Transaction rows do not count, because they reuse the same few keys.
+        if (!key.isInAnyOf(HiddenKeys.TRANSACTION_DATABASES)) {
+            rows += row == null ? 0 : 1;
+            deletions += row == null ? 1 : 0;
+        }
         Key previous = previousKey;
         if (previous != null) {
             int order = Integer.compareUnsigned(previousGroup, group.number());
@@ -33,6 +41,15 @@ final class RowSurvey {
     /// Returns the approximate size of the rows and their keys.
     long bytes() {
         return bytes;
+    }
+
+    /// Returns the number of rows that are not deletions.
+    long rows() {
+        return rows;
+    }
+
+    long deletions() {
+        return deletions;
     }
 
     boolean isSorted() {

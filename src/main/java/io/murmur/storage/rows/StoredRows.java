@@ -11,19 +11,19 @@ import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.storage.SpaceReclaimer;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.function.BiConsumer;
-import java.util.function.LongPredicate;
 import java.util.function.Supplier;
 import java.util.function.ToLongBiFunction;
 import org.jspecify.annotations.Nullable;
 
 /// The checkpointed rows of all Raft and Paxos groups of a shard. [RocksRows] is the real implementation, and the
 /// simulator has one in memory. Thread-safe.
-public interface StoredRows extends AutoCloseable {
+public interface StoredRows extends SpaceReclaimer.Store, AutoCloseable {
 
     /// The protocol state that is stored together with the rows of a group. It may be encoded on another thread.
     @FunctionalInterface
@@ -123,15 +123,8 @@ public interface StoredRows extends AutoCloseable {
     /// Returns whether enough rows were written or deleted that a flush is due, or whether one would cost little.
     boolean isFlushDue();
 
-    /// Returns whether the files have enough deletions that [#reclaim] would make scans faster. May be called from
-    /// any thread.
-    boolean hasManyDeletions();
-
     /// Makes all written rows durable.
     void flush() throws IOException;
-
-    /// Runs one step of a compaction that frees space. May be called from any thread.
-    boolean reclaim(LongPredicate hasSpaceFor) throws IOException;
 
     /// Returns the files that currently hold rows. Must be called inside [#whileOpen].
     List<RowFiles.Table> tables();

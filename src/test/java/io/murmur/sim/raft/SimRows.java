@@ -141,7 +141,10 @@ final class SimRows implements StoredRows {
     }
 
     @Override
-    public boolean hasManyDeletions() {
+    public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) {}
+
+    @Override
+    public boolean compactIfDue(LongPredicate hasSpaceFor) {
         return false;
     }
 

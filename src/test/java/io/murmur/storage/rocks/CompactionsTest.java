@@ -7,9 +7,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Random;
+import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.CompactionOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
@@ -60,6 +63,53 @@ final class CompactionsTest {
             }
             assertTrue(bytesOf(rocks) < before / 8, bytesOf(rocks) + " of " + before);
             for (int row = 0; row < ROWS; row++) {
+                assertEquals(row % 10 == 0, rocks.get(keyOf(row)) != null);
+            }
+        }
+    }
+
+    /// Level 0 has seven files, which together do not fit. The deletions cover all files of the bottom level.
+    @Test
+    void freesSpaceIfNeitherLevelZeroNorTheOverlappedFilesFit(@TempDir Path folder)
+            throws IOException, RocksDBException {
+        NativeLibrary.load(folder);
+        int rows = 40_000;
+        try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
+                FlushOptions flush = new FlushOptions().setWaitForFlush(true);
+                CompactionOptions smallFiles = new CompactionOptions().setOutputFileSizeLimit(512 << 10);
+                RocksDB rocks = RocksDB.open(options, folder.resolve("db").toString())) {
+            Random random = new Random(1);
+            byte[] value = new byte[200];
+            for (int row = 0; row < rows; row++) {
+                random.nextBytes(value);
+                rocks.put(keyOf(row), value);
+            }
+            rocks.flush(flush);
+            List<String> loaded =
+                    List.of(rocks.getLiveFilesMetaData().getFirst().fileName());
+            var _ = rocks.compactFiles(smallFiles, loaded, rocks.numberLevels() - 1, 0, null);
+            for (int file = 0; file < 6; file++) {
+                for (int row = file; row < rows; row += 20) {
+                    random.nextBytes(value);
+                    rocks.put(keyOf(row), value);
+                }
+                rocks.flush(flush);
+            }
+            for (int row = 0; row < rows; row++) {
+                if (row % 10 != 0) {
+                    rocks.delete(keyOf(row));
+                }
+            }
+            rocks.flush(flush);
+            long before = bytesOf(rocks);
+
+            // The free space grows with what has been freed.
+            LongPredicate fits = bytes -> bytesOf(rocks) + bytes <= before + (2 << 20);
+            for (int steps = 0; Compactions.step(rocks, rocks.getDefaultColumnFamily(), fits); steps++) {
+                assertTrue(steps < 500);
+            }
+            assertTrue(bytesOf(rocks) < before / 8, bytesOf(rocks) + " of " + before);
+            for (int row = 0; row < rows; row++) {
                 assertEquals(row % 10 == 0, rocks.get(keyOf(row)) != null);
             }
         }
