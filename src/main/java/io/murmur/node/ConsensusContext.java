@@ -1,6 +1,8 @@
 package io.murmur.node;
 
 import io.murmur.bytes.SlotHash;
+import io.murmur.capacity.Capacities;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Room;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
@@ -43,7 +45,8 @@ public record ConsensusContext(
         BooleanSupplier mayTurnTimeBack,
         CommonFeatures features,
         LookupCommands lookups,
-        KeyStatistics keyStatistics)
+        KeyStatistics keyStatistics,
+        Capacities capacities)
         implements ShardContext {
     @Override
     public Engine.Extension extension() {
@@ -198,6 +201,11 @@ public record ConsensusContext(
             @Override
             public Room diskRoom() {
                 return diskRoom.get();
+            }
+
+            @Override
+            public NamespaceCapacity capacity() {
+                return capacities.of(plan.get().namespaceOf(group).name());
             }
 
             @Override
