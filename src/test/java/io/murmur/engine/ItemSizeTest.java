@@ -106,7 +106,7 @@ final class ItemSizeTest {
             push(400, round < 10 ? 1_000 : 200);
             run("LTRIM k -1000 -1");
         }
-        assertEquals(recount(), (double) item().size(KEY), recount() / 50.0);
+        assertEquals((double) recount(), (double) item().size(KEY), recount() / 50.0);
     }
 
     @Test
@@ -115,7 +115,7 @@ final class ItemSizeTest {
         push(200, 10_000);
         push(5_000, 10);
         run("LTRIM k 200 -1");
-        assertEquals(recount(), (double) item().size(KEY), recount() / 50.0);
+        assertEquals((double) recount(), (double) item().size(KEY), recount() / 50.0);
     }
 
     @Test
@@ -140,7 +140,7 @@ final class ItemSizeTest {
             measure();
             assertEquals(List.of(), keys.last().notices());
         }
-        assertEquals(recount(), (double) item().size(KEY), 100);
+        assertEquals((double) recount(), (double) item().size(KEY), 100);
     }
 
     private void measure() {
