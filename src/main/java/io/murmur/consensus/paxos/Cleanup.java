@@ -62,12 +62,7 @@ final class Cleanup {
         if (!isSearchDue || pendingDecisions > 0 || !candidates.isEmpty()) {
             return;
         }
-        boolean isResponsible = acceptor.isVoter()
-                && context.reachesMajority()
-                && context.preferenceOrder().stream()
-                        .filter(context::isReachable)
-                        .limit(1)
-                        .anyMatch(context.self::equals);
+        boolean isResponsible = acceptor.isVoter() && context.isPreferredProposer();
         // The other replicas search too, because the search removes the outdated entries of the expiry index that it
         // passes.
         List<Key> dueKeys = registers.dueKeys(isResponsible ? BATCH_REGISTERS_MAX : 1);

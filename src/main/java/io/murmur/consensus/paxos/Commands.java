@@ -75,6 +75,11 @@ final class Commands {
         return commands.subList(nextIndex, commands.size());
     }
 
+    /// See [Execution#evict].
+    boolean evict(Register register, Execution.Effects effects) {
+        return execution.evict(register, effects);
+    }
+
     /// Executes one command, or finds its stored reply. Returns false if the command is dropped or declined.
     private boolean execute(Command command, Register register, PurgeHistory purgeHistory, Execution.Effects effects) {
         GroupMessage.Submit submit = command.submit;

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.engine.lock.Eviction;
 import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -159,11 +160,33 @@ final class Execution {
     void expire(Register register, Effects effects) {
         long millis = step.now().wallMillis();
         for (List<Key> expired = register.expiredBy(millis); !expired.isEmpty(); expired = register.expiredBy(millis)) {
-            Workspace workspace = new Workspace(register::find, millis, settings.environment(), random, Long.MAX_VALUE);
+            Workspace workspace = openUnlimitedWorkspace(register);
             // Looking up an expired row deletes it.
             expired.forEach(workspace::has);
             applyChanges(workspace.changes(), workspace, register, effects);
         }
+    }
+
+    /// Deletes the key of a register if the current limits allow that. Its fence and its counters stay.
+    ///
+    /// @return whether the key was evicted
+    boolean evict(Register register, Effects effects) {
+        Key key = register.key();
+        Item item = register.find(key);
+        Eviction eviction = new Eviction(settings.safeguards());
+        if (item == null
+                || !isKeyUsable(key)
+                || !eviction.allows(key, item, settings.environment().capacity().evictable(key.database()))) {
+            return false;
+        }
+        Workspace workspace = openUnlimitedWorkspace(register);
+        boolean isEvicted = eviction.evict(workspace, key);
+        applyChanges(workspace.changes(), workspace, register, effects);
+        return isEvicted;
+    }
+
+    private Workspace openUnlimitedWorkspace(Register register) {
+        return new Workspace(register::find, step.now().wallMillis(), settings.environment(), random, Long.MAX_VALUE);
     }
 
     private static void applyChanges(

@@ -9,8 +9,8 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// The state that all Paxos replicas on one node share: the memory limits for sweeps and for large rounds, and the
-/// cache of scripts. Not thread-safe.
+/// The state that all Paxos replicas on one node share: the memory limits for sweeps, pages and large rounds, and
+/// the cache of scripts. Not thread-safe.
 public final class PaxosNode {
 
     /// The maximum number of sweeps that have a page in flight. A page can be a few megabytes.
@@ -24,10 +24,14 @@ public final class PaxosNode {
 
     private static final long SCRIPT_BYTES_MAX = 8 << 20;
 
-    private record LargeRound(int bytes, long deadlineNanos) {}
+    /// The approximate limit on the pages that are being read for counting, and separately for eviction.
+    private static final long PAGE_BYTES_MAX = 1 << 20;
 
     final CommandTable commandTable;
     final PaxosSettings settings;
+    final ByteBudget largeRounds = new ByteBudget(ROUND_BYTES_MAX);
+    final ByteBudget countedPages = new ByteBudget(PAGE_BYTES_MAX);
+    final ByteBudget evictionPages = new ByteBudget(PAGE_BYTES_MAX);
 
     private final Map<Sweep, Long> permitDeadlines = new LinkedHashMap<>();
 
@@ -36,8 +40,6 @@ public final class PaxosNode {
     private final LookupTable<Key, Item> scripts = new LookupTable<>();
 
     private long scriptBytes;
-    private final LinkedHashMap<Long, LargeRound> largeRounds = new LinkedHashMap<>();
-    private long largeRoundBytes;
 
     /// Creates the shared state of one node.
     ///
@@ -45,26 +47,6 @@ public final class PaxosNode {
     public PaxosNode(CommandTable commandTable, PaxosSettings settings) {
         this.commandTable = commandTable;
         this.settings = settings;
-    }
-
-    /// Returns whether another round on a large register may start. A running round stops counting after a timeout,
-    /// because its replica may have been dropped.
-    boolean mayBeginLargeRound(Now now) {
-        while (!largeRounds.isEmpty()
-                && now.hasReached(largeRounds.firstEntry().getValue().deadlineNanos())) {
-            endLargeRound(largeRounds.firstEntry().getKey());
-        }
-        return largeRoundBytes < ROUND_BYTES_MAX;
-    }
-
-    void beginLargeRound(long requestId, int bytes, Now now) {
-        largeRounds.put(requestId, new LargeRound(bytes, now.nanosAfterMillis(Proposer.TIMEOUT_MILLIS)));
-        largeRoundBytes += bytes;
-    }
-
-    void endLargeRound(long requestId) {
-        LargeRound ended = largeRounds.remove(requestId);
-        largeRoundBytes -= ended == null ? 0 : ended.bytes();
     }
 
     /// Returns whether a sweep may request a page, and if so, gives it a permit. A *sweep* is a pass over a group's

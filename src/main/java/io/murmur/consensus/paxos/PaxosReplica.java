@@ -1,5 +1,9 @@
 package io.murmur.consensus.paxos;
 
+import java.util.Map;
+import io.murmur.engine.lock.Eviction;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.message.GroupOperation;
@@ -47,6 +51,8 @@ public final class PaxosReplica {
     private final Proposer proposer;
     private final SweepScheduler sweeps;
     private final Cleanup cleanup;
+    private final RegisterSizes sizes;
+    private final Evictor evictor;
 
     private final List<GroupTask> tasks = new ArrayList<>();
     private final ArrayDeque<DeferredReply> deferred = new ArrayDeque<>();
@@ -76,6 +82,19 @@ public final class PaxosReplica {
         this.sweeps =
                 new SweepScheduler(new Sweep.Dependencies(context, acceptor, proposer, dependencies.node()), ledger);
         this.cleanup = new Cleanup(context, registers, acceptor, proposer);
+        this.sizes = new RegisterSizes(
+                dependencies.settings().environment(),
+                acceptor,
+                new PageReader(context, registers, dependencies.node().countedPages, this::runInMemory),
+                new Eviction(context.safeguards));
+        this.evictor = new Evictor(
+                context,
+                acceptor,
+                proposer,
+                sizes,
+                new PageReader(context, registers, dependencies.node().evictionPages, this::runInMemory),
+                dependencies.random());
+        registers.setWatcher(sizes);
     }
 
     /// Returns whether this replica votes. It does when it has recovered from any loss of data, and that recovery is
@@ -87,6 +106,39 @@ public final class PaxosReplica {
     /// Returns the private keyspace that is stored in the row of a key.
     public static StoredKeys contentOf(Key key, Row row) {
         return new Register(key, Proposal.fromRow(row))::find;
+    }
+
+    // Sizes.
+
+    /// Returns the size of the key that is stored in a row, or -1 if the register does not hold the key.
+    public static long sizeOf(Key key, Item row) {
+        Proposal proposal = Proposal.fromRow(new Row(row, 0));
+        Item item = Register.itemOfKey(proposal);
+        return item == null ? -1 : RegisterSizes.sizeOf(key, item, proposal);
+    }
+
+    /// Reports this replica's sizes to its node. Must be called about once a second. See [RegisterSizes#report].
+    public void reportSizes(@Nullable Map<Integer, Usage> estimates) {
+        sizes.report(estimates);
+    }
+
+    public void withdrawSizes() {
+        sizes.withdraw();
+    }
+
+    /// Returns whether this replica is the one that evicts for its group.
+    public boolean isPreferredProposer() {
+        return acceptor.isVoter() && context.isPreferredProposer();
+    }
+
+    /// Returns the bit mask of the databases in which the namespace exceeds a limit.
+    public int exceededDatabases() {
+        return evictor.exceededDatabases();
+    }
+
+    /// Returns the bit mask of the databases from which this replica evicts now.
+    public int evictingDatabases() {
+        return evictor.evictingDatabases();
     }
 
     // Messages.
@@ -273,8 +325,10 @@ public final class PaxosReplica {
             tasks.forEach(GroupTask::proceed);
             tasks.removeIf(GroupTask::isDone);
         }
+        evictor.endBatch();
         proposer.endBatch();
         commands.endBatch();
+        sizes.endBatch();
         registers.endBatch();
     }
 
@@ -283,20 +337,25 @@ public final class PaxosReplica {
                 || sweeps.needsTicks()
                 || cleanup.needsTicks()
                 || !tasks.isEmpty()
-                || commands.needsTicks();
+                || commands.needsTicks()
+                || sizes.isScanning()
+                || evictor.needsTicks();
     }
 
     public void tick() {
         proposer.tick();
         sweeps.tick();
+        evictor.tick();
         tasks.forEach(GroupTask::tick);
     }
 
-    /// Starts the background work: expiry, purges and repairs. Must be called about once a second.
+    /// Starts the background work: expiry, purges, repairs and counts. Must be called about once a second.
     public void runPeriodic() {
         acceptor.age();
         cleanup.runPeriodic();
         sweeps.runPeriodic();
+        sizes.followLimits();
+        evictor.tick();
     }
 
     // Moves, starts and recovery.

@@ -25,6 +25,11 @@ record Proposal(Ballot ballot, long version, long expiresAt, long dueMillis, Val
         return version > 0;
     }
 
+    /// Returns whether the register holds the client's key, which may have expired.
+    boolean hasKey() {
+        return expiresAt != 0;
+    }
+
     /// Returns this proposal without its state, for a page without values.
     Proposal withoutState() {
         return new Proposal(ballot, version, expiresAt, dueMillis, Value.EMPTY);

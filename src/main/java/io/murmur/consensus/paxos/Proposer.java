@@ -57,8 +57,9 @@ final class Proposer {
     ///
     /// @param rewrites whether the value must be accepted again even if it is already chosen, so that all replicas
     ///     get it
+    /// @param evicts the ballot of the version to evict, or null
     /// @param callback receives the chosen value, or null if no majority has replied in time
-    private record Reader(boolean rewrites, Consumer<@Nullable Proposal> callback) {}
+    private record Reader(boolean rewrites, @Nullable Ballot evicts, Consumer<@Nullable Proposal> callback) {}
 
     /// The work on one key: the batch in progress, its current round, and the commands that wait for the next batch.
     private static final class KeyQueue {
@@ -68,6 +69,9 @@ final class Proposer {
         private final List<Command> batch = new ArrayList<>();
         private final List<Reader> readers = new ArrayList<>();
         private Execution.Effects effects = new Execution.Effects();
+
+        /// Whether the execution that has produced [#effects] has evicted the key.
+        private boolean hasEvicted;
 
         /// The last ballot under which the batch was proposed.
         private @Nullable Ballot lastProposedBallot;
@@ -158,13 +162,22 @@ final class Proposer {
 
     /// Reads the chosen value of a register, and deletes any expired rows in it.
     void read(Key key, Consumer<@Nullable Proposal> callback) {
-        queueOf(key).waitingReaders.add(new Reader(false, callback));
+        queueOf(key).waitingReaders.add(new Reader(false, null, callback));
     }
 
     /// Reads the chosen value like [#read], and has it accepted again under a ballot later than `seenBallot`.
     void rewrite(Key key, Ballot seenBallot, Consumer<@Nullable Proposal> callback) {
         observe(seenBallot);
-        queueOf(key).waitingReaders.add(new Reader(true, callback));
+        queueOf(key).waitingReaders.add(new Reader(true, null, callback));
+    }
+
+    /// Evicts a key if the chosen value of its register still has the ballot `examined`.
+    ///
+    /// @param callback receives whether the key is known to be evicted
+    void evict(Key key, Ballot examined, Consumer<Boolean> callback) {
+        KeyQueue queue = queueOf(key);
+        queue.waitingReaders.add(
+                new Reader(false, examined, chosen -> callback.accept(chosen != null && queue.hasEvicted)));
     }
 
     private KeyQueue queueOf(Key key) {
@@ -178,12 +191,12 @@ final class Proposer {
     void endBatch() {
         while (!largeQueues.isEmpty()
                 && context.step.hasBatchCapacity()
-                && node.mayBeginLargeRound(context.step.now())) {
+                && node.largeRounds.hasRoom(context.step.now())) {
             beginBatch(largeQueues.remove());
         }
         while (!readyQueues.isEmpty() && context.step.hasBatchCapacity()) {
             KeyQueue queue = readyQueues.remove();
-            if (node.mayBeginLargeRound(context.step.now())
+            if (node.largeRounds.hasRoom(context.step.now())
                     || acceptor.held(queue.key).state().length() <= SMALL_BYTES_MAX) {
                 beginBatch(queue);
             } else {
@@ -251,16 +264,30 @@ final class Proposer {
     private Register execute(KeyQueue queue, Proposal base) {
         if (!base.ballot().equals(queue.lastProposedBallot)) {
             queue.effects = new Execution.Effects();
+            queue.hasEvicted = false;
         }
         if (acceptor.lastPurgedToken() > purgeHistory.token()) {
             purgeHistory = new PurgeHistory(purgeHistory.marks(), acceptor.lastPurgedToken());
         }
         Register register = new Register(queue.key, base);
+        if (mayEvict(queue, base)) {
+            queue.hasEvicted |= commands.evict(register, queue.effects);
+        }
         // Commands that did not fit into the batch's time go back to the front of the queue, in their order.
         commands.execute(queue.batch, register, purgeHistory, queue.effects)
                 .reversed()
                 .forEach(queue.waiting::addFirst);
         return register;
+    }
+
+    /// Returns whether the batch evicts its key from `base`. A key for which a command has arrived is in use, and stays.
+    private boolean mayEvict(KeyQueue queue, Proposal base) {
+        return queue.batch.isEmpty()
+                && queue.readers.stream()
+                        .map(Reader::evicts)
+                        .anyMatch(examined -> examined != null
+                                && (examined.equals(base.ballot())
+                                        || !context.safeguards.has(Safeguard.EVICT_EXAMINED_BALLOT)));
     }
 
     private void startAccept(KeyQueue queue, Register register, Ballot ballot, Proposal base) {
@@ -299,7 +326,7 @@ final class Proposer {
         queue.round = Round.begin(knownProposal);
         queue.isLarge = knownProposal.state().length() > SMALL_BYTES_MAX;
         if (queue.isLarge) {
-            node.beginLargeRound(ask.requestId(), knownProposal.state().length(), context.step.now());
+            node.largeRounds.reserve(ask.requestId(), knownProposal.state().length(), context.step.now());
         }
         queue.resends = ask instanceof PaxosMessage.Accept && queue.isLarge ? RESENDS_SKIPPED : 0;
         queue.roundStartNanos = context.step.runningNanos();
@@ -369,7 +396,7 @@ final class Proposer {
         queue.ask = null;
         queue.round = NO_ROUND;
         if (queue.isLarge) {
-            node.endLargeRound(ask.requestId());
+            node.largeRounds.release(ask.requestId());
         }
         addRoundTime(queue, ask);
         return ask;

@@ -100,6 +100,22 @@ final class Register {
         isChanged = false;
     }
 
+    /// Decodes only the row of the client's key. Returns null if the key does not exist.
+    static @Nullable Item itemOfKey(Proposal proposal) {
+        if (!proposal.hasKey()) {
+            return null;
+        }
+        BytesReader in = new BytesReader(proposal.state().bytes());
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
+            if (in.u8() == 0) {
+                return Item.readFrom(in);
+            }
+            in.bytes();
+            Item.readFrom(in);
+        }
+        return null;
+    }
+
     Key key() {
         return key;
     }

@@ -17,9 +17,19 @@ final class Registers {
     /// The most expiry times that one search examines.
     private static final int EXAMINED_MAX = 4_000;
 
+    /// Follows the changes of some registers.
+    interface Watcher {
+        boolean watches(Key key);
+
+        /// Called before a register is replaced. A missing register is [Proposal#NONE].
+        void onReplaced(Key key, Proposal previous, Proposal next);
+    }
+
     private final Rows rows;
     private final Ledger ledger;
     private final PaxosStep step;
+
+    private @Nullable Watcher watcher;
 
     // The register that was used last, because handling one message reads the same register several times.
     private @Nullable Key lastKey;
@@ -30,6 +40,10 @@ final class Registers {
         this.ledger = ledger;
         this.step = step;
         ledger.takeReplayed(this::put);
+    }
+
+    void setWatcher(Watcher newWatcher) {
+        watcher = newWatcher;
     }
 
     /// Returns the accepted proposal for a key, and waits for the disk if necessary.
@@ -92,6 +106,9 @@ final class Registers {
     ///
     /// @param previousBallot the current ballot of the register
     void store(Key key, Ballot previousBallot, Proposal proposal) {
+        if (watcher != null && watcher.watches(key)) {
+            watcher.onReplaced(key, previousBallot.equals(Ballot.NONE) ? Proposal.NONE : find(key), proposal);
+        }
         put(key, proposal);
         step.write(ledger.store(key, previousBallot, proposal, step.now().wallMillis()));
     }

@@ -109,6 +109,12 @@ final class ReplicaContext {
         return replicas.isMajority(this::isReachable);
     }
 
+    /// Returns whether this replica is the first reachable voter, and reaches a majority.
+    boolean isPreferredProposer() {
+        return reachesMajority()
+                && preferenceOrder.stream().filter(this::isReachable).limit(1).anyMatch(self::equals);
+    }
+
     /// Returns the time at which to resend a request that has already been resent `resends` times.
     long nextResendNanos(int resends) {
         return step.now().nanos() + timeoutNanos((long) settings.resendMillis() << Math.min(resends, DOUBLINGS_MAX));

@@ -3,7 +3,7 @@
 ///
 /// [PaxosCaller] sends the commands of a node's clients to a [PaxosReplica]. That replica's [Proposer] executes the
 /// commands, and has the [Acceptor] of each replica accept the result. In the background, a [Sweep] fills or repairs
-/// a replica, and [Cleanup] purges deleted keys.
+/// a replica, [Cleanup] purges deleted keys, and the [Evictor] keeps size limits.
 ///
 /// Invariants:
 /// - Each chosen value of a register is computed from the previous chosen value.

@@ -1,5 +1,9 @@
 package io.murmur.shard.paxos;
 
+import org.jspecify.annotations.Nullable;
+import java.util.Map;
+import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.Usage;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.leader.GroupSettings;
@@ -119,6 +123,29 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     @Override
     public void expire() {
         replica.runPeriodic();
+    }
+
+    @Override
+    public void reportSizes(@Nullable Map<Integer, Usage> estimates) {
+        replica.reportSizes(estimates);
+    }
+
+    @Override
+    public void withdrawSizes() {
+        replica.withdrawSizes();
+    }
+
+    @Override
+    public boolean isEvicting() {
+        return replica.exceededDatabases() != 0;
+    }
+
+    PaxosReplica replica() {
+        return replica;
+    }
+
+    NamespaceCapacity capacity() {
+        return environment.capacity();
     }
 
     @Override

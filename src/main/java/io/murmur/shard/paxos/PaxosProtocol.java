@@ -1,5 +1,11 @@
 package io.murmur.shard.paxos;
 
+import io.murmur.consensus.paxos.PaxosReplica;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
@@ -105,6 +111,28 @@ public final class PaxosProtocol implements GroupProtocol {
                 .filter(group -> !view.reachesMajority(group) || view.lacksDiskSpace(group))
                 .collect(Collectors.toCollection(TreeSet::new));
         statistics.publish(new PaxosStatistics.View(withoutMajority, groupsBeingFilled));
+        reportNothingToEvict(hosted);
+    }
+
+    /// Tells each namespace that exceeds a limit in which databases none of this node's groups has a key to evict.
+    private static void reportNothingToEvict(List<HostedGroup> hosted) {
+        Map<NamespaceCapacity, Integer> exhaustedDatabases = new LinkedHashMap<>();
+        for (HostedGroup replica : hosted) {
+            if (replica instanceof HostedPaxosGroup group && group.replica().isPreferredProposer()) {
+                int exhausted = group.replica().exceededDatabases() & ~group.replica().evictingDatabases();
+                exhaustedDatabases.merge(group.capacity(), exhausted, (first, second) -> first & second);
+            }
+        }
+        exhaustedDatabases.forEach((capacity, databases) -> {
+            for (int rest = databases; rest != 0; rest &= rest - 1) {
+                capacity.recordNothingToEvict(Integer.numberOfTrailingZeros(rest));
+            }
+        });
+    }
+
+    @Override
+    public long sizeOf(Key key, Item row) {
+        return PaxosReplica.sizeOf(key, row);
     }
 
     @Override

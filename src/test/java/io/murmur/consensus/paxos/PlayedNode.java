@@ -1,5 +1,8 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.consensus.group.TestCapacity;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
@@ -44,6 +47,8 @@ final class PlayedNode implements PaxosStep {
 
     NavigableMap<Key, Row> rows = new TreeMap<>();
 
+    final TestCapacity capacity = new TestCapacity();
+
     private final PlayedGroup group;
     private final List<byte[]> log = new ArrayList<>();
     private int synced;
@@ -70,6 +75,7 @@ final class PlayedNode implements PaxosStep {
     void start(Replicas replicas) {
         log.subList(synced, log.size()).clear();
         isSyncStuck = false;
+        capacity.withdraw(0);
         rows = new TreeMap<>();
         ledger = new Ledger(isFounder);
         log.forEach(entry -> ledger.replay(new BytesReader(entry)));
@@ -79,9 +85,28 @@ final class PlayedNode implements PaxosStep {
                 new MemoryRows(rows, key -> isOnDisk.test(key)),
                 ledger,
                 ENGINE,
-                new GroupSettings(16 << 20, group.surroundings, group.safeguards),
+                new GroupSettings(16 << 20, environment(), group.safeguards),
                 group.random.split());
         replica = new PaxosReplica(supplies, replicas, this);
+    }
+
+    private CommandEnvironment environment() {
+        return new CommandEnvironment() {
+            @Override
+            public boolean ownsKey(Key key) {
+                return group.surroundings.ownsKey(key);
+            }
+
+            @Override
+            public boolean isReserved(Key key) {
+                return group.surroundings.isReserved(key);
+            }
+
+            @Override
+            public NamespaceCapacity capacity() {
+                return capacity;
+            }
+        };
     }
 
     void stop() {
