@@ -493,6 +493,9 @@ public enum Safeguard {
     SAMPLE_PER_ATTEMPT,
     /// A Paxos proposer does not execute an attempt again once it has offered the reply. Protects: linearizability.
     OFFER_IS_FINAL,
+    /// A Paxos proposer evicts a key only if its register still has the ballot that was examined. Protects: an
+    /// eviction deletes no newer version.
+    EVICT_EXAMINED_BALLOT,
     /// A replica answers a session's read only when it has applied the session's index. Protects: sessions.
     LOCAL_READ_AWAITS_INDEX,
     /// A local read raises its session's index to the replica's applied index. Protects: sessions.

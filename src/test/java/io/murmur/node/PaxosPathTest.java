@@ -53,6 +53,7 @@ final class PaxosPathTest {
         sharesScriptsAndWakesClients();
         reportsRoundsOfCommands();
         addsANamespace();
+        evictsAboveALimit();
         repairsANodeThatWasAway();
         reportsTheLossOfAMajority();
         assertEquals(List.of(), nodes.stops);
@@ -104,6 +105,33 @@ final class PaxosPathTest {
         nodes.plan(1, "namespace locks protocol=raft").assertIs(1, "the namespace locks has keys");
         nodes.plan(1, "namespace locks write-quorum=3").assertIs(1, "no meaning with protocol = paxos");
         assertSays(nodes.status(3), 0, "locks paxos");
+    }
+
+    /// Limits the namespace that holds a lock, and writes four times that limit.
+    private void evictsAboveALimit() throws Exception {
+        nodes.plan(1, "namespace locks size-max=100KiB when-full=evict").assertIs(0, "Draft");
+        nodes.plan(1, "commit").assertIs(0, "The last plan is done");
+        assertEquals("OK", nodes.ask(1, "CONFIG", "SET", "notify-keyspace-events", "Ee"));
+        try (RawClient subscriber = new RawClient(nodes.node(3).view().singlePort())) {
+            subscriber.send(RawClient.command(List.of("SUBSCRIBE", "__keyevent@0__:evicted")));
+            subscriber.read();
+            for (int key = 0; key < 400; key++) {
+                assertEquals("OK", nodes.ask(1 + key % 3, "SET", "locks:" + key, "x".repeat(1_000)));
+            }
+            assertTrue(subscriber.read().contains("\"locks:"));
+        }
+        await("the namespace is within its limit", () -> countKeys("locks:*") <= 105);
+        long keys = countKeys("locks:*");
+        assertTrue(keys >= 80, keys + " keys");
+        assertTrue(nodes.ask(1, "GET", "locks:door").contains(":ann"));
+    }
+
+    private long countKeys(String pattern) throws IOException {
+        return nodes.ask(2, "KEYS", pattern)
+                        .chars()
+                        .filter(letter -> letter == ',')
+                        .count()
+                + 1;
     }
 
     private void repairsANodeThatWasAway() throws Exception {

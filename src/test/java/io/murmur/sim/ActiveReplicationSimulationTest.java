@@ -320,6 +320,7 @@ class ActiveReplicationSimulationTest {
                     TOKEN_FOLLOWS_TIME,
                     REFUSE_STALE_TOKEN,
                     EVICTION_SPARES_LOCKS,
+                    EVICT_EXAMINED_BALLOT,
                     REFUSE_SUPERSEDED,
                     REMEMBER_WITHOUT_EFFECT,
                     NOTICE_SHRUNK_LOG,

@@ -1,6 +1,5 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.engine.lock.Eviction;
 import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -18,6 +17,7 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.lock.Eviction;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;

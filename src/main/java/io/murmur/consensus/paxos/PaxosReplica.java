@@ -1,8 +1,5 @@
 package io.murmur.consensus.paxos;
 
-import java.util.Map;
-import io.murmur.engine.lock.Eviction;
-import io.murmur.engine.keyspace.Item;
 import io.murmur.capacity.Usage;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupMessage;
@@ -11,7 +8,9 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.lock.Eviction;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -22,6 +21,7 @@ import io.murmur.resp.Request;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

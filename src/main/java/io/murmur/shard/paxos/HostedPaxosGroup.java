@@ -1,10 +1,8 @@
 package io.murmur.shard.paxos;
 
-import org.jspecify.annotations.Nullable;
-import java.util.Map;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
-import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.message.GroupId;
@@ -28,8 +26,10 @@ import io.murmur.shard.hosting.GroupHost;
 import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.storage.rows.StoredRows;
 import java.io.UncheckedIOException;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Runs one Paxos replica on the shard. This adapter passes the shard's calls to [PaxosReplica], and passes the
 /// replica's messages, log records and reads to the [GroupHost].

@@ -1,13 +1,8 @@
 package io.murmur.shard.paxos;
 
-import io.murmur.consensus.paxos.PaxosReplica;
-import io.murmur.engine.keyspace.Item;
-import io.murmur.machine.Key;
-import java.util.LinkedHashMap;
-import java.util.Map;
-import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.Requester;
@@ -18,7 +13,10 @@ import io.murmur.consensus.paxos.PaxosCaller;
 import io.murmur.consensus.paxos.PaxosFormat;
 import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.consensus.paxos.PaxosNode;
+import io.murmur.consensus.paxos.PaxosReplica;
 import io.murmur.consensus.paxos.Suspects;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.shard.context.ShardSettings;
@@ -28,7 +26,9 @@ import io.murmur.shard.hosting.GroupProtocol;
 import io.murmur.shard.hosting.HostedGroup;
 import io.murmur.shard.hosting.StoredGroup;
 import io.murmur.storage.rows.StoredRows;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -119,7 +119,8 @@ public final class PaxosProtocol implements GroupProtocol {
         Map<NamespaceCapacity, Integer> exhaustedDatabases = new LinkedHashMap<>();
         for (HostedGroup replica : hosted) {
             if (replica instanceof HostedPaxosGroup group && group.replica().isPreferredProposer()) {
-                int exhausted = group.replica().exceededDatabases() & ~group.replica().evictingDatabases();
+                int exhausted =
+                        group.replica().exceededDatabases() & ~group.replica().evictingDatabases();
                 exhaustedDatabases.merge(group.capacity(), exhausted, (first, second) -> first & second);
             }
         }

@@ -69,7 +69,9 @@ final class PaxosEvictionTest {
     }
 
     private void assertReported(Usage expected) {
-        group.replicas.voters().forEach(node -> assertEquals(expected, capacity(node).usage(0), node::toString));
+        group.replicas
+                .voters()
+                .forEach(node -> assertEquals(expected, capacity(node).usage(0), node::toString));
     }
 
     @Test
@@ -147,9 +149,12 @@ final class PaxosEvictionTest {
         for (int step = 0; step < 400; step++) {
             fill(10 * step, 10 * step + 10);
             group.pass(2 * PlayedGroup.TICK_MILLIS);
-            assertTrue(capacity(C).usage(0).bytes() <= 12_000, () -> capacity(C).usage(0).toString());
+            assertTrue(
+                    capacity(C).usage(0).bytes() <= 12_000,
+                    () -> capacity(C).usage(0).toString());
             // An empty register is due after half a second, and is found within one more.
-            assertTrue(group.node(C).rows.size() <= 120 + 800, group.node(C).rows.size() + " rows");
+            assertTrue(
+                    group.node(C).rows.size() <= 120 + 800, group.node(C).rows.size() + " rows");
         }
     }
 
@@ -180,7 +185,10 @@ final class PaxosEvictionTest {
         assertEquals(2, capacity(A).evictions());
         assertEquals(0, group.node(A).replica().evictingDatabases(), "nothing is left to evict");
         assertEquals(Replies.NULL, group.ask(A, "GET", "fenced"));
-        assertEquals("FENCED", assertInstanceOf(Reply.Failure.class, group.ask(A, "KV.FENCE", "6", "GET", "fenced")).code());
+        assertEquals(
+                "FENCED",
+                assertInstanceOf(Reply.Failure.class, group.ask(A, "KV.FENCE", "6", "GET", "fenced"))
+                        .code());
         assertEquals(Reply.number(token + 1), group.ask(A, "KV.LOCK", "reused", "you", "90000"));
     }
 

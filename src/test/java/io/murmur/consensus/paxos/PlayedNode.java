@@ -1,16 +1,16 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.engine.keyspace.CommandEnvironment;
-import io.murmur.consensus.group.TestCapacity;
-import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.MemoryRows;
+import io.murmur.consensus.group.TestCapacity;
 import io.murmur.consensus.group.leader.GroupSettings;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.load.history.Event;
 import io.murmur.machine.Key;

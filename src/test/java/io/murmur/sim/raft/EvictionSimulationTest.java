@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Raft groups count exactly and evict only what they may, under faults and moves. See [EvictionWorkload].
+/// Raft and Paxos groups count exactly and evict only what they may, under faults and moves. See [EvictionWorkload].
 @Execution(ExecutionMode.CONCURRENT)
 final class EvictionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 30;
@@ -26,6 +26,25 @@ final class EvictionSimulationTest {
                     EvictionWorkload.KEPT, 390L,
                     EvictionWorkload.LISTS, 12L,
                     EvictionWorkload.RECOUNTS, 48L));
+
+    private static final RaftSeeds PAXOS_SEEDS = new RaftSeeds(
+            8,
+            seed -> ShardSimulation.runWithPaxosEviction(seed, Safeguards.ALL),
+            4,
+            Map.of(EvictionWorkload.EVICTED, 100_000L, EvictionWorkload.KEPT, 1L, EvictionWorkload.RECOUNTS, 48L));
+
+    @Test
+    void keepsGuaranteesInPaxos() {
+        PAXOS_SEEDS.check();
+    }
+
+    @Test
+    void detectsEvictedLocksInPaxos() {
+        assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
+                .mapToObj(seed ->
+                        ShardSimulation.runWithPaxosEviction(seed, Safeguards.without(Safeguard.EVICTION_SPARES_LOCKS)))
+                .anyMatch(result -> !result.violations().isEmpty()));
+    }
 
     @Test
     void keepsGuaranteesUnderFaults() {

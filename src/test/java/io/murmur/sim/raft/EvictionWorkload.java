@@ -7,6 +7,7 @@ import io.murmur.consensus.group.TestCapacity;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.size.DatabaseSizes;
+import io.murmur.consensus.paxos.PaxosReplica;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
@@ -112,7 +113,9 @@ final class EvictionWorkload {
         for (int client = 0; client < CLIENTS; client++) {
             useString("client" + client);
         }
-        useList();
+        if (simulation.groups.stream().noneMatch(simulation::isPaxos)) {
+            useList();
+        }
         lock(0);
         lock(1);
         for (int i = 0; i < EPOCH_CHANGES; i++) {
@@ -221,8 +224,24 @@ final class EvictionWorkload {
         return Key.inDatabase(DATABASE, Value.of(name).bytes());
     }
 
-    /// @param rows the final rows of each group
-    void judge(Map<GroupId, NavigableMap<Key, Row>> rows) {
+    /// Returns the keys and fences that the registers of a Paxos group hold.
+    private static NavigableMap<Key, Row> unpack(NavigableMap<Key, Row> registers) {
+        NavigableMap<Key, Row> rows = new TreeMap<>();
+        registers.forEach((key, register) -> {
+            for (Key row : List.of(key, HiddenKeys.fence(key))) {
+                Item item = PaxosReplica.contentOf(key, register).find(row);
+                if (item != null) {
+                    rows.put(row, new Row(item, register.index()));
+                }
+            }
+        });
+        return rows;
+    }
+
+    /// @param storedRows the final rows of each group
+    void judge(Map<GroupId, NavigableMap<Key, Row>> storedRows) {
+        Map<GroupId, NavigableMap<Key, Row>> rows = new TreeMap<>(storedRows);
+        rows.replaceAll((group, own) -> simulation.isPaxos(group) ? unpack(own) : own);
         calls.judge();
         strings.forEach((key, known) -> {
             Row row = Objects.requireNonNull(rows.get(calls.groupOf(key))).get(keyOf(key));
@@ -239,7 +258,9 @@ final class EvictionWorkload {
         }
         rows.forEach((group, own) -> {
             judgeSizes(group, own);
-            judgePages(group, own);
+            if (!simulation.isPaxos(group)) {
+                judgePages(group, own);
+            }
             long bytes = recount(own, DATABASE).bytes();
             if (evicts(group) && bytes > LIMIT_BYTES) {
                 simulation.violations.add("group " + group + " still has " + bytes + " bytes");
@@ -249,14 +270,16 @@ final class EvictionWorkload {
 
     private void judgeSizes(GroupId group, NavigableMap<Key, Row> rows) {
         DatabaseSizes stored = DatabaseSizes.of(itemOf(rows, HiddenKeys.SIZES));
-        if (stored.counted() != LIMITED || stored.complete() != LIMITED) {
+        // Paxos replicas keep their counts only in memory.
+        boolean storesSizes = !simulation.isPaxos(group);
+        if (storesSizes && (stored.counted() != LIMITED || stored.complete() != LIMITED)) {
             simulation.violations.add("group " + group + " has not counted its limited databases");
             return;
         }
         for (int database : List.of(0, DATABASE)) {
             simulation.verdicts.add(RECOUNTS, 1);
             Usage expected = recount(rows, database);
-            List<Usage> claims = new ArrayList<>(List.of(stored.usage(database)));
+            List<Usage> claims = new ArrayList<>(storesSizes ? List.of(stored.usage(database)) : List.of());
             simulation
                     .placesOf(group)
                     .forEach(place -> claims.add(capacityOf(place, group).usage(group.number(), database)));

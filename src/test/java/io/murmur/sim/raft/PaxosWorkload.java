@@ -3,6 +3,7 @@ package io.murmur.sim.raft;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.paxos.PaxosReplica;
 import io.murmur.linear.Operation;
 import io.murmur.linear.Operation.Outcome;
 import io.murmur.machine.Key;
@@ -244,10 +245,13 @@ final class PaxosWorkload {
     }
 
     /// Returns the keys that should have been purged. A register has a due time only if something in it expires, or
-    /// if it waits for its purge. The stored replies of a [RetryWorkload] outlast the run.
+    /// if it waits for its purge. The stored replies of a [RetryWorkload] outlast the run, and so do the keys of an
+    /// [EvictionWorkload], which are in another database.
     private static List<Key> leftOver(NavigableMap<Key, Row> rows) {
         return rows.entrySet().stream()
                 .filter(row -> row.getValue().item().expires())
+                .filter(row -> row.getKey().database() == 0
+                        || PaxosReplica.sizeOf(row.getKey(), row.getValue().item()) < 0)
                 .map(Map.Entry::getKey)
                 .filter(key -> !key.toString().startsWith(RetryWorkload.FAMILY))
                 .toList();

@@ -222,6 +222,13 @@ final class ShardSimulation {
         return simulation.run("EvictionSimulationTest");
     }
 
+    /// Adds an [EvictionWorkload] to the clients of Paxos.
+    static RaftResult runWithPaxosEviction(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, true);
+        simulation.cache = new EvictionWorkload(simulation);
+        return simulation.run("EvictionSimulationTest#keepsGuaranteesInPaxos");
+    }
+
     /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
     static RaftResult runWithPatches(long seed, Safeguards safeguards) {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
