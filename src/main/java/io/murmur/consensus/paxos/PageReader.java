@@ -33,7 +33,7 @@ final class PageReader {
 
     /// Starts to read a page, unless a read is running or the node's budget is used up.
     ///
-    /// @param receiver gets the registers as they are at the time of its call, which may be before this method returns
+    /// @param receiver gets the registers as they are when it is called, possibly before this method returns
     void tryRead(WantedRows wanted, Consumer<List<PaxosMessage.Listed>> receiver) {
         if (isReading || !budget.hasRoom(context.step.now())) {
             return;
@@ -47,7 +47,9 @@ final class PageReader {
             budget.release(requestId);
             if (!page.isEmpty()) {
                 pageBytes = page.stream()
-                        .mapToLong(listed -> (long) REGISTER_BYTES + listed.key().length() + listed.proposal().state().length())
+                        .mapToLong(listed -> (long) REGISTER_BYTES
+                                + listed.key().length()
+                                + listed.proposal().state().length())
                         .sum();
             }
             receiver.accept(page);

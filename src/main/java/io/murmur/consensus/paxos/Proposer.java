@@ -280,7 +280,7 @@ final class Proposer {
         return register;
     }
 
-    /// Returns whether the batch evicts its key from `base`. A key for which a command has arrived is in use, and stays.
+    /// Returns whether the batch evicts its key from `base`. A key with a command in the batch is in use.
     private boolean mayEvict(KeyQueue queue, Proposal base) {
         return queue.batch.isEmpty()
                 && queue.readers.stream()

@@ -178,9 +178,9 @@ final class RegisterSizes implements Registers.Watcher {
 
     /// Reports all databases.
     ///
-    /// After a start, the replica waits for the end of its scan, because the reports of the other replicas are better.
-    /// When a limit is added, all replicas scan at once. They report what they have counted so far, because an estimate
-    /// that is too high would evict too much.
+    /// After a start, the replica waits for the end of its scan, because the other replicas know the size.
+    /// When a limit is added, all replicas scan at once. They report what they have counted so far, because an
+    /// estimate that is too high would evict too much.
     ///
     /// @param estimates the estimated sizes of the databases that have keys, or null if they are not known yet
     void report(@Nullable Map<Integer, Usage> estimates) {

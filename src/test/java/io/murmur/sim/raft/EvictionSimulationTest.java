@@ -31,7 +31,7 @@ final class EvictionSimulationTest {
             8,
             seed -> ShardSimulation.runWithPaxosEviction(seed, Safeguards.ALL),
             4,
-            Map.of(EvictionWorkload.EVICTED, 100_000L, EvictionWorkload.KEPT, 1L, EvictionWorkload.RECOUNTS, 48L));
+            Map.of(EvictionWorkload.EVICTED, 250L, EvictionWorkload.KEPT, 1070L, EvictionWorkload.RECOUNTS, 48L));
 
     @Test
     void keepsGuaranteesInPaxos() {
