@@ -27,7 +27,7 @@ public interface Capacities {
     /// Records that a client of this node has used a key, which need not exist. The key's replicas learn of it soon.
     default void recordRead(Key key) {}
 
-    /// Returns what this node knows about the last use of a key, or null if no limit may evict the key.
+    /// See [NamespaceCapacity#idleTime].
     default @Nullable IdleTime idleTime(Key key) {
         return null;
     }

@@ -4,6 +4,7 @@ import io.murmur.machine.Key;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.LongSupplier;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ final class NamespaceAccounts implements NamespaceCapacity {
 
     private static final long NOT_HELD = Long.MIN_VALUE;
 
+    private final ToIntFunction<Key> partitionOf;
     private final LongSupplier clockMillis;
     private final Account[] accounts = new Account[Key.DATABASES];
     /// For each partition, the time from which this node's replica has reported, or [#NOT_HELD].
@@ -24,7 +26,8 @@ final class NamespaceAccounts implements NamespaceCapacity {
 
     private volatile int limitedDatabases;
 
-    NamespaceAccounts(int partitionCount, LongSupplier clockMillis) {
+    NamespaceAccounts(int partitionCount, ToIntFunction<Key> partitionOf, LongSupplier clockMillis) {
+        this.partitionOf = partitionOf;
         this.clockMillis = clockMillis;
         this.heldSinceMillis = new SharedLongs(partitionCount);
         this.uses = new NamespaceUses(clockMillis);
@@ -141,9 +144,10 @@ final class NamespaceAccounts implements NamespaceCapacity {
         return uses.idleMillis(key);
     }
 
-    /// See [NamespaceUses#idleTime]. Without a replica of the partition, this node knows nothing.
-    @Nullable
-    IdleTime idleTime(int partition, Key key) {
+    @Override
+    public @Nullable IdleTime idleTime(Key key) {
+        int partition = partitionOf.applyAsInt(key);
+        // Without a replica of the partition, this node has not watched the key for any time.
         return uses.idleTime(key, holds(partition) ? heldSinceMillis.get(partition) : Long.MAX_VALUE);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.capacity;
 
 import io.murmur.machine.Key;
+import org.jspecify.annotations.Nullable;
 
 /// The limits and sizes of one namespace, as a protocol on one node sees them. Implementations are thread-safe,
 /// and no method blocks. The default methods describe a namespace without limits.
@@ -72,5 +73,10 @@ public interface NamespaceCapacity {
     /// Returns the time since the last use of a key, or [Long#MAX_VALUE] if this node does not remember a use.
     default long idleMillis(Key key) {
         return Long.MAX_VALUE;
+    }
+
+    /// Returns what this node knows about the last use of a key, or null if no limit may evict the key.
+    default @Nullable IdleTime idleTime(Key key) {
+        return null;
     }
 }

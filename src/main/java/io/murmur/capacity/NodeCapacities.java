@@ -75,9 +75,9 @@ public final class NodeCapacities implements Capacities {
             List<Policy> policies = IntStream.range(0, Key.DATABASES)
                     .mapToObj(database -> new Policy(
                             quota,
-                            Policy.evictableBy(limit),
+                            limit.evictable(),
                             databaseQuotas.get(database),
-                            Policy.evictableBy(limits.databases().get(database), limit)))
+                            limits.databases().get(database).evictableIn(limit)))
                     .toList();
             entry.accounts().setPolicies(policies);
             tracksUses |= policies.stream().anyMatch(Policy::mayEvict);
@@ -90,7 +90,7 @@ public final class NodeCapacities implements Capacities {
         if (known != null && known.settings().generation() == settings.generation()) {
             return new Entry(settings, known.accounts(), known.exchange());
         }
-        NamespaceAccounts accounts = new NamespaceAccounts(partitionCount, clockMillis);
+        NamespaceAccounts accounts = new NamespaceAccounts(partitionCount, this::partitionOf, clockMillis);
         return new Entry(
                 settings, accounts, new SizeExchange(settings.name(), boot, accounts, clockMillis.getAsLong()));
     }
@@ -98,7 +98,7 @@ public final class NodeCapacities implements Capacities {
     private static @Nullable Quota quotaOfNamespace(Entry entry, List<Quota> quotas) {
         SizeLimit limit = entry.settings().limit();
         List<Quota.Member> members = IntStream.range(0, Key.DATABASES)
-                .mapToObj(database -> new Quota.Member(entry.accounts().account(database), Policy.evictableBy(limit)))
+                .mapToObj(database -> new Quota.Member(entry.accounts().account(database), limit.evictable()))
                 .toList();
         return addQuota("namespace " + entry.settings().name(), limit, members, quotas);
     }
@@ -108,7 +108,7 @@ public final class NodeCapacities implements Capacities {
         List<Quota.Member> members = entries.stream()
                 .map(entry -> new Quota.Member(
                         entry.accounts().account(database),
-                        Policy.evictableBy(limit, entry.settings().limit())))
+                        limit.evictableIn(entry.settings().limit())))
                 .toList();
         return addQuota("database " + database, limit, members, quotas);
     }
@@ -120,7 +120,7 @@ public final class NodeCapacities implements Capacities {
             return null;
         }
         String refusal = OUT_OF_MEMORY + " The " + subject + " has reached its size-max of " + limit.bytesMax()
-                + " bytes" + (Policy.evictableBy(limit) == Evictable.NONE ? "" : ", and no key can be evicted")
+                + " bytes" + (limit.evictable() == Evictable.NONE ? "" : ", and no key can be evicted")
                 + ". Delete keys, or raise the limit with murmur plan";
         quotas.add(new Quota(limit.bytesMax(), refusal, members));
         return quotas.getLast();
@@ -139,10 +139,9 @@ public final class NodeCapacities implements Capacities {
 
     @Override
     public void recordRead(Key key) {
-        Layout current = layout;
-        NamespaceAccounts accounts = entryOf(key, current).accounts();
+        NamespaceAccounts accounts = entryOf(key).accounts();
         if (accounts.uses().isTracked(key)) {
-            int partition = current.limits().partitionOf().applyAsInt(key);
+            int partition = partitionOf(key);
             if (accounts.holds(partition)) {
                 accounts.uses().record(key, false);
             }
@@ -152,22 +151,21 @@ public final class NodeCapacities implements Capacities {
 
     @Override
     public @Nullable IdleTime idleTime(Key key) {
-        Layout current = layout;
-        return entryOf(key, current)
-                .accounts()
-                .idleTime(current.limits().partitionOf().applyAsInt(key), key);
+        return entryOf(key).accounts().idleTime(key);
     }
 
     /// Returns the other nodes that report a replica of a key.
-    public List<NodeId> holdersOf(Key key) {
-        Layout current = layout;
-        return entryOf(key, current)
-                .exchange()
-                .holdersOf(current.limits().partitionOf().applyAsInt(key));
+    List<NodeId> holdersOf(Key key) {
+        return entryOf(key).exchange().holdersOf(partitionOf(key));
     }
 
-    private static Entry entryOf(Key key, Layout layout) {
-        return layout.entries().get(layout.limits().indexOf().applyAsInt(key));
+    private Entry entryOf(Key key) {
+        Layout current = layout;
+        return current.entries().get(current.limits().indexOf().applyAsInt(key));
+    }
+
+    private int partitionOf(Key key) {
+        return layout.limits().partitionOf().applyAsInt(key);
     }
 
     @Override

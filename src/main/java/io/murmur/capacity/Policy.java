@@ -14,26 +14,6 @@ record Policy(
 
     static final Policy NONE = new Policy(null, Evictable.NONE, null, Evictable.NONE);
 
-    /// Returns which keys a limit evicts, unless their namespace objects.
-    static Evictable evictableBy(SizeLimit limit) {
-        return limit.isSet() ? evictableWith(limit.whenFull()) : Evictable.NONE;
-    }
-
-    /// Returns which keys of a namespace the limit of a database may evict. The stricter of the two settings wins.
-    static Evictable evictableBy(SizeLimit database, SizeLimit namespace) {
-        Evictable wanted = evictableBy(database);
-        Evictable allowed = namespace.equals(SizeLimit.NONE) ? Evictable.ALL : evictableWith(namespace.whenFull());
-        return wanted.compareTo(allowed) <= 0 ? wanted : allowed;
-    }
-
-    private static Evictable evictableWith(WhenFull whenFull) {
-        return switch (whenFull) {
-            case AUTO, REFUSE -> Evictable.NONE;
-            case EVICT_EXPIRING -> Evictable.EXPIRING;
-            case EVICT -> Evictable.ALL;
-        };
-    }
-
     boolean isLimited() {
         return namespace != null || database != null;
     }

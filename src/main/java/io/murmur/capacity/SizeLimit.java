@@ -11,8 +11,22 @@ public record SizeLimit(long bytesMax, WhenFull whenFull) {
         return bytesMax > 0;
     }
 
-    /// Returns which keys of a namespace this limit may evict. This is the limit of that namespace or of a database.
-    public Evictable evictableIn(SizeLimit ofNamespace) {
-        return Policy.evictableBy(this, ofNamespace);
+    /// Returns which keys this limit evicts, unless their namespace objects.
+    public Evictable evictable() {
+        return isSet() ? allowedByWhenFull() : Evictable.NONE;
+    }
+
+    /// Returns which keys this limit may evict from a namespace with the given settings. The stricter of the two wins.
+    public Evictable evictableIn(SizeLimit namespace) {
+        Evictable allowed = namespace.equals(NONE) ? Evictable.ALL : namespace.allowedByWhenFull();
+        return evictable().compareTo(allowed) <= 0 ? evictable() : allowed;
+    }
+
+    private Evictable allowedByWhenFull() {
+        return switch (whenFull) {
+            case AUTO, REFUSE -> Evictable.NONE;
+            case EVICT_EXPIRING -> Evictable.EXPIRING;
+            case EVICT -> Evictable.ALL;
+        };
     }
 }

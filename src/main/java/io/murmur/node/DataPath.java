@@ -4,6 +4,7 @@ import io.murmur.actor.Inbox;
 import io.murmur.actor.access.UserActor;
 import io.murmur.actor.background.BackgroundActor;
 import io.murmur.actor.background.LaneSurveys;
+import io.murmur.actor.capacity.CapacityActor;
 import io.murmur.actor.coordinator.CoordinatorActor;
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.actor.gossip.GossipActor;
@@ -127,10 +128,12 @@ final class DataPath {
     ///
     /// @param transfers receives the pieces of messages that are too large for one frame
     /// @param users receives messages about users
+    /// @param capacity receives messages about sizes and uses of keys
     /// @param shardReceiver receives the frames for the shard, which runs the `raft` and `paxos` namespaces
     MessageDispatcher newDispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
+            Inbox<CapacityActor.Command> capacity,
             BiConsumer<NodeId, ShardFrame> shardReceiver,
             Broker broker,
             KeyStatistics keys) {
@@ -142,6 +145,7 @@ final class DataPath {
                 background,
                 gossip,
                 users,
+                capacity,
                 shardReceiver,
                 broker,
                 keys,

@@ -6,11 +6,13 @@ import io.murmur.actor.LocalActors;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.access.UserActor;
 import io.murmur.actor.background.BackgroundActor;
+import io.murmur.actor.capacity.CapacityActor;
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.actor.gossip.GossipActor;
 import io.murmur.actor.replica.LaneActor;
 import io.murmur.actor.replica.ReaderActor;
 import io.murmur.actor.transport.TransferActor;
+import io.murmur.capacity.CapacityFrame;
 import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.operation.CoordinatorInput;
@@ -43,6 +45,7 @@ record MessageDispatcher(
         Inbox<BackgroundActor.Command> background,
         Inbox<GossipActor.Command> gossip,
         Inbox<UserActor.Command> users,
+        Inbox<CapacityActor.Command> capacity,
         BiConsumer<NodeId, ShardFrame> shardFrames,
         Broker broker,
         KeyStatistics keyStatistics,
@@ -79,6 +82,7 @@ record MessageDispatcher(
             case SyncMessage received -> background.offer(new BackgroundActor.Command.SyncReceived(from, received));
             case GossipMessage received -> gossip.offer(new GossipActor.Command.GossipReceived(from, received));
             case UserMessage received -> users.offer(new UserActor.Command.MessageReceived(from, received));
+            case CapacityFrame(var content) -> capacity.offer(new CapacityActor.Command.MessageReceived(from, content));
             case ReplicaReply reply
             when Coordinators.isForBackgroundActor(reply.correlation()) ->
                 background.offer(new BackgroundActor.Command.ReplyReceived(from, reply));

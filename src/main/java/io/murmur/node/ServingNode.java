@@ -396,7 +396,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 formed.cluster(), models, () -> cluster.get().partitions().isEmpty());
         actors.joinCluster(
                 formed,
-                dataPath.newDispatcher(actors.transfers(), users.inbox(), consensus::receive, broker, metrics.keys()));
+                dataPath.newDispatcher(
+                        actors.transfers(),
+                        users.inbox(),
+                        capacityHost.inbox(),
+                        consensus::receive,
+                        broker,
+                        metrics.keys()));
         rebuildWatch.poll();
         leaderless
                 .start(
@@ -413,7 +419,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new Outbox(actors.routes(), settings.frames()),
                 features,
                 tracker::isConfirmed);
-        capacityHost.start(actors.guardian(), () -> List.of(), new Outbox(actors.routes(), settings.frames()));
+        capacityHost.start(
+                actors.guardian(),
+                () -> otherMembers(node ->
+                        features.has(Feature.SIZE_LIMITS) && tracker.isConfirmed() && tracker.isReachable(node)),
+                new Outbox(actors.routes(), settings.frames()));
         NodeTopology topology = new NodeTopology(tracker, cluster, consensus, report);
         RedisServer redisServer = RedisServer.bind(
                 settings.redis(),
@@ -428,6 +438,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         new NodeStatistics(
                                 metrics.keys(),
                                 capacities,
+                                capacityHost::findIdleTime,
                                 actors.statistics()::bytesIn,
                                 actors.statistics()::bytesOut),
                         new LastBackup(opened.dataDirectory(), metrics)::recordCompletion,

@@ -40,6 +40,7 @@ final class MessageDispatcherTest {
             new Inbox<>(1),
             new Inbox<>(1),
             new Inbox<>(1),
+            new Inbox<>(1),
             (_, _) -> {},
             MemoryHost.alone(BrokerSettings.DEFAULT),
             new KeyStatistics(),

@@ -280,7 +280,12 @@ final class ThreeNodes {
                 namespaces,
                 gossip(self, base));
         exchange.open(path.newDispatcher(
-                transfers, new Inbox<>(1), (_, _) -> {}, MemoryHost.alone(BrokerSettings.DEFAULT), keys));
+                transfers,
+                new Inbox<>(1),
+                new Inbox<>(1),
+                (_, _) -> {},
+                MemoryHost.alone(BrokerSettings.DEFAULT),
+                keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
         var large = new TransferActor.Dependencies(
                 new LargeMessages(FrameLimits.DEFAULT, TransferLimits.DEFAULT, self.boot()),

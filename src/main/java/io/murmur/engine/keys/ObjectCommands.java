@@ -1,5 +1,6 @@
 package io.murmur.engine.keys;
 
+import io.murmur.capacity.IdleTime;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Hash;
 import io.murmur.engine.keyspace.Content;
@@ -31,12 +32,24 @@ final class ObjectCommands {
     private ObjectCommands() {}
 
     static Reply runObject(Invocation call) {
+        if (call.hasOption(1, "IDLETIME", 1)) {
+            return idleTime(call, call.key(2));
+        }
         boolean isEncoding = call.hasOption(1, "ENCODING", 1);
         if (!isEncoding && !call.hasOption(1, "REFCOUNT", 1)) {
             throw call.subcommandError();
         }
         Item item = call.workspace().find(call.key(2));
         return item == null ? Replies.NULL : isEncoding ? Reply.bulk(encodingOf(call, item)) : Reply.number(1);
+    }
+
+    /// Executes `OBJECT IDLETIME` in a transaction or a script, where only this replica can be asked.
+    private static Reply idleTime(Invocation call, Key key) {
+        IdleTime time = call.workspace().environment().capacity().idleTime(key);
+        if (time == null) {
+            return new Reply.Failure("NOTSUPPORTED", IdleTime.NOT_TRACKED);
+        }
+        return call.workspace().find(key) == null ? Replies.NULL : Reply.number(time.seconds());
     }
 
     private static String encodingOf(Invocation call, Item item) {

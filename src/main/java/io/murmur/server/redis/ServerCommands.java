@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.ServerFacts;
@@ -11,6 +12,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.AccessLog;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.ReadRecorder;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.group.FencedCommands;
 import io.murmur.server.redis.group.GroupRouter;
@@ -18,6 +20,7 @@ import io.murmur.server.redis.group.GroupSender;
 import io.murmur.server.redis.group.GroupTransactions;
 import io.murmur.server.redis.group.NamespaceErrors;
 import io.murmur.server.redis.group.TransactionCommands;
+import io.murmur.server.redis.keyspace.IdleTimeCommand;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
 import io.murmur.server.redis.leaderless.collection.CollectionCommands;
@@ -67,8 +70,12 @@ final class ServerCommands {
     CommandRegistry buildRegistry(ShownClusterCache cluster) {
         CommandTable table = services.users().commands();
         ServerMode mode = cluster.mode();
-        CommandRegistry registry =
-                new CommandRegistry(table, accessLog, settings.arguments().othersMax());
+        Capacities capacities = services.statistics().capacities();
+        CommandRegistry registry = new CommandRegistry(
+                table,
+                accessLog,
+                new ReadRecorder(capacities),
+                settings.arguments().othersMax());
         new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents()).registerIn(registry);
         RedisServer.RaftServices groupServices = services.raft();
         new KeyspaceCommands(
@@ -81,6 +88,12 @@ final class ServerCommands {
                                         settings.connectionLimits().commandTimeoutMillis()))
                 .registerIn(registry);
         new CopyCommands(dataDependencies, cluster, settings.valueBytesMax()).registerIn(registry);
+        new IdleTimeCommand(
+                        registry,
+                        dataDependencies.arguments(),
+                        capacities,
+                        services.statistics().idleTimes())
+                .register();
         new CollectionCommands(dataDependencies).registerIn(registry);
         new SortedSetCommands(dataDependencies).registerIn(registry);
         ServerFacts serverFacts = new ServerFacts(

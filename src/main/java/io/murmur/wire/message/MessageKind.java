@@ -6,6 +6,7 @@ import static io.murmur.wire.message.Audience.MEMBER;
 import io.murmur.access.exchange.UserMessage;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.capacity.CapacityFrame;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
@@ -42,7 +43,7 @@ import org.jspecify.annotations.Nullable;
 /// The table of all messages between nodes, each with its tag, its audience, and the functions that encode and decode
 /// it. Immutable and thread-safe.
 ///
-/// A new message needs a new constant with an unused tag. Tags from 64 on belong to the membership. A node that does
+/// A new message needs a new constant with an unused tag. Tags 64 to 127 belong to the membership. A node that does
 /// not know a tag drops the frame, unless the message is optional (see [#isRequired]).
 ///
 /// A message without a kind cannot come from another node. Only a node's own coordinators can therefore make its
@@ -180,7 +181,9 @@ public enum MessageKind {
     PLAIN_PORT(
             74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
     LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom),
-    LINK_PROBE(76, ANYONE, LinkProbe.class, LinkProbe::writeTo, LinkProbe::readFrom);
+    LINK_PROBE(76, ANYONE, LinkProbe.class, LinkProbe::writeTo, LinkProbe::readFrom),
+
+    CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -238,6 +241,7 @@ public enum MessageKind {
         return switch (this) {
             case MERGE_CHANGE,
                     BROKER,
+                    CAPACITY,
                     USERS_COMPARED,
                     USERS_TOLD,
                     LINK_OFFERED,

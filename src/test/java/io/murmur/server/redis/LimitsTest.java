@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.access.TestUsers;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.capacity.Capacities;
+import io.murmur.capacity.IdleTime;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -29,6 +30,7 @@ import java.io.OutputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
@@ -98,7 +100,12 @@ class LimitsTest {
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),
                         LoneHost.tracking(),
-                        new NodeStatistics(new KeyStatistics(), Capacities.UNLIMITED, () -> 0, () -> 0),
+                        new NodeStatistics(
+                                new KeyStatistics(),
+                                Capacities.UNLIMITED,
+                                _ -> CompletableFuture.completedFuture(IdleTime.UNKNOWN),
+                                () -> 0,
+                                () -> 0),
                         () -> {},
                         null,
                         null),

@@ -86,7 +86,7 @@ public final class AdminCommands {
                 .serve("CLIENT KILL", client::kill)
                 .serve("CLIENT REPLY", client::reply)
                 .serve("CLIENT NO-EVICT", client::ignoreSwitch)
-                .serve("CLIENT NO-TOUCH", client::ignoreSwitch);
+                .serve("CLIENT NO-TOUCH", client::noTouch);
     }
 
     private void registerClusterCommands(CommandRegistry registry) {

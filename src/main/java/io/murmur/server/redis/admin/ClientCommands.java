@@ -172,6 +172,16 @@ final class ClientCommands {
         call.answer(Replies.OK);
     }
 
+    void noTouch(Call call) {
+        boolean isOn = call.request().is(2, "ON");
+        if (isOn || call.request().is(2, "OFF")) {
+            call.session().setNoTouch(isOn);
+            call.answer(Replies.OK);
+        } else {
+            call.answer(SYNTAX_ERROR);
+        }
+    }
+
     /// Accepts `ON` or `OFF` for a setting that has no effect in Murmur.
     void ignoreSwitch(Call call) {
         call.answer(call.request().is(2, "ON") || call.request().is(2, "OFF") ? Replies.OK : SYNTAX_ERROR);

@@ -107,13 +107,15 @@ public final class CommandRegistry {
 
     private final CommandTable table;
     private final AccessLog accessLog;
+    private final ReadRecorder reads;
     private final int argumentsMax;
     private final NameTable<Registration> registrations;
     private @Nullable CommandRoute route;
 
     /// @param accessLog records the commands that users were denied
     /// @param argumentsMax the maximum number of arguments for commands that the [CommandRoute] does not take
-    public CommandRegistry(CommandTable table, AccessLog accessLog, int argumentsMax) {
+    public CommandRegistry(CommandTable table, AccessLog accessLog, ReadRecorder reads, int argumentsMax) {
+        this.reads = reads;
         this.argumentsMax = argumentsMax;
         this.table = table;
         this.accessLog = accessLog;
@@ -176,12 +178,11 @@ public final class CommandRegistry {
     }
 
     /// Returns the entry that handles `request`. If the request is invalid or the session's user lacks permission,
-    /// the entry's handler replies with the error.
+    /// the entry's handler replies with the error. Otherwise the request's keys count as used.
     public Entry entryOf(Request request, Session session) {
         Transaction transaction = session.transaction();
         boolean isOnceExecOrDiscard = transaction != null && isOnceExecOrDiscard(request);
-        Entry entry = isOnceExecOrDiscard ? entryOf(EXEC) : offerToRoute(request, session);
-        entry = entry == null ? entryOf(request) : entry;
+        Entry entry = isOnceExecOrDiscard ? entryOf(EXEC) : uncheckedEntryOf(request, session);
         if (transaction != null
                 && (transaction.database() != session.database()
                         || !transaction.nodeCommands().isEmpty()
@@ -194,7 +195,19 @@ public final class CommandRegistry {
         // `restrictedUser` is null if the user may do everything, so that the checks can be skipped.
         User user = session.restrictedUser();
         entry = user == null ? entry : checkAccess(entry, request, session, user);
-        return session.isInSubscriberMode() ? checkSubscriberMode(entry) : entry;
+        entry = session.isInSubscriberMode() ? checkSubscriberMode(entry) : entry;
+        CommandFacts facts = entry.facts();
+        if (facts != null) {
+            reads.record(facts, request, session);
+        }
+        return entry;
+    }
+
+    /// Returns the entry that handles `request`, whatever the user's permissions. A handler calls this for a step of
+    /// its own command.
+    public Entry uncheckedEntryOf(Request request, Session session) {
+        Entry entry = offerToRoute(request, session);
+        return entry == null ? entryOf(request) : entry;
     }
 
     /// Returns whether a request is `KV.ONCE id [SEQ n] EXEC` or `KV.ONCE id [SEQ n] DISCARD`. The handler of `EXEC`

@@ -15,6 +15,7 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
+import io.murmur.server.redis.keyspace.IdleTimeCommand;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
@@ -84,6 +85,10 @@ public final class GroupRouter implements CommandRoute {
         if (notYetAvailable != null) {
             return GroupHandlers.reject(facts, notYetAvailable);
         }
+        if (session.transaction() == null && isIdleTime(facts)) {
+            // The registered handler asks all replicas, in every protocol.
+            return null;
+        }
         if (session.transaction() != null || isWatch(facts)) {
             recordKeyWithoutLeader(facts, request, session, plan);
         }
@@ -105,6 +110,7 @@ public final class GroupRouter implements CommandRoute {
                     && !LockCommands.NAMES.contains(facts.name())
                     && !isOnce(facts)
                     && !isMove(facts)
+                    && !isIdleTime(facts)
                     && groupsSupport(facts, request);
             known = isOrdinary ? Optional.of(new OrdinaryCommand(facts, handlers)) : Optional.empty();
             ordinaryCommands.put(facts.name(), known);
@@ -340,5 +346,9 @@ public final class GroupRouter implements CommandRoute {
 
     private static boolean isOnce(CommandFacts facts) {
         return facts.name().equals(OnceCommands.NAME);
+    }
+
+    private static boolean isIdleTime(CommandFacts facts) {
+        return facts.name().equals(IdleTimeCommand.NAME);
     }
 }

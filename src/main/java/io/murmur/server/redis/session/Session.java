@@ -46,6 +46,7 @@ public final class Session {
     private volatile String libraryVersion = "";
     private volatile RespVersion protocol = RespVersion.RESP2;
     private volatile ReplyMode replyMode = ReplyMode.ON;
+    private volatile boolean isNoTouch;
     private volatile String lastCommand = "NULL";
     private volatile long lastCommandMillis;
     private volatile @Nullable Transaction transaction;
@@ -91,6 +92,7 @@ public final class Session {
         protocol = RespVersion.RESP2;
         // A `CLIENT REPLY SKIP` that came just before still applies to the reply to RESET.
         replyMode = replyMode == ReplyMode.SKIP_THIS ? ReplyMode.SKIP_THIS : ReplyMode.ON;
+        isNoTouch = false;
         causalSession = null;
         readChoice = ReadChoice.DEFAULT;
         endTransaction(false);
@@ -294,6 +296,15 @@ public final class Session {
 
     public void setReplyMode(ReplyMode mode) {
         replyMode = mode;
+    }
+
+    /// Returns whether `CLIENT NO-TOUCH` is on, so that reads do not protect keys from eviction.
+    public boolean isNoTouch() {
+        return isNoTouch;
+    }
+
+    public void setNoTouch(boolean isOn) {
+        isNoTouch = isOn;
     }
 
     /// Returns the number of the selected database.
@@ -594,7 +605,8 @@ public final class Session {
         String flags = (isSubscribed() ? "P" : "")
                 + (openTransaction == null ? "" : "x")
                 + (isBlocked ? "b" : "")
-                + trackingFlags();
+                + trackingFlags()
+                + (isNoTouch ? "T" : "");
         return "id=" + id + " addr=" + remoteAddress + " laddr=" + localAddress + " fd=-1 name=" + name + " age="
                 + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastCommandMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
