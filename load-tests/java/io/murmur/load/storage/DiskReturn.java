@@ -35,10 +35,11 @@ public final class DiskReturn implements Callable<Integer> {
 
     private static final List<String> PROTOCOLS = List.of("raft", "paxos", "active", "passive");
     private static final int MIB = 1 << 20;
-    private static final int SMALL_BYTES = 4 << 10;
+    private static final int SMALL_BYTES = 8 << 10;
     private static final int LARGE_BYTES = 256 << 10;
     private static final int PIPELINE_BYTES = MIB;
     private static final int TIMEOUT_MILLIS = 30_000;
+    private static final int ATTEMPTS_MAX = 5;
     private static final int IDLE_SECONDS = 10;
 
     /// The share of its table files that a node may keep.
@@ -51,7 +52,7 @@ public final class DiskReturn implements Callable<Integer> {
         SHORTEN(LARGE_BYTES),
         EXPIRE(SMALL_BYTES),
         /// Deletes hashes of several fields.
-        DELETE_HASH(SMALL_BYTES);
+        DELETE_HASH(LARGE_BYTES);
 
         private static final int FIELDS = 64;
 
@@ -61,18 +62,23 @@ public final class DiskReturn implements Callable<Integer> {
             this.valueBytes = valueBytes;
         }
 
-        List<String> write(String prefix, int number, String value) {
-            return this == DELETE_HASH
-                    ? List.of("HSET", prefix + number / FIELDS, "field" + number, value)
-                    : List.of("SET", prefix + number, value);
+        List<String> write(String key, String value) {
+            if (this != DELETE_HASH) {
+                return List.of("SET", key, value);
+            }
+            List<String> words = new ArrayList<>(List.of("HSET", key));
+            int length = value.length() / FIELDS;
+            for (int field = 0; field < FIELDS; field++) {
+                words.addAll(List.of("field" + field, value.substring(field * length, (field + 1) * length)));
+            }
+            return words;
         }
 
-        List<String> remove(String prefix, int number) {
+        List<String> remove(String key) {
             return switch (this) {
-                case DELETE_SMALL, DELETE_LARGE -> List.of("DEL", prefix + number);
-                case SHORTEN -> List.of("SET", prefix + number, "short");
-                case EXPIRE -> List.of("PEXPIRE", prefix + number, "1000");
-                case DELETE_HASH -> List.of("DEL", prefix + number / FIELDS);
+                case DELETE_SMALL, DELETE_LARGE, DELETE_HASH -> List.of("DEL", key);
+                case SHORTEN -> List.of("SET", key, "short");
+                case EXPIRE -> List.of("PEXPIRE", key, "1000");
             };
         }
     }
@@ -143,8 +149,8 @@ public final class DiskReturn implements Callable<Integer> {
                         count,
                         PIPELINE_BYTES / removal.valueBytes,
                         number -> removes
-                                ? removal.remove(prefix, number)
-                                : removal.write(prefix, number, randomText(removal.valueBytes)));
+                                ? removal.remove(prefix + number)
+                                : removal.write(prefix + number, randomText(removal.valueBytes)));
             }
         }
     }
@@ -155,11 +161,28 @@ public final class DiskReturn implements Callable<Integer> {
             List<List<String>> pipeline = IntStream.range(first, Math.min(count, first + depth))
                     .mapToObj(command)
                     .toList();
-            client.sendAll(pipeline);
-            for (int i = 0; i < pipeline.size(); i++) {
-                var _ = client.receive();
+            for (int attempt = 1; !pipeline.isEmpty(); attempt++) {
+                pipeline = sendOnce(client, pipeline, attempt < ATTEMPTS_MAX);
             }
         }
+    }
+
+    /// Returns the commands that have failed, which a busy machine may cause. All of them can be retried.
+    private static List<List<String>> sendOnce(RespClient client, List<List<String>> pipeline, boolean mayFail)
+            throws IOException {
+        List<List<String>> failed = new ArrayList<>();
+        client.sendAll(pipeline);
+        for (List<String> command : pipeline) {
+            try {
+                var _ = client.receive();
+            } catch (RespClient.RefusedException error) {
+                if (!mayFail) {
+                    throw error;
+                }
+                failed.add(command);
+            }
+        }
+        return failed;
     }
 
     private String randomText(int length) {

@@ -157,6 +157,11 @@ public final class JournalStore {
         }
     }
 
+    /// Returns an estimate of the stored size of all journals.
+    public long estimatedBytes() {
+        return dataDirectory.database().estimatedBytes(Family.JOURNAL);
+    }
+
     /// Deletes the events up to `toSequence`, inclusive.
     public CompletableFuture<Void> deleteTo(String persistenceId, long toSequence) {
         return highestSequence(persistenceId).thenCompose(highest -> {

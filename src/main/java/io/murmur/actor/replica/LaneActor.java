@@ -1,5 +1,7 @@
 package io.murmur.actor.replica;
 
+import org.jspecify.annotations.Nullable;
+import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import io.murmur.actor.Inbox;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
@@ -137,6 +139,10 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// The operations that coordinators have looked up. It covers the whole process, so it survives a lane restart.
     private final OperationWindow lookedUpOperations;
 
+    private final JournalTrim trim;
+    /// The batch after which [JournalTrim] wants a snapshot.
+    private @Nullable LaneBatch snapshotBatch;
+
     private boolean isStarted;
     private boolean ticksSlowly;
 
@@ -163,6 +169,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         this.inbox = inbox;
         this.lookedUpOperations = new OperationWindow(dependencies.limits().windowSize());
         this.timers = timers;
+        this.trim = new JournalTrim(dependencies.dataDirectory(), persistenceId().id(), dependencies.clock().now());
         this.capacity = new LaneCapacity(dependencies, lane);
         this.outputs = new LaneOutputs(dependencies, capacity::onEvicted);
         this.tables = new LaneTables(dependencies);
@@ -188,7 +195,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             case JournalReplayed _ -> start(state);
             case TickDue _ -> {
                 tick();
-                yield Effect().none();
+                yield snapshotIfDue();
             }
         };
     }
@@ -198,6 +205,21 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
         // A full inbox wakes the lane anyway.
         boolean _ = inbox.offer(new WorkLeft());
+    }
+
+    /// Pekko takes a snapshot only after an event, so this persists one that changes no state.
+    private Effect<LaneBatch, LaneState> snapshotIfDue() {
+        if (!isStarted || lane.partitions().isEmpty() || !trim.tick(dependencies.clock().now())) {
+            return Effect().none();
+        }
+        var unchanged = new ReplicaEvent.Voted(lane.partitions().getFirst());
+        snapshotBatch = new LaneBatch(List.of(new Recorded(unchanged, null, true)), false);
+        return Effect().persist(snapshotBatch);
+    }
+
+    @Override
+    public boolean shouldSnapshot(LaneState state, LaneBatch batch, long sequence) {
+        return batch.equals(snapshotBatch);
     }
 
     /// Ends a batch. The lane is woken again if it has requests or work of its own.
@@ -300,6 +322,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         }
         LaneBatch batch = new LaneBatch(decision.events(), capacity.storesValueBytes());
         long handedOverNanos = dependencies.clock().nanos();
+        trim.addEvents(decision.events().size());
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.onBatchDurable(batch, state);
@@ -327,6 +350,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 .onSignal(RecoveryCompleted.instance(), _ -> {
                     isStarted = false;
                     context.getSelf().tell(new JournalReplayed());
+                })
+                .onSignal(SnapshotCompleted.class, (_, completed) -> {
+                    var _ = trim.onSnapshot(completed.metadata().sequenceNr());
                 })
                 .build();
     }
