@@ -1,7 +1,5 @@
 package io.murmur.actor.replica;
 
-import org.jspecify.annotations.Nullable;
-import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import io.murmur.actor.Inbox;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
@@ -30,6 +28,7 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.apache.pekko.persistence.typed.PersistenceId;
 import org.apache.pekko.persistence.typed.RecoveryCompleted;
 import org.apache.pekko.persistence.typed.SnapshotAdapter;
+import org.apache.pekko.persistence.typed.SnapshotCompleted;
 import org.apache.pekko.persistence.typed.javadsl.CommandHandler;
 import org.apache.pekko.persistence.typed.javadsl.Effect;
 import org.apache.pekko.persistence.typed.javadsl.EffectBuilder;
@@ -37,6 +36,7 @@ import org.apache.pekko.persistence.typed.javadsl.EventHandler;
 import org.apache.pekko.persistence.typed.javadsl.EventSourcedBehavior;
 import org.apache.pekko.persistence.typed.javadsl.RetentionCriteria;
 import org.apache.pekko.persistence.typed.javadsl.SignalHandler;
+import org.jspecify.annotations.Nullable;
 
 /// A lane: the persistent actor that applies all changes to some of this node's leaderless partitions. It receives
 /// change requests from coordinators and background jobs, decides them in batches, and writes each batch to its
@@ -169,7 +169,10 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         this.inbox = inbox;
         this.lookedUpOperations = new OperationWindow(dependencies.limits().windowSize());
         this.timers = timers;
-        this.trim = new JournalTrim(dependencies.dataDirectory(), persistenceId().id(), dependencies.clock().now());
+        this.trim = new JournalTrim(
+                dependencies.dataDirectory(),
+                persistenceId().id(),
+                dependencies.clock().now());
         this.capacity = new LaneCapacity(dependencies, lane);
         this.outputs = new LaneOutputs(dependencies, capacity::onEvicted);
         this.tables = new LaneTables(dependencies);
@@ -209,7 +212,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
     /// Pekko takes a snapshot only after an event, so this persists one that changes no state.
     private Effect<LaneBatch, LaneState> snapshotIfDue() {
-        if (!isStarted || lane.partitions().isEmpty() || !trim.tick(dependencies.clock().now())) {
+        if (!isStarted
+                || lane.partitions().isEmpty()
+                || !trim.tick(dependencies.clock().now())) {
             return Effect().none();
         }
         var unchanged = new ReplicaEvent.Voted(lane.partitions().getFirst());
