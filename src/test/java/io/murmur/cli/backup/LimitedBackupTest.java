@@ -26,7 +26,7 @@ import org.junit.jupiter.api.io.TempDir;
 import picocli.CommandLine;
 
 /// Tests backups that leave out namespaces, and restores into limits that `murmur plan` has set on a real node.
-@Timeout(300)
+@Timeout(120)
 final class LimitedBackupTest {
 
     @TempDir
@@ -82,9 +82,10 @@ final class LimitedBackupTest {
 
     private void failsAtALimitThatRefuses(TargetSession client) throws Exception {
         client.sendOrThrow(0, "SET", "large", "x".repeat(200_000));
+        client.sendOrThrow(0, "DEL", "kept");
         plan("database", "0", "size-max=64KiB");
         plan("commit");
-        var probe = List.of(new TargetCommand(0, Resp.request("SET", "kept", "value")));
+        var probe = List.of(new TargetCommand(0, Resp.request("APPEND", "large", "x")));
         while (!Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM")) {
             Pause.millis(20);
         }
@@ -109,7 +110,7 @@ final class LimitedBackupTest {
     }
 
     private String restore(int exitCode, String... options) {
-        return runAtNode(new RestoreCommand(Map.of(), false), exitCode, target(), options);
+        return runAtNode(new RestoreCommand(Map.of(), false), exitCode, "--from=" + target(), options);
     }
 
     private String backUp(int exitCode, String... options) {
