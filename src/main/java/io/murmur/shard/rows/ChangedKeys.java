@@ -12,6 +12,9 @@ import java.util.function.LongPredicate;
 /// Blocks come from a pool and return to it, because they live long enough to reach the old generation of the heap.
 final class ChangedKeys {
 
+    /// The number of deletions that a listing may have to step over for each row that it finds.
+    private static final int DELETIONS_PER_ROW = 2;
+
     private final ArrayDeque<long[]> pool;
     /// In each block, orders and addresses alternate.
     private long[][] blocks = new long[1][];
@@ -20,6 +23,8 @@ final class ChangedKeys {
     /// The lowest order that belongs into each block.
     private long[] lowestOrders = {Long.MIN_VALUE};
     private int blockCount = 1;
+    /// The deletions, less those that the changed rows make up for.
+    private int deletionBalance;
 
     /// @param pool unused blocks for [SortedPairs#BLOCK_PAIRS] pairs
     ChangedKeys(ArrayDeque<long[]> pool) {
@@ -51,6 +56,19 @@ final class ChangedKeys {
             }
         }
         return RowCache.NONE;
+    }
+
+    /// Records a change, and returns by how much it raises the number of deletions that no changed row makes up for.
+    ///
+    /// @param isFirst whether the key has had no pair
+    int weighChange(boolean isDeletion, boolean isFirst) {
+        int before = Math.max(0, deletionBalance);
+        if (isDeletion) {
+            deletionBalance += isFirst ? 1 : 1 + DELETIONS_PER_ROW;
+        } else if (isFirst) {
+            deletionBalance -= DELETIONS_PER_ROW;
+        }
+        return Math.max(0, deletionBalance) - before;
     }
 
     /// Changes the address of an existing pair.

@@ -65,9 +65,11 @@ final class ChangedRows implements StoredRows.ChangeSource {
         if (!cache.overwrite(address, key, row)) {
             long listedAddress = isUnchanged ? RowCache.NONE : search(key);
             address = putNewEntry(key, row, address, isHot);
-            list(key, listedAddress, address);
+            list(key, listedAddress, address, row == null);
         } else if (isUnchanged) {
-            list(key, RowCache.NONE, address);
+            list(key, RowCache.NONE, address, row == null);
+        } else if (row == null) {
+            cache.countUnmatchedDeletions(keysOf(key).weighChange(true, false));
         }
         if (row == null) {
             return;
@@ -92,8 +94,9 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// Records the address of a key's change.
     ///
     /// @param oldAddress the result of [#search] for the key
-    private void list(Key key, long oldAddress, long address) {
-        ChangedKeys keys = databases.computeIfAbsent(key.database(), _ -> cache.newChangedKeys());
+    private void list(Key key, long oldAddress, long address, boolean isDeletion) {
+        ChangedKeys keys = keysOf(key);
+        cache.countUnmatchedDeletions(keys.weighChange(isDeletion, oldAddress == RowCache.NONE));
         if (oldAddress == RowCache.NONE) {
             cache.countPair();
             keys.add(orderOf(key), address);
@@ -104,6 +107,10 @@ final class ChangedRows implements StoredRows.ChangeSource {
             // Drop the old row, but keep its key for the pair in `expiries`.
             heapRows.set((int) ~oldAddress, new HeapRow(key, null));
         }
+    }
+
+    private ChangedKeys keysOf(Key key) {
+        return databases.computeIfAbsent(key.database(), _ -> cache.newChangedKeys());
     }
 
     /// Returns the address of a key's change, or [RowCache#NONE] if the key has not changed.

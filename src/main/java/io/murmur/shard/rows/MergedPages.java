@@ -6,6 +6,7 @@ import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,26 +28,42 @@ final class MergedPages {
         // If all rows of a page were deleted recently, continue with the next page.
         while (wanted != null && page.isEmpty()) {
             List<KeyedRow> stored = storedRows.apply(wanted);
-            TreeMap<Key, @Nullable Row> rows = new TreeMap<>();
-            stored.forEach(entry -> rows.put(entry.key(), entry.row()));
+            TreeMap<Key, @Nullable Row> changes = new TreeMap<>();
             Key storedEnd = stored.isEmpty() ? null : stored.getLast().key();
-            Key end = newer.copyPage(wanted, older.copyPage(wanted, storedEnd, rows), rows);
-            page = firstRows(end == null ? rows : rows.headMap(end, true), first.limit());
+            Key end = newer.copyPage(wanted, older.copyPage(wanted, storedEnd, changes), changes);
+            page = merge(stored, changes, end, first.limit());
             wanted = end == null ? null : wanted.startingAfter(end);
         }
         return page;
     }
 
-    private static List<KeyedRow> firstRows(Map<Key, @Nullable Row> rows, int limit) {
-        List<KeyedRow> page = new ArrayList<>();
+    /// Returns the first rows of two sorted sources, of which `changes` overrides `stored`.
+    ///
+    /// @param end the last key up to which both sources are complete, or null if they are complete
+    private static List<KeyedRow> merge(
+            List<KeyedRow> stored, Map<Key, @Nullable Row> changes, @Nullable Key end, int limit) {
+        List<KeyedRow> page = new ArrayList<>(stored.size());
+        Iterator<Map.Entry<Key, @Nullable Row>> laterChanges =
+                changes.entrySet().iterator();
+        Map.Entry<Key, @Nullable Row> change = laterChanges.hasNext() ? laterChanges.next() : null;
+        int next = 0;
         long bytes = 0;
-        for (Map.Entry<Key, @Nullable Row> entry : rows.entrySet()) {
-            Row row = entry.getValue();
-            if (page.size() == limit || bytes >= Rows.PAGE_BYTES) {
+        while (page.size() < limit && bytes < Rows.PAGE_BYTES && (change != null || next < stored.size())) {
+            KeyedRow found;
+            if (change == null
+                    || (next < stored.size() && stored.get(next).key().compareTo(change.getKey()) < 0)) {
+                found = stored.get(next++);
+            } else {
+                next += next < stored.size() && stored.get(next).key().equals(change.getKey()) ? 1 : 0;
+                Row row = change.getValue();
+                found = row == null ? null : new KeyedRow(change.getKey(), row);
+                change = laterChanges.hasNext() ? laterChanges.next() : null;
+            }
+            if (found != null && end != null && found.key().compareTo(end) > 0) {
                 break;
-            } else if (row != null) {
-                page.add(new KeyedRow(entry.getKey(), row));
-                bytes += row.item().weight();
+            } else if (found != null) {
+                page.add(found);
+                bytes += found.row().item().weight();
             }
         }
         return page;

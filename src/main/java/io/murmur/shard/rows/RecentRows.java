@@ -136,6 +136,15 @@ public final class RecentRows implements Rows {
 
     @Override
     public @Nullable Row findInMemory(Key key) {
+        return findInMemory(key, true);
+    }
+
+    @Override
+    public @Nullable Row findReplaced(Key key) {
+        return findInMemory(key, false);
+    }
+
+    private @Nullable Row findInMemory(Key key, boolean caches) {
         long address = cache.search(owner, key);
         if (address != RowCache.NONE) {
             return cache.use(address);
@@ -148,7 +157,9 @@ public final class RecentRows implements Rows {
             throw new RowOnDisk(WantedRows.of(key));
         }
         Row row = stored.find(group, key);
-        cache.add(owner, key, row);
+        if (caches) {
+            cache.add(owner, key, row);
+        }
         return row;
     }
 

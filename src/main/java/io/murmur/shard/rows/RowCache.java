@@ -48,7 +48,8 @@ public final class RowCache implements AutoCloseable {
     private static final long OVERFLOW_BYTES_MAX = 8 << 20;
     /// The approximate memory of the objects of a dirty row in the heap.
     private static final int HEAP_ROW_BYTES = 128;
-    /// The number of deletions at which a checkpoint is needed. Listings have to step over them.
+    /// The number of deletions at which a checkpoint is needed. Listings have to step over them. Deletions among
+    /// many new rows do not count, or a full cache would write small checkpoints all the time.
     private static final int DELETIONS_MAX = 10_000;
     /// The limit for the rows that readers have read, and that wait in the heap until the shard's thread caches them.
     private static final long INCOMING_BYTES_MAX = 4 << 20;
@@ -67,6 +68,8 @@ public final class RowCache implements AutoCloseable {
         private long coldBytes;
         private long heapBytes;
         private int deletions;
+        /// See [ChangedKeys#weighChange].
+        private int unmatchedDeletions;
     }
 
     private final Chunks chunks;
@@ -314,13 +317,18 @@ public final class RowCache implements AutoCloseable {
         changed.bytes += SortedPairs.PAIR_BYTES;
     }
 
+    /// Counts the result of [ChangedKeys#weighChange].
+    void countUnmatchedDeletions(int count) {
+        changed.unmatchedDeletions += count;
+    }
+
     // Checkpoints and backups.
 
     /// Returns whether so many rows are dirty that a checkpoint should begin.
     public boolean needsCheckpoint() {
         return changed.bytes > dirtyBytesMax
                 || changed.heapBytes > HEAP_BYTES_MAX
-                || changed.deletions > DELETIONS_MAX
+                || Math.min(changed.deletions, changed.unmatchedDeletions) > DELETIONS_MAX
                 || (changed.reopenedChunks > 0 && changed.heldChunks.size() > chunks.countMax() * 2 / 3)
                 || areNewRowsDisplacingHotOnes();
     }

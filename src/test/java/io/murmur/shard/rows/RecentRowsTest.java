@@ -7,16 +7,22 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.capacity.Usage;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Checkpoint;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.Request;
 import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -440,5 +446,52 @@ final class RecentRowsTest {
         fresh.put(KEY, ending(500, 2));
         fresh.onLoaded(read);
         return Objects.requireNonNull(fresh.findInMemory(KEY));
+    }
+
+    /// A full cache deletes a row for each one that it writes. New rows in another database do not help a listing.
+    @Test
+    void deletionsNeedACheckpointOnlyIfFewRowsOfTheirDatabaseAreNew() {
+        try (RowCache large = new RowCache(48 << 20)) {
+            RecentRows changes = new RecentRows(GROUP, stored, large, Safeguards.ALL);
+            for (int i = 0; i < 11_000; i++) {
+                changes.put(Key.of("new" + i), ending(Item.NEVER, 2));
+                changes.remove(Key.of("old" + i));
+            }
+            assertFalse(large.needsCheckpoint());
+            for (int i = 0; i < 11_000; i++) {
+                changes.remove(Key.inDatabase(1, Key.of("old" + i).bytes()));
+            }
+            assertTrue(large.needsCheckpoint());
+        }
+    }
+
+    /// A sample of the rows would either miss the large collection or multiply it.
+    @Test
+    void estimatesTheBytesOfOneLargeCollectionAmongManySmallKeys() throws IOException {
+        Workspace workspace = new Workspace(
+                _ -> null,
+                0,
+                new CommandEnvironment() {
+                    @Override
+                    public boolean hasSizeLimits() {
+                        return true;
+                    }
+                },
+                () -> 0,
+                Long.MAX_VALUE);
+        Engine engine = new Engine(1 << 20);
+        for (int i = 0; i < 200; i++) {
+            var _ = engine.run(Request.of("RPUSH", "queue", "v".repeat(2_000)), workspace, Client.forDatabase(0));
+        }
+        for (int i = 0; i < 20_000; i++) {
+            workspace.put(Key.of("k" + (10_000 + i)), Item.text(new byte[14]));
+        }
+        workspace.changes().forEach((key, item) -> rows.put(key, new Row(item, 2)));
+        settle();
+        Usage usage = stored.estimate(GROUP, 2_000, Long.MAX_VALUE, (key, item) -> item.size(key))
+                .databases()
+                .get(0);
+        assertEquals(20_002.0, (double) usage.keys(), 1_500);
+        assertEquals(800_000.0, (double) usage.bytes(), 40_000);
     }
 }

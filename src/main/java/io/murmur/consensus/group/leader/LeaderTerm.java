@@ -1187,7 +1187,13 @@ public final class LeaderTerm {
 
         /// Returns the item that a change of the command replaces. Unlike [#find], this does not count as a read.
         private @Nullable Item replacedItemOf(Key key) {
-            return firstKey != null && firstKey.equals(key) ? firstItem : newestItemOf(key);
+            if (firstKey != null && firstKey.equals(key)) {
+                return firstItem;
+            } else if (readsDisk || uncommittedItems.containsKey(key)) {
+                return readNewestItem(key);
+            }
+            Row row = rows.findReplaced(key);
+            return row == null ? null : row.item();
         }
 
         private @Nullable Item newestItemOf(Key key) {

@@ -24,6 +24,11 @@ public interface Rows {
     @Nullable
     Row findInMemory(Key key);
 
+    /// Like [#findInMemory], for a row that is about to be replaced and is therefore not worth caching.
+    default @Nullable Row findReplaced(Key key) {
+        return findInMemory(key);
+    }
+
     /// Returns the row of a key if it is cached or has changed recently, and otherwise null. Never reads the disk,
     /// not even a fast one.
     @Nullable
