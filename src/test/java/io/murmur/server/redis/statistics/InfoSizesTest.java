@@ -106,7 +106,7 @@ final class InfoSizesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"default", "cache"})
+    @ValueSource(strings = {"default", "cache", "raft", "paxos"})
     void countsLookupsByNamespaceAndDatabase(String namespace) throws IOException {
         try (RaftServer server = open(PROTOCOLS);
                 RawClient client = server.connect()) {
@@ -118,6 +118,23 @@ final class InfoSizesTest {
             assertLookups(client, "namespace_" + namespace, 1, 2);
             assertLookups(client, "database_0", 1, 0);
             assertLookups(client, "database_5", 0, 2);
+        }
+    }
+
+    @Test
+    void countsLookupsOfATransactionInTheirDatabases() throws IOException {
+        try (RaftServer server = open(PROTOCOLS);
+                RawClient client = server.connect()) {
+            client.ask("SET", "raft:a", "1");
+            for (String command :
+                    "MULTI,SELECT 1,GET raft:a,SELECT 0,GET raft:a,SELECT 2,GET raft:a,SELECT 1,GET raft:b,EXEC"
+                            .split(",", -1)) {
+                client.ask(command.split(" ", -1));
+            }
+            assertLookups(client, "database_0", 1, 0);
+            assertLookups(client, "database_1", 0, 2);
+            assertLookups(client, "database_2", 0, 1);
+            assertEquals("3", field(client, "keyspace_misses"));
         }
     }
 
