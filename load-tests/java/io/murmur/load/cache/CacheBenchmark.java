@@ -54,7 +54,7 @@ public final class CacheBenchmark implements Callable<Integer> {
     @Option(
             names = "--size-max",
             description = "Limit in MiB of the cache whose writes are timed (default: ${DEFAULT-VALUE}).")
-    private int limitMib = 16;
+    private int limitMib = 32;
 
     @Option(
             names = "--warm-up",
