@@ -225,7 +225,7 @@ public final class NodeCapacities implements Capacities {
     }
 
     /// Lets each table of uses follow the number of its keys. If the memory does not suffice for all, the largest
-    /// tables are halved.
+    /// tables are halved. Tables of the minimum size do not count, because most databases are empty.
     private void fitUseTables(List<Entry> entries) {
         int[] wanted = new int[entries.size() * Key.DATABASES];
         long total = 0;
@@ -234,18 +234,16 @@ public final class NodeCapacities implements Capacities {
             int database = index % Key.DATABASES;
             wanted[index] = accounts.uses()
                     .entriesWanted(database, accounts.account(database).ownKeys());
-            total += wanted[index];
+            total += wanted[index] > UseTable.ENTRIES_MIN ? wanted[index] : 0;
         }
         while (total > useEntriesMax) {
             int largest = 0;
             for (int index = 1; index < wanted.length; index++) {
                 largest = wanted[index] > wanted[largest] ? index : largest;
             }
-            if (wanted[largest] <= UseTable.ENTRIES_MIN) {
-                break;
-            }
-            wanted[largest] /= 2;
             total -= wanted[largest];
+            wanted[largest] /= 2;
+            total += wanted[largest] > UseTable.ENTRIES_MIN ? wanted[largest] : 0;
         }
         for (int index = 0; index < wanted.length; index++) {
             entries.get(index / Key.DATABASES).accounts().uses().fit(index % Key.DATABASES, wanted[index]);
