@@ -35,7 +35,7 @@ public final class CapacityHost {
     private static final int LEADERLESS_GENERATION = -1;
 
     private final long startNanos = System.nanoTime();
-    private final Inbox<CapacityActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY);
+    private final Inbox<CapacityActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY, CapacityActor.Command::readBytes);
     private final long boot;
     private final Partitions partitions;
     private final NodeCapacities capacities;

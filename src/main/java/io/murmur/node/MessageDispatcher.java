@@ -54,6 +54,7 @@ record MessageDispatcher(
 
     private static final long NANOS_PER_MICRO = 1_000;
     private static final long LANE_QUEUE_BYTES_MAX = 16L << 20;
+    private static final long QUEUED_READ_BYTES_MAX = 4L << 20;
     private static final long DROPPABLE_BYTES_MIN = 4 * 1024;
 
     MessageDispatcher {
@@ -82,7 +83,10 @@ record MessageDispatcher(
             case SyncMessage received -> background.offer(new BackgroundActor.Command.SyncReceived(from, received));
             case GossipMessage received -> gossip.offer(new GossipActor.Command.GossipReceived(from, received));
             case UserMessage received -> users.offer(new UserActor.Command.MessageReceived(from, received));
-            case CapacityFrame(var content) -> capacity.offer(new CapacityActor.Command.MessageReceived(from, content));
+            case CapacityFrame(var content) ->
+                // The senders resend sizes, and lost reads only make keys look older.
+                capacity.bytes() > QUEUED_READ_BYTES_MAX
+                        || capacity.offer(new CapacityActor.Command.MessageReceived(from, content));
             case ReplicaReply reply
             when Coordinators.isForBackgroundActor(reply.correlation()) ->
                 background.offer(new BackgroundActor.Command.ReplyReceived(from, reply));

@@ -72,10 +72,10 @@ class UseTableTest {
         nodes.run(500);
         assertEquals(1 << 17, cache.uses().entryCount(0));
         cache.report(0, 0, new Usage(50_000_000, 1));
+        nodes.run(500);
+        assertEquals(1 << 19, cache.uses().entryCount(0));
         cache.report(0, 1, new Usage(50_000, 1));
         nodes.run(500);
-        assertTrue(
-                IntStream.range(0, Key.DATABASES).map(cache.uses()::entryCount).sum() <= 1 << 19);
         assertEquals(1 << 18, cache.uses().entryCount(0));
         assertEquals(1 << 17, cache.uses().entryCount(1));
         nodes.configure(TestNodes.limits(SizeLimit.NONE, SizeLimit.NONE, SizeLimit.NONE));

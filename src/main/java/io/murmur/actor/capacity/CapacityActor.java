@@ -34,6 +34,13 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
 
         /// Messages are waiting in the inbox.
         record Drain() implements Command {}
+
+        /// Returns the size of the reads in this command, which are the only large messages that come often.
+        default long readBytes() {
+            return this instanceof MessageReceived(_, CapacityMessage.Reads reads)
+                    ? reads.uses().length()
+                    : 0;
+        }
     }
 
     private record TickDue() implements Command {}
