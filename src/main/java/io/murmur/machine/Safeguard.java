@@ -151,6 +151,11 @@ public enum Safeguard {
     /// A value that has ended only because of a sibling event is explicitly deleted before it is purged. Otherwise
     /// the value could outlive that event on a replica that receives both again. Protects: deletes stay deleted.
     DELETE_BEFORE_PURGE,
+    /// A lane evicts a key only if it still has the object that was examined. Protects: writes to a full cache.
+    EVICT_ONLY_EXAMINED_OBJECT,
+    /// The delete of an eviction gets an earlier timestamp than the evicted value. Protects: writes to a full cache
+    /// under last-writer-wins.
+    EVICTION_HIDES_NO_NEWER_WRITE,
     /// After a recovery, each data directory that is being filled waits until it has the data of all remaining
     /// directories. Protects: quorum reads.
     RECOVER_FROM_ALL,

@@ -292,6 +292,8 @@ class ActiveReplicationSimulationTest {
                     PURGE_VOTE_WITHOUT_GAPS,
                     PURGE_VOTE_IS_SYNCED,
                     DELETE_BEFORE_PURGE,
+                    EVICT_ONLY_EXAMINED_OBJECT,
+                    EVICTION_HIDES_NO_NEWER_WRITE,
                     ADD_ONCE,
                     REDO_INCREMENT_OF_ENDED_KEY,
                     NEWEST_REPORT_WINS,

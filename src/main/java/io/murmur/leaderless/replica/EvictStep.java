@@ -17,6 +17,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
@@ -30,6 +31,7 @@ final class EvictStep {
     private final NamespaceSource namespaces;
     private final ClusterState cluster;
     private final ReplicaLimits limits;
+    private final Safeguards safeguards;
     private final ObjectMerge objectMerge;
 
     EvictStep(
@@ -42,12 +44,14 @@ final class EvictStep {
         this.namespaces = namespaces;
         this.cluster = cluster;
         this.limits = limits;
+        this.safeguards = safeguards;
         this.objectMerge = new ObjectMerge(safeguards);
     }
 
     void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Evict request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        boolean isExamined = ObjectDigest.contentOf(current) == request.digest();
+        boolean isExamined = ObjectDigest.contentOf(current) == request.digest()
+                || !safeguards.has(Safeguard.EVICT_ONLY_EXAMINED_OBJECT);
         if (!current.isAlive() || !isExamined) {
             return;
         }
@@ -74,13 +78,16 @@ final class EvictStep {
                         : new ReplicaNotice.KeyExpired(request.key()));
     }
 
-    /// Returns the timestamp of the delete, which matters under last-writer-wins. It is just below that of the evicted
-    /// value. So the delete loses to every write that would have won against the value, whatever decides a tie. An
-    /// older concurrent write, which the value would have hidden, stays hidden.
+    /// Returns the timestamp of the delete, which matters under last-writer-wins. It is just below that of the
+    /// evicted value. So the delete loses to every write that would have won against the value, whatever decides a
+    /// tie. An older concurrent write, which the value would have hidden, stays hidden.
     ///
-    /// Expiry events and the parts of data types do not compete with values, so their timestamps do not count. If the
-    /// value's timestamp is far ahead, later writes may have lower ones, and the delete must lose to all of them.
+    /// Expiry events and the parts of data types do not compete with values, so their timestamps do not count. If
+    /// the value's timestamp is far ahead, later writes may have lower ones, and the delete must lose to them all.
     private long timestampOf(StoredObject evicted, Now now) {
+        if (!safeguards.has(Safeguard.EVICTION_HIDES_NO_NEWER_WRITE)) {
+            return HybridTime.atMillis(now.ownMillis());
+        }
         long latest = 0;
         for (Sibling sibling : evicted.siblings()) {
             if (!sibling.isExpiry() && sibling.part() == null) {

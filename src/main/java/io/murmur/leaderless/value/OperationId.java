@@ -1,8 +1,8 @@
 package io.murmur.leaderless.value;
 
-import io.murmur.leaderless.version.ActorId;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.version.ActorId;
 import java.util.HexFormat;
 
 /// Identifies one operation of one client, so that a retry can be recognised.
@@ -20,8 +20,8 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
         return wallMillis << COUNTER_BITS;
     }
 
-    /// Returns the id that all evictions of a writer share. Nothing retries an eviction, and distinct ids would displace
-    /// those of clients from the replicas' windows.
+    /// Returns the id that all evictions of a writer share. Nothing retries an eviction, and distinct ids would
+    /// displace those of clients from the replicas' windows.
     public static OperationId ofEvictions(ActorId writer) {
         return new OperationId(writer.incarnation(), 0);
     }
