@@ -40,6 +40,7 @@ final class ChurnDrill {
     private static final int QUEUE_SECONDS = 120;
     private static final int JOBS_WITHOUT_LEADER = 10;
     private static final long SAMPLE_MILLIS = 500;
+    private static final long PLAN_POLL_MILLIS = 5_000;
 
     /// The share of the limit by which the reported size may differ from a scan.
     private static final double COUNT_TOLERANCE = 0.03;
@@ -145,16 +146,29 @@ final class ChurnDrill {
         cluster.start(List.of(JOINING));
         admin.succeed(observer, "plan", "join");
         admin.succeed(observer, "plan", "commit", "--no-watch");
-        admin.await("the plan ends", () -> {
-            Pause.millis(SAMPLE_MILLIS);
-            return admin.plan(observer).running() == null;
-        });
+        awaitPlan(observer);
         PlanDocument ended = admin.plan(observer);
         if (!ended.succeeded()) {
             throw new IOException("the join has failed: " + ended.outcome());
         }
         writers.connectTo(cluster.addresses(ALL));
         begin("four nodes");
+    }
+
+    private void awaitPlan(int observer) throws IOException {
+        try {
+            admin.await("the plan ends", () -> {
+                Pause.millis(PLAN_POLL_MILLIS);
+                PlanDocument.Progress running = admin.plan(observer).running();
+                if (running != null) {
+                    progress.accept(running.movesLeft() + " of " + running.moves() + " moves are left");
+                }
+                return running == null;
+            });
+        } catch (IOException failed) {
+            throw new IOException(
+                    failed.getMessage() + "\n" + admin.command(observer, "plan").output(), failed);
+        }
     }
 
     private void begin(String next) {
