@@ -25,6 +25,10 @@ final class WriteWindow {
 
     private static final long WAIT_NANOS_MAX = WAIT_SECONDS_MAX * 1_000_000_000L;
 
+    /// How long the window may stay full before it stops counting the writes in flight. They may be stuck at a
+    /// partition without a leader, or behind a client that reads no replies, and must not hold up all others.
+    static final long STALL_NANOS = 250_000_000;
+
     private final NamespaceCapacity capacity;
     private final int database;
     private final LongSupplier nanoClock;
@@ -33,6 +37,12 @@ final class WriteWindow {
     private final SequencedSet<Ticket> waiting = new LinkedHashSet<>();
     private long bytesInFlight;
     private boolean isPolling;
+
+    /// The number of stalls. `bytesInFlight` counts only the writes that have entered since the last one.
+    private long generation;
+
+    /// The time since which no waiting write has started.
+    private long stalledSinceNanos;
 
     WriteWindow(NamespaceCapacity capacity, int database, LongSupplier nanoClock) {
         this.capacity = capacity;
@@ -48,6 +58,7 @@ final class WriteWindow {
     final class Ticket {
         private final long bytes;
         private boolean isInFlight;
+        private long enteredGeneration;
         private long deadlineNanos;
         private @Nullable Consumer<Boolean> onTurn;
 
@@ -67,6 +78,7 @@ final class WriteWindow {
 
         private void enter() {
             isInFlight = true;
+            enteredGeneration = generation;
             bytesInFlight += bytes;
         }
 
@@ -78,7 +90,9 @@ final class WriteWindow {
         void await(Consumer<Runnable> timer, Consumer<Boolean> receiver) {
             synchronized (WriteWindow.this) {
                 onTurn = receiver;
-                deadlineNanos = nanoClock.getAsLong() + WAIT_NANOS_MAX;
+                long nowNanos = nanoClock.getAsLong();
+                deadlineNanos = nowNanos + WAIT_NANOS_MAX;
+                stalledSinceNanos = waiting.isEmpty() ? nowNanos : stalledSinceNanos;
                 waiting.add(this);
                 if (!isPolling) {
                     isPolling = true;
@@ -99,7 +113,7 @@ final class WriteWindow {
             synchronized (WriteWindow.this) {
                 if (isInFlight) {
                     isInFlight = false;
-                    bytesInFlight -= bytes;
+                    bytesInFlight -= enteredGeneration == generation ? bytes : 0;
                     admitWaiting();
                 } else {
                     waiting.remove(this);
@@ -116,6 +130,7 @@ final class WriteWindow {
     private void admitWaiting() {
         while (!waiting.isEmpty() && isOpen()) {
             Ticket ticket = waiting.getFirst();
+            stalledSinceNanos = nanoClock.getAsLong();
             ticket.enter();
             ticket.endWait();
         }
@@ -123,8 +138,12 @@ final class WriteWindow {
 
     /// Checks whether eviction has caught up. One timer serves all waiting writes.
     private synchronized void poll(Consumer<Runnable> timer) {
-        admitWaiting();
         long nowNanos = nanoClock.getAsLong();
+        if (!waiting.isEmpty() && nowNanos - stalledSinceNanos >= STALL_NANOS) {
+            generation++;
+            bytesInFlight = 0;
+        }
+        admitWaiting();
         while (!waiting.isEmpty() && nowNanos - waiting.getFirst().deadlineNanos >= 0) {
             waiting.getFirst().endWait();
         }

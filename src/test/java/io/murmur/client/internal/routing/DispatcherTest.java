@@ -155,6 +155,13 @@ final class DispatcherTest {
     }
 
     @Test
+    void scriptThatASizeLimitHasRefusedIsNotExecuted() {
+        nodes.answer(nodes.submit("EVAL", "...", 1, "key"), Reply.error("OOM command not allowed"));
+
+        assertEquals(Outcome.Kind.NOT_EXECUTED, outcome().kind());
+    }
+
+    @Test
     void readFailsIfItsSessionWasRefused() {
         var request =
                 new Request(List.of(Command.of("GET", "active:key")), false, Request.ANY_CONNECTION, null, "t", false);

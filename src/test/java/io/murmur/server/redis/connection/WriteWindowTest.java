@@ -58,6 +58,19 @@ final class WriteWindowTest {
     }
 
     @Test
+    void stuckWriteDoesNotHoldUpOthers() {
+        WriteWindow.Ticket stuck = window.newTicket(WriteWindow.BYTES_MIN);
+        assertTrue(stuck.tryEnter());
+        waiting("first", WriteWindow.BYTES_MIN);
+        waiting("second", 1);
+        nanos += WriteWindow.STALL_NANOS;
+        timers.remove().run();
+        stuck.leave();
+        timers.remove().run();
+        assertEquals(List.of("first starts"), turns);
+    }
+
+    @Test
     void eachWaitIsBounded() {
         capacity.setRoom(0, Room.EVICTION_BEHIND);
         waiting("first", 1);
