@@ -6,7 +6,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.stream.LongStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Shows that the simulation also needs the safeguards of purging when keys are purged in batches. [LeaderlessSeeds]
 /// runs most of its seeds with batches.
@@ -14,10 +14,11 @@ class PurgeBatchSimulationTest {
 
     private static final int SEEDS_MAX = 1_000;
 
+    /// The known seed is tried first, which saves time as long as it still detects the fault.
     @ParameterizedTest
-    @EnumSource(names = {"PURGE_NEEDS_ALL", "REFUSE_SEEN_BEFORE"})
-    void detectsDisabledSafeguard(Safeguard off) {
-        assertTrue(LongStream.range(0, SEEDS_MAX)
+    @CsvSource({"PURGE_NEEDS_ALL, 49", "REFUSE_SEEN_BEFORE, 87"})
+    void detectsDisabledSafeguard(Safeguard off, long knownSeed) {
+        assertTrue(LongStream.concat(LongStream.of(knownSeed), LongStream.range(0, SEEDS_MAX))
                 .anyMatch(seed -> !Simulation.runWithPurgeBatches(seed, Safeguards.without(off), false)
                         .violations()
                         .isEmpty()));

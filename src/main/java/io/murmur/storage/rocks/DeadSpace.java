@@ -84,6 +84,10 @@ public final class DeadSpace {
         int inspections = hasFewWrites() ? FEW_WRITES_INSPECTIONS : MANY_WRITES_INSPECTIONS;
         long written = writtenBytes.getAndSet(0);
         isMeasurementDue |= written > 0;
+        // A compaction would keep the rows of a snapshot, and hide them in the bottom level from later measurements.
+        if (!isShortOfSpace && rocks.getLongProperty("rocksdb.num-snapshots") > 0) {
+            return;
+        }
         if (!isMeasurementDue || (written > 0 && !isShortOfSpace && ++skippedInspections < inspections)) {
             return;
         }

@@ -457,11 +457,11 @@ public final class RocksRows implements StoredRows {
         });
     }
 
-    /// Frees dead space, or drops the deletions that slow down scans. The latter waits while rows are being deleted,
-    /// because it would compete with clients, and would have to be repeated.
+    /// Frees dead space, or drops the deletions that slow down scans. The latter waits while rows are being deleted
+    /// or a snapshot holds them, because it would compete with clients, and would have to be repeated.
     @Override
     public boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException {
-        boolean isDeleting = recentDeletions.getAndSet(0) > 0;
+        boolean shouldWait = recentDeletions.getAndSet(0) > 0 || !snapshots.isEmpty();
         if (freeSpace(() -> deadSpace.compact(hasSpaceFor))) {
             return true;
         }
@@ -469,7 +469,7 @@ public final class RocksRows implements StoredRows {
             postponements = 0;
             return false;
         }
-        return (!isDeleting || ++postponements > POSTPONEMENTS_MAX) && reclaim(hasSpaceFor);
+        return (!shouldWait || ++postponements > POSTPONEMENTS_MAX) && reclaim(hasSpaceFor);
     }
 
     @Override

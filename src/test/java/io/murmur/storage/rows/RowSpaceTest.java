@@ -1,5 +1,6 @@
 package io.murmur.storage.rows;
 
+import io.murmur.consensus.group.rows.FrozenRows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -159,6 +160,19 @@ final class RowSpaceTest {
             assertFalse(rows.compactIfDue(_ -> true));
             assertTrue(rows.compactIfDue(_ -> true));
             assertFalse(rows.hasManyDeletions());
+        }
+    }
+
+    @Test
+    void freesSpaceAfterASnapshotIsReleased() throws IOException {
+        try (RocksRows rows = open()) {
+            write(rows, numbered(0, 80, 100_000));
+            FrozenRows.StoredSnapshot snapshot = rows.freeze(GROUP);
+            write(rows, numbered(0, 80, DELETED));
+            assertEquals(0, idle(rows));
+            snapshot.release();
+            idle(rows);
+            assertTrue(rows.fileBytes() < MIB);
         }
     }
 }
