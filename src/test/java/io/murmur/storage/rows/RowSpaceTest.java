@@ -1,12 +1,12 @@
 package io.murmur.storage.rows;
 
-import io.murmur.consensus.group.rows.FrozenRows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
