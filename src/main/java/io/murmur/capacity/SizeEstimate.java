@@ -16,7 +16,7 @@ import java.util.List;
 ///   partition may hold most of the data.
 ///
 /// This node's replicas may be the stale ones, for example after a restart. If their sum differs from that of the
-/// medians for a while, they are *outvoted*, and the medians count instead.
+/// medians for a while, or as soon as they can be compared, they are *outvoted*. The medians then count instead.
 final class SizeEstimate {
 
     private static final Comparator<Usage> BY_BYTES = Comparator.comparingLong(Usage::bytes);
@@ -34,6 +34,7 @@ final class SizeEstimate {
     private final int database;
     private long differsSinceMillis = NEVER;
     private long previousOwnBytes;
+    private int previousComparedCount;
 
     SizeEstimate(NamespaceAccounts namespace, int database) {
         this.namespace = namespace;
@@ -56,10 +57,12 @@ final class SizeEstimate {
         }
         if (isUnused) {
             account.setRemote(Account.Remote.NONE);
+            // The replicas agree that they are empty, so the first writes are no sign of a stale one.
+            previousComparedCount = peers.isEmpty() ? 0 : namespace.partitionCount();
             return;
         }
         Sums sums = sum(peers);
-        Usage usage = isOutvoted(sums.correction.bytes(), account.ownBytes() + sums.others.bytes(), nowMillis)
+        Usage usage = isOutvoted(sums, account.ownBytes(), nowMillis)
                 ? sums.others.plus(sums.correction)
                 : sums.others;
         double weight = (double) sums.otherCount / Math.max(1, sums.ownCount);
@@ -74,6 +77,8 @@ final class SizeEstimate {
         /// The medians minus this node's reports, in the partitions that it holds.
         Usage correction = Usage.NONE;
         int ownCount;
+        /// The number of this node's partitions that have enough reports for a median.
+        int comparedCount;
         int otherCount;
     }
 
@@ -91,6 +96,7 @@ final class SizeEstimate {
                 sums.ownCount++;
                 Usage own = namespace.account(database).ownUsage(partition);
                 votes.add(own);
+                sums.comparedCount += votes.size() < VOTES_MIN ? 0 : 1;
                 Usage agreed = votes.size() < VOTES_MIN ? own : medianOf(votes);
                 sums.correction =
                         sums.correction.plus(new Usage(agreed.keys() - own.keys(), agreed.bytes() - own.bytes()));
@@ -108,9 +114,12 @@ final class SizeEstimate {
         return votes.get((votes.size() - 1) / 2);
     }
 
-    private boolean isOutvoted(long differenceBytes, long totalBytes, long nowMillis) {
-        boolean differs = Math.abs(differenceBytes) > totalBytes * TOLERANCE;
-        differsSinceMillis = differs ? Math.min(differsSinceMillis, nowMillis) : NEVER;
+    private boolean isOutvoted(Sums sums, long ownBytes, long nowMillis) {
+        boolean differs = Math.abs(sums.correction.bytes()) > (ownBytes + sums.others.bytes()) * TOLERANCE;
+        // A replica that has just started or returned has been stale for some time already.
+        long sinceMillis = sums.comparedCount > previousComparedCount ? nowMillis - OUTVOTE_MILLIS : nowMillis;
+        previousComparedCount = sums.comparedCount;
+        differsSinceMillis = differs ? Math.min(differsSinceMillis, sinceMillis) : NEVER;
         return differs && nowMillis - differsSinceMillis >= OUTVOTE_MILLIS;
     }
 }

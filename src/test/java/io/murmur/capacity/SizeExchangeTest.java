@@ -82,6 +82,25 @@ class SizeExchangeTest {
     }
 
     @Test
+    void outvotesARestartedReplicaWithTheFirstReportsOfTheOthers() {
+        reportAtAllReplicas(90);
+        nodes.run(1_000);
+        nodes.restart(0);
+        report(0, 400);
+        nodes.run(350);
+        assertEquals(0, nodes.of(0, "cache").excessShare(0));
+    }
+
+    @Test
+    void countsALargeWriteThatTheOthersHaveNotReportedYet() {
+        reportAtAllReplicas(0);
+        nodes.run(1_000);
+        report(0, 110);
+        nodes.run(400);
+        assertEquals(Room.EVICTION_BEHIND, nodes.of(0, "cache").room(0));
+    }
+
+    @Test
     void repairsLostMessagesAndInformsARestartedNode() {
         nodes.run(1_000);
         nodes.lossRate = 1;
