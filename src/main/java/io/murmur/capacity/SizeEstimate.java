@@ -62,9 +62,7 @@ final class SizeEstimate {
             return;
         }
         Sums sums = sum(peers);
-        Usage usage = isOutvoted(sums, account.ownBytes(), nowMillis)
-                ? sums.others.plus(sums.correction)
-                : sums.others;
+        Usage usage = isOutvoted(sums, account.ownBytes(), nowMillis) ? sums.others.plus(sums.correction) : sums.others;
         double weight = (double) sums.otherCount / Math.max(1, sums.ownCount);
         account.setRemote(new Account.Remote(
                 usage, counters, emptySearches, sums.ownCount + sums.otherCount, previousOwnBytes, weight));

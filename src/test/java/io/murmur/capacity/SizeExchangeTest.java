@@ -101,6 +101,17 @@ class SizeExchangeTest {
     }
 
     @Test
+    void stopsEvictingAtItsShareBeforeTheOthersReportTheirs() {
+        reportAtAllReplicas(60);
+        NamespaceCapacity cache = nodes.of(3, "cache");
+        cache.report(PARTITION ^ 1, 0, new Usage(1, 60 * MIB));
+        nodes.run(1_000);
+        assertTrue(cache.excessShare(0) > 0);
+        cache.report(PARTITION ^ 1, 0, new Usage(1, 49 * MIB));
+        assertEquals(0, cache.excessShare(0));
+    }
+
+    @Test
     void repairsLostMessagesAndInformsARestartedNode() {
         nodes.run(1_000);
         nodes.lossRate = 1;
