@@ -451,7 +451,7 @@ public final class History {
         private void noteOwnDelete(RowChange row, Sibling delete) {
             history.created(new Creating(
                     delete.dot(), row.key(), delete.operation(), row.after(), Attempt.FIRST, world.nanos()));
-            if (!SimEviction.isEviction(delete)) {
+            if (!delete.isEviction()) {
                 history.purged(new Purge(row.key(), row.before(), world.nanos()));
             }
         }

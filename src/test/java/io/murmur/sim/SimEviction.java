@@ -11,7 +11,6 @@ import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
-import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
@@ -61,14 +60,10 @@ final class SimEviction implements LaneRows {
             Provenance provenance = row == null ? null : row.provenance();
             if (row != null && provenance != null && provenance.source() == Provenance.Source.WRITTEN) {
                 row.after().siblings().stream()
-                        .filter(sibling -> isEviction(sibling) && !row.before().holds(sibling.dot()))
+                        .filter(sibling -> sibling.isEviction() && !row.before().holds(sibling.dot()))
                         .forEach(delete -> noteEviction(row, delete));
             }
         }
-    }
-
-    static boolean isEviction(Sibling sibling) {
-        return sibling.operation().equals(OperationId.ofEvictions(sibling.dot().actor()));
     }
 
     private void noteEviction(RowChange row, Sibling delete) {

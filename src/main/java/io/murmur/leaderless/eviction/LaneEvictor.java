@@ -44,6 +44,7 @@ public final class LaneEvictor {
         private final int database;
         private final Sweep sweep;
         private final EvictionPace pace;
+        private final FairShare fairShare = new FairShare();
         private boolean isAboveLimit;
         private long dueBytes;
         private boolean foundNothing;
@@ -161,21 +162,34 @@ public final class LaneEvictor {
 
     /// Computes the bytes that a pool owes, and returns whether it should evict now.
     private boolean isDue(Pool pool, Now now) {
-        long keys = 0;
-        long bytes = 0;
-        for (PartitionSize size : ownPartitions) {
-            Usage usage = size.isReporting() ? size.usage(pool.namespace.index(), pool.database) : Usage.NONE;
-            keys += usage.keys();
-            bytes += usage.bytes();
-        }
-        pool.usage = new Usage(keys, bytes);
-        pool.dueBytes =
-                pool.pace.bytesDue(pool.namespace.capacity().excessShare(pool.database), pool.usage, now.nanos());
-        if (keys == 0 || bytes == 0 || (pool.foundNothing && !now.hasReached(pool.pauseEndNanos))) {
+        List<PartitionSize> all = sizes.partitions();
+        pool.usage = usageIn(ownPartitions, pool);
+        double share = pool.namespace.capacity().excessShare(pool.database);
+        double averageBytes = (double) usageIn(all, pool).bytes() / Math.max(1, countReporting(all));
+        long fairBytes = (long) ((1 - share) * averageBytes * countReporting(ownPartitions));
+        pool.dueBytes = Math.min(
+                pool.pace.bytesDue(share, pool.usage, now.nanos()),
+                pool.fairShare.bytesAllowed(
+                        pool.usage.bytes() - fairBytes, sizes.evictionsReceived(pool.namespace), now));
+        if (pool.usage.keys() == 0
+                || pool.usage.bytes() == 0
+                || (pool.foundNothing && !now.hasReached(pool.pauseEndNanos))) {
             return false;
         }
         isActive = true;
         return pool.dueBytes > 0;
+    }
+
+    private static Usage usageIn(List<PartitionSize> partitions, Pool pool) {
+        Usage usage = Usage.NONE;
+        for (PartitionSize size : partitions) {
+            usage = size.isReporting() ? usage.plus(size.usage(pool.namespace.index(), pool.database)) : usage;
+        }
+        return usage;
+    }
+
+    private static long countReporting(List<PartitionSize> partitions) {
+        return partitions.stream().filter(PartitionSize::isReporting).count();
     }
 
     private List<ReplicaRequest.Evict> serve(Pool pool, ClusterState cluster, int victimsMax, Now now) {

@@ -62,6 +62,9 @@ public final class ReplicaSizes {
     /// The capacity of each namespace, by its index.
     private List<NamespaceCapacity> byNamespace = List.of();
 
+    /// For each namespace, by its index, the number of keys that other nodes have evicted from this lane.
+    private long[] evictionsReceived = {};
+
     private @Nullable PartitionMap reviewedMap;
     private boolean wasComplete;
     private long nextReviewNanos;
@@ -96,6 +99,7 @@ public final class ReplicaSizes {
         }
         leaderless = List.copyOf(stored);
         byNamespace = List.copyOf(all);
+        evictionsReceived = new long[all.size()];
         sizes.clear();
         for (int partition : partitions) {
             PartitionSize size = new PartitionSize(partition, all.size(), now);
@@ -221,6 +225,7 @@ public final class ReplicaSizes {
                 if (isLimited && hasRecentWrite(row, now)) {
                     capacity.touch(row.key());
                 }
+                evictionsReceived[namespace] += isLimited && isReceivedEviction(row) ? 1 : 0;
                 hasLimit |= isLimited;
             }
             if (repairsDamage(recorded)) {
@@ -254,6 +259,15 @@ public final class ReplicaSizes {
         return false;
     }
 
+    private static boolean isReceivedEviction(RowChange row) {
+        Provenance provenance = row.provenance();
+        List<Sibling> siblings = row.after().siblings();
+        return siblings.size() == 1
+                && siblings.getFirst().isEviction()
+                && provenance != null
+                && provenance.source() != Provenance.Source.WRITTEN;
+    }
+
     /// Returns whether an event replaces a corrupt object, rewrites a missing index row, or accounts for lost rows.
     private static boolean repairsDamage(Recorded recorded) {
         RowChange row = recorded.row();
@@ -282,6 +296,10 @@ public final class ReplicaSizes {
     /// Returns the limits of a key's namespace.
     public NamespaceCapacity capacityOf(Key key) {
         return byNamespace.get(namespaces.indexOf(key));
+    }
+
+    long evictionsReceived(LaneNamespace namespace) {
+        return evictionsReceived[namespace.index()];
     }
 
     Namespaces namespaces() {

@@ -67,6 +67,11 @@ public record Sibling(
         return value == null && part == null && expiry == null;
     }
 
+    /// Returns whether this is the delete of an eviction.
+    public boolean isEviction() {
+        return operation.sequence() == 0 && operation.equals(OperationId.ofEvictions(dot.actor()));
+    }
+
     /// Returns whether this sibling records a removal of elements.
     public boolean isRemoval() {
         return part != null && part.isRemoval();

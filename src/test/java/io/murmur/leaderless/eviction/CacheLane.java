@@ -155,6 +155,13 @@ final class CacheLane implements LaneRows {
         store(partition, key, object(null, Expiry.NEVER, millis), Provenance.Source.SENT);
     }
 
+    /// Applies an eviction of another node.
+    void receiveEviction(int partition, Key key) {
+        Dot dot = new Dot(new ActorId(PEER, 2), ++counter);
+        var delete = new Sibling(dot, 0, OperationId.ofEvictions(dot.actor()), null);
+        store(partition, key, StoredObject.of(VersionVector.of(dot), List.of(delete)), Provenance.Source.FETCHED);
+    }
+
     StoredObject object(@Nullable Value value, long expiresAt, long writtenMillis) {
         Dot dot = new Dot(new ActorId(SELF, 1), ++counter);
         Expiry expiry = expiresAt == Expiry.NEVER ? null : Expiry.at(expiresAt);

@@ -11,6 +11,7 @@ import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -33,9 +34,14 @@ class LaneEvictorTest {
 
     /// Runs the lane for three seconds, and returns the evicted keys.
     private List<Key> run() {
+        return run(_ -> {});
+    }
+
+    private List<Key> run(IntConsumer beforeStep) {
         lane.settle();
         List<Key> evicted = new ArrayList<>();
         for (int step = 0; step < 150; step++) {
+            beforeStep.accept(step);
             lane.millis += 20;
             for (ReplicaRequest.Evict eviction : evictor.step(lane.cluster, () -> mayEvict, 0, lane.now())) {
                 lane.delete(eviction.routing().partition(), eviction.key());
@@ -57,6 +63,17 @@ class LaneEvictorTest {
         assertTrue(Set.copyOf(keys.subList(300, 1_000)).containsAll(evicted));
         assertTrue(evicted.size() >= 400 && evicted.size() <= 420, evicted.size() + " keys were evicted");
         assertFalse(evictor.isActive());
+    }
+
+    @Test
+    void leavesTheShareOfAnotherNodeWhileItsEvictionsArriveAndTakesItOverOtherwise() {
+        fill(0, 0, "cache:own", 1_000);
+        List<Key> others = fill(1, 0, "cache:other", 1_000);
+        cache.bytesMax = 150_000;
+        int ownShare = run(step -> lane.receiveEviction(1, others.get(step))).size();
+        assertTrue(ownShare >= 250 && ownShare <= 255, ownShare + " keys were evicted");
+        run();
+        assertEquals(0, cache.excessShare(0));
     }
 
     @Test

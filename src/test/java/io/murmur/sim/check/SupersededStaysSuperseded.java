@@ -46,9 +46,7 @@ public final class SupersededStaysSuperseded implements Checker {
     private static void checkShown(History history, Sibling shown, History.Operation third) {
         History.Creating creating = history.creating(third.key(), shown.dot());
         // The evictions of a node share one id, although they are not attempts of one operation.
-        boolean isEviction =
-                shown.operation().equals(OperationId.ofEvictions(shown.dot().actor()));
-        if (creating != null && creating.attempt().isFirst() && !isEviction) {
+        if (creating != null && creating.attempt().isFirst() && !shown.isEviction()) {
             checkTry(history, creating, third);
         }
     }
