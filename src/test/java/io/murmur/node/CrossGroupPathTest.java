@@ -95,6 +95,7 @@ final class CrossGroupPathTest {
                     nodes.ask(2, "KV.DELAYS", "MSET", "spread:a", "", "spread:b", "", "spread:c", "", "spread:d", "");
             assertTrue(delays.matches("(?s).*path.*prepare.*decide.*commit.*"), delays);
             refusesTooLargeReply(nodes);
+            evictsAboveALimit(nodes);
             LocalReadChecks.staleReadsSurviveLossOfMajority(nodes);
             assertEquals(List.of(), nodes.stops);
         }
@@ -135,5 +136,49 @@ final class CrossGroupPathTest {
             assertTrue(waiting.read().contains("job"));
             assertEquals("0", nodes.ask(3, "LLEN", "spread:c1"));
         }
+    }
+
+    /// Limits the spread namespace to a small part of what it holds, and then writes four times that limit.
+    private static void evictsAboveALimit(OperatedNodes nodes) throws Exception {
+        assertTrue(nodes.ask(1, "KV.LOCK", "spread:door", "ann", "600000").matches("[0-9]+"));
+        assertEquals("OK", nodes.ask(1, "SET", "outside", "kept"));
+        for (int key = 0; key < 60; key++) {
+            assertEquals("OK", nodes.ask(1, "SET", "spread:old" + key, "x".repeat(10_000)));
+        }
+        limitSpread(nodes, "size-max=200KiB when-full=evict");
+        Clients.await("the idle namespace shrinks", () -> countKeys(nodes, "spread:old*") <= 20);
+
+        String value = "x".repeat(1_000);
+        try (RawClient client = new RawClient(nodes.node(3).view().singlePort())) {
+            for (int key = 0; key < 800; key += 2) {
+                assertEquals("OK", client.ask("MSET", "spread:new" + key, value, "spread:new" + (key + 1), value));
+            }
+        }
+        Clients.await("the namespace is within its limit", () -> countKeys(nodes, "spread:new*") <= 203);
+        long keys = countKeys(nodes, "spread:new*");
+        assertTrue(keys >= 150, keys + " keys");
+        assertTrue(nodes.ask(2, "GET", "spread:door").contains(":ann"));
+        assertTrue(nodes.ask(2, "GET", "outside").contains("kept"));
+
+        limitSpread(nodes, "size-max=64KiB when-full=evict-expiring");
+        Clients.await(
+                "nothing can be evicted",
+                () -> nodes.ask(2, "APPEND", "spread:more", "x").startsWith("-OOM"));
+        limitSpread(nodes, "size-max=1GiB");
+        for (int node = 1; node <= 3; node++) {
+            int asked = node;
+            Clients.await(
+                    "there is room",
+                    () -> nodes.ask(asked, "SET", "spread:most" + asked, value).equals("OK"));
+        }
+    }
+
+    private static void limitSpread(OperatedNodes nodes, String settings) throws Exception {
+        nodes.plan(1, "namespace spread " + settings).assertIs(0, "Draft");
+        nodes.plan(1, "commit").assertIs(0, "The last plan is done");
+    }
+
+    private static long countKeys(OperatedNodes nodes, String pattern) throws IOException {
+        return nodes.ask(2, "KEYS", pattern).split("spread:", -1).length - 1L;
     }
 }
