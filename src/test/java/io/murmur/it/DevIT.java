@@ -20,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -79,7 +80,26 @@ final class DevIT {
     }
 
     private void awaitLine(String log, String part) {
-        Tools.await(log + " says " + part, 90, () -> text(log).contains(part));
+        assertTrue(
+                Tools.isReached(90, () -> text(log).contains(part)),
+                () -> "not within 90 s: " + log + " says " + part + "\n" + text(log) + nodeLogTails());
+    }
+
+    private String nodeLogTails() {
+        StringBuilder tails = new StringBuilder();
+        try (Stream<Path> files =
+                Files.find(folder, 3, (file, _) -> file.toString().endsWith(".log"))) {
+            for (Path file : files.sorted().toList()) {
+                String text = Files.readString(file);
+                tails.append("\n")
+                        .append(file)
+                        .append(":\n")
+                        .append(text.substring(Math.max(0, text.length() - 3_000)));
+            }
+        } catch (IOException e) {
+            tails.append(e);
+        }
+        return tails.toString();
     }
 
     private boolean showsFailedNode(Path cli, int node) {
