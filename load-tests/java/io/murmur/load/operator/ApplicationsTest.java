@@ -56,4 +56,22 @@ final class ApplicationsTest {
         locks.judgeToken(future, 0);
         assertEquals(List.of(), locks.violations());
     }
+
+    @Test
+    void cachesReportAnEvictedKeyThatReturnsUnlessDataWasLost() {
+        Caches caches = new Caches();
+        caches.setUp();
+        caches.judge("a", caches.isEvicted("a"), true);
+        caches.judge("a", caches.isEvicted("a"), false);
+        assertEquals(0, caches.violations().size());
+        caches.judge("a", caches.isEvicted("a"), true);
+        assertEquals(1, caches.violations().size());
+
+        caches.acceptLoss();
+        caches.setUp();
+        caches.judge("a", caches.isEvicted("a"), true);
+        assertEquals(1, caches.violations().size());
+        caches.judgeKept("kept:key", false);
+        assertEquals(2, caches.violations().size());
+    }
 }

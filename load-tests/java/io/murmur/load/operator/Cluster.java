@@ -34,11 +34,12 @@ final class Cluster {
     /// The node that new nodes contact to join. It never leaves.
     static final int FOUNDER = 0;
 
-    static final String SETTINGS = "murmur.cluster.partitions = " + PARTITIONS + "\n" + """
-        murmur.ports.single = 0
-        murmur.namespaces.default.protocol = active
-        murmur.namespaces.changing.protocol = paxos
-        """ + Kind.configuration();
+    static final String SETTINGS =
+            "murmur.cluster.partitions = " + PARTITIONS + "\n" + """
+                murmur.ports.single = 0
+                murmur.namespaces.default.protocol = active
+                murmur.namespaces.changing.protocol = paxos
+                """ + Kind.configuration() + Caches.CONFIGURATION;
 
     static final String ACCEPT_LOSS = "--accept-loss";
 

@@ -58,6 +58,7 @@ record OperatorPlan(
     List<Application> newApplications() {
         List<Application> applications = new ArrayList<>();
         LargeCollections.KINDS.forEach(kind -> applications.add(new LargeCollections(kind, elements)));
+        applications.add(new Caches());
         if (hasTransactions) {
             Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));
             Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Locks(kind)));

@@ -5,8 +5,8 @@
 /// [Writers] use every [Kind] of namespace.
 ///
 /// [Ledger] checks the replies that clients got, and [Claims] checks command output and disks. [Inspection] runs both
-/// between steps. Each [Application] adds its own clients and checks: [LargeCollections] always, and the others with
-/// `--transactions`.
+/// between steps. Each [Application] adds its own clients and checks: [LargeCollections] and [Caches] always, and the
+/// others with `--transactions`.
 @NullMarked
 package io.murmur.load.operator;
 
