@@ -37,7 +37,7 @@ final class CommitLists {
     private static final int FILLED = 6;
 
     /// The padding that makes two elements fill a page.
-    private static final String PADDING = ".".repeat(200);
+    private static final String PADDING = ".".repeat(400);
 
     private static final int PUSHES_MAX = 30;
 

@@ -125,7 +125,7 @@ public record RaftSeeds(
                     Map.entry(CommitWaits.POPS, 140L),
                     Map.entry(CommitFlush.FLUSHES, 16L),
                     Map.entry(CommitLists.ELEMENTS, 1_000L),
-                    Map.entry(CommitLists.PAGES, 120L),
+                    Map.entry(CommitLists.PAGES, 150L),
                     Map.entry(CommitWorkload.LISTINGS, 240L),
                     Map.entry(CommitWorkload.RETRIED, 500L),
                     Map.entry(CommitWorkload.RECOVERED, 340L),
