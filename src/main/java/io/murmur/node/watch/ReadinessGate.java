@@ -62,9 +62,12 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
 
     /// Blocks until all members are reachable, the wait has timed out, or the thread is interrupted.
     ///
-    /// @param onWaiting called periodically with the unreachable members whose process is running
+    /// @param onWaiting called with the unreachable members whose process is running, whenever they change. It runs
+    ///     on the calling thread, so that no report arrives after this method has returned. A late report would make
+    ///     a ready node unready until its next restart
     public void await(Supplier<View> currentView, Consumer<List<InetSocketAddress>> onWaiting) {
         RunningMembers running = new RunningMembers();
+        List<InetSocketAddress> reported = List.of();
         long startNanos = System.nanoTime();
         boolean hasWriteQuorums = false;
         long nextProbeMillis = PROBE_INTERVAL_MILLIS;
@@ -77,21 +80,20 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
                 nextProbeMillis = PROBE_INTERVAL_MILLIS;
             }
             long elapsedMillis = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
-            if (elapsedMillis >= timeoutMillis(view, !running.members.isEmpty())) {
+            List<InetSocketAddress> listening = running.members;
+            if (elapsedMillis >= timeoutMillis(view, !listening.isEmpty())) {
                 return;
+            }
+            if (!listening.isEmpty() && !listening.equals(reported)) {
+                reported = listening;
+                onWaiting.accept(listening);
             }
             if (elapsedMillis >= nextProbeMillis) {
                 nextProbeMillis = elapsedMillis + PROBE_INTERVAL_MILLIS;
                 // Connecting may block, so it runs on another thread. A later iteration sees the result.
-                Thread.startVirtualThread(() -> {
-                    List<InetSocketAddress> listening = view.unreachable().stream()
-                            .filter(ReadinessGate::acceptsConnections)
-                            .toList();
-                    running.members = listening;
-                    if (!listening.isEmpty()) {
-                        onWaiting.accept(listening);
-                    }
-                });
+                Thread.startVirtualThread(() -> running.members = view.unreachable().stream()
+                        .filter(ReadinessGate::acceptsConnections)
+                        .toList());
             }
             LockSupport.parkNanos(POLL_NANOS);
         }

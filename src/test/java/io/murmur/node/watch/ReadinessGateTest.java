@@ -25,11 +25,13 @@ class ReadinessGateTest {
         assertEquals(60_000, USUAL.timeoutMillis(new ReadinessGate.View(ONE, false), true));
     }
 
+    /// A report from another thread could arrive after the node has become ready, and would overwrite that state.
     @Test
-    void reportsMembersItWaitsFor() throws Exception {
+    void reportsMembersItWaitsForOnTheWaitingThread() throws Exception {
         try (ServerSocket member = new ServerSocket(0, 50, java.net.InetAddress.getLoopbackAddress())) {
             var address = InetSocketAddress.createUnresolved("127.0.0.1", member.getLocalPort());
             List<InetSocketAddress> told = new CopyOnWriteArrayList<>();
+            List<Thread> reporters = new CopyOnWriteArrayList<>();
             List<Integer> looks = new ArrayList<>();
             new ReadinessGate(1_000_000, 1)
                     .await(
@@ -37,7 +39,11 @@ class ReadinessGateTest {
                                 looks.add(looks.size());
                                 return new ReadinessGate.View(told.isEmpty() ? List.of(address) : List.of(), false);
                             },
-                            told::addAll);
+                            members -> {
+                                reporters.add(Thread.currentThread());
+                                told.addAll(members);
+                            });
+            assertEquals(List.of(Thread.currentThread()), reporters);
             assertEquals(address, told.getFirst());
             assertTrue(looks.size() > 1);
         }
