@@ -62,9 +62,9 @@ public record ReadinessGate(long unreachableMillis, long heartbeatMillis) {
 
     /// Blocks until all members are reachable, the wait has timed out, or the thread is interrupted.
     ///
-    /// @param onWaiting called with the unreachable members whose process is running, whenever they change. It runs
-    ///     on the calling thread, so that no report arrives after this method has returned. A late report would make
-    ///     a ready node unready until its next restart
+    /// @param onWaiting called with the unreachable members whose process is running, whenever they change. It
+    ///     runs on the calling thread, so that no report arrives after this method has returned. A late report
+    ///     would make a ready node unready until its next restart
     public void await(Supplier<View> currentView, Consumer<List<InetSocketAddress>> onWaiting) {
         RunningMembers running = new RunningMembers();
         List<InetSocketAddress> reported = List.of();
