@@ -243,9 +243,10 @@ public final class Cuts {
         return lastKey == null ? Replies.NULL : Reply.array(Reply.bulk(lastKey.bytes()), Reply.bulk(out.toByteArray()));
     }
 
-    /// Encodes a row and returns its approximate size in bytes.
+    /// Encodes a row and returns its approximate size in bytes. The size of its pages is left out, because the backup
+    /// programs of earlier releases cannot read it.
     private static long writeRow(Key key, Item item, BytesWriter out) {
-        item.writeTo(out.bytes(key.bytes()));
+        new Item(item.content(), item.expiresAt(), item.fieldExpiry()).writeTo(out.bytes(key.bytes()));
         return key.length() + item.weight();
     }
 
