@@ -250,6 +250,27 @@ final class RaftEvictionTest {
                 leader.announced.getLast().notices());
     }
 
+    /// The leader evicts more keys than it remembers.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void abortsTheWatchOfAMissingKeyOnlyIfItWasWritten(boolean isWritten) {
+        count();
+        fill("key", 600);
+        Reply versions = leader.ask(new GroupOperation.Watch(Request.of("WATCH", "watched")), all);
+        long version = ((Reply.Int) ((Reply.Array) versions).elements().getFirst()).value();
+        if (isWritten) {
+            run("SET", "watched", "v");
+        }
+        leader.capacity.idleTimes = key -> key.equals(Key.of("watched")) ? 1 : 0;
+        limit(TWO_DATABASES, 1);
+        work();
+        assertEquals(Usage.NONE, recount(0));
+        leader.transact(1, 1, new Watched(Key.of("watched"), version), Request.of("PING"));
+        settle();
+        assertNotNull(leader.answer(1, 1));
+        assertEquals(isWritten, Replies.NULL_ARRAY.equals(leader.answer(1, 1)));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void sparesAKeyThatHasANewerVersion(boolean isSafeguardOn) {

@@ -9,33 +9,48 @@ import java.util.ArrayDeque;
 ///
 /// A client can `WATCH` a key that does not exist. If the key is created and deleted again before the `EXEC`, no row
 /// shows that it has changed. [KeyVersions] detects such a change with this class.
+///
+/// A full cache deletes keys all the time, so evictions have a short queue of their own. Forgetting an eviction affects
+/// a `WATCH` only if the evicted key was written after it, and most evicted keys are much older.
 final class DeletedKeys {
 
     private static final int KEYS_MAX = 10_000;
 
-    private record Deletion(Key key, long index) {}
+    /// A node can lead all groups of a cache, and each of them fills this queue.
+    private static final int EVICTED_KEYS_MAX = 512;
+
+    private record Deletion(Key key, long index, long writeIndex) {}
 
     private final ArrayDeque<Deletion> deletions = new ArrayDeque<>();
+    private final ArrayDeque<Deletion> evictions = new ArrayDeque<>();
     private final LookupTable<Key, Long> lastDeletionIndexes = new LookupTable<>();
-    /// The log index up to which deletions are unknown, because they precede this term or have been evicted.
+    /// The log index up to which deletions are unknown, because they precede this term or have been forgotten.
     private long forgottenIndex;
+    /// A log index that includes the writes of all keys whose deletions are unknown.
+    private long forgottenWriteIndex;
 
     /// Creates an empty instance.
     ///
     /// @param forgottenIndex the index of the last entry before this term
     DeletedKeys(long forgottenIndex) {
         this.forgottenIndex = forgottenIndex;
+        this.forgottenWriteIndex = forgottenIndex;
     }
 
-    /// Records that the entry at `index` deletes a key. Evicts the oldest deletion if there are too many.
-    void add(Key key, long index) {
-        deletions.add(new Deletion(key, index));
+    /// Records that the entry at `index` deletes a key. Forgets the oldest deletion of its kind if there are too many.
+    ///
+    /// @param writeIndex for an eviction, an earlier index that includes the last write of the key. Otherwise `index`
+    void add(Key key, long index, long writeIndex) {
+        boolean isEviction = writeIndex < index;
+        ArrayDeque<Deletion> queue = isEviction ? evictions : deletions;
+        queue.add(new Deletion(key, index, writeIndex));
         lastDeletionIndexes.put(key, index);
-        if (deletions.size() > KEYS_MAX) {
-            Deletion oldest = deletions.remove();
-            forgottenIndex = oldest.index();
+        if (queue.size() > (isEviction ? EVICTED_KEYS_MAX : KEYS_MAX)) {
+            Deletion oldest = queue.remove();
+            forgottenIndex = Math.max(forgottenIndex, oldest.index());
+            forgottenWriteIndex = Math.max(forgottenWriteIndex, oldest.writeIndex());
             Long lastIndex = lastDeletionIndexes.get(oldest.key());
-            // Keep the key if it has been deleted again since the evicted deletion.
+            // Keep the key if it has been deleted again since the forgotten deletion.
             if (lastIndex != null && lastIndex == oldest.index()) {
                 lastDeletionIndexes.remove(oldest.key());
             }
@@ -49,7 +64,16 @@ final class DeletedKeys {
 
     /// Returns true if the key was certainly not deleted after the entry at `index`.
     boolean isUntouchedSince(long index, Key key) {
+        return index >= forgottenIndex && !hasDeletionAfter(index, key);
+    }
+
+    /// Returns true if a key that has no row was certainly not written after the entry at `index`.
+    boolean isUnwrittenSince(long index, Key key) {
+        return index >= forgottenWriteIndex && !hasDeletionAfter(index, key);
+    }
+
+    private boolean hasDeletionAfter(long index, Key key) {
         Long deletionIndex = lastDeletionIndexes.get(key);
-        return index >= forgottenIndex && (deletionIndex == null || deletionIndex <= index);
+        return deletionIndex != null && deletionIndex > index;
     }
 }

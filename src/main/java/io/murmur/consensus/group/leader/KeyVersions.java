@@ -40,8 +40,9 @@ final class KeyVersions {
         this.safeguards = safeguards;
     }
 
-    void recordDeletion(Key key, long index) {
-        deletedKeys.add(key, index);
+    /// See [DeletedKeys#add].
+    void recordDeletion(Key key, long index, long writeIndex) {
+        deletedKeys.add(key, index, writeIndex);
     }
 
     /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
@@ -86,7 +87,12 @@ final class KeyVersions {
             return versionOf(key, workspace, NO_ROW) != watched.version();
         }
         // The key was absent. If it has a row now, it was created, even if the lookup finds it expired.
-        return workspace.has(key) || !isUnchangedSince(-1 - watched.version(), key);
+        return workspace.has(key) || !isUnwrittenSince(-1 - watched.version(), key);
+    }
+
+    private boolean isUnwrittenSince(long index, Key key) {
+        long writeIndex = rowIndexOf.applyAsLong(key);
+        return writeIndex == NO_ROW ? deletedKeys.isUnwrittenSince(index, key) : writeIndex <= index;
     }
 
     /// Returns true if the key was certainly not written or deleted after the committed entry at `index`.

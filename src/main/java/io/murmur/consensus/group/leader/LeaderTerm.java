@@ -727,7 +727,7 @@ public final class LeaderTerm {
         replies.addLogged(new Pending(command, reply, startNanos, step), index, hasNotices, step);
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
         long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
-        addChanges(workspace, index, writer);
+        addChanges(workspace, index, writer, index);
         addReplies(submit, reply, index);
 
         long bytes = workspace.changedBytes() + Replies.estimateBytes(reply);
@@ -749,17 +749,18 @@ public final class LeaderTerm {
     ///
     /// @param index the index of the entry that the open batch becomes
     /// @param writer the `NOLOOP` connection that made the changes, or 0. See [NoLoopWriters]
-    private void addChanges(Workspace workspace, long index, long writer) {
+    /// @param writeIndex see [DeletedKeys#add]
+    private void addChanges(Workspace workspace, long index, long writer, long writeIndex) {
         if (isBatchEmpty()) {
             batchIndex = index;
         }
         sizes.add(workspace, this::readNewestItem);
-        workspace.changes().forEach((key, item) -> addChange(key, item, index, writer));
+        workspace.changes().forEach((key, item) -> addChange(key, item, index, writer, writeIndex));
         batchNotices.addAll(workspace.notices());
         workspace.lookups().report();
     }
 
-    private void addChange(Key key, @Nullable Item item, long index, long writer) {
+    private void addChange(Key key, @Nullable Item item, long index, long writer, long writeIndex) {
         int sizeBefore = batchChanges.size();
         batchChanges.put(key, item);
         // The map has grown only if this is the batch's first change of the key.
@@ -771,7 +772,7 @@ public final class LeaderTerm {
         waitQueues.onKeyChanged(key);
         locks.onRowChanged(key, item, index);
         if (item == null && !HiddenKeys.isHidden(key)) {
-            versions.recordDeletion(key, index);
+            versions.recordDeletion(key, index, writeIndex);
         }
     }
 
@@ -800,7 +801,7 @@ public final class LeaderTerm {
     /// clients that can now be served. Then sends the new entry and the confirmation round to the followers.
     public void endBatch(GroupStep step) {
         if (sizes.hasChanged()) {
-            addChange(HiddenKeys.SIZES, sizes.takeRow(), batchIndex, 0);
+            addChange(HiddenKeys.SIZES, sizes.takeRow(), batchIndex, 0, batchIndex);
         }
         if (!isBatchEmpty()) {
             appendBatch(step);
@@ -1000,7 +1001,8 @@ public final class LeaderTerm {
             // One key can change many pages, so further entries of that kind could make the step very long.
             hasOnlyDeletedKeys = workspace.changes().size() <= next - first
                     && workspace.changes().values().stream().allMatch(Objects::isNull);
-            addChanges(workspace, raft.lastIndex() + 1, 0);
+            long index = raft.lastIndex() + 1;
+            addChanges(workspace, index, 0, index);
             endBatch(step);
             entryCount++;
         } while (next < Math.min(owedCount, candidates.size())
@@ -1023,12 +1025,15 @@ public final class LeaderTerm {
     public void keepLimits(GroupStep step) {
         NewestKeys state = new NewestKeys(true, step);
         Workspace workspace = openWorkspace(state, groupTime(step), Long.MAX_VALUE);
+        long index = raft.lastIndex() + 1;
+        long writeIndex = index;
         if (evictions.isDue(step.now().nanos()) && (!sizes.needsScan() || random.nextBoolean())) {
-            evictions.evict(workspace, step);
+            // After a recovery, the index of a row can be beyond the log.
+            writeIndex = Math.min(evictions.evict(workspace, step), raft.lastIndex());
         } else if (sizes.needsScan()) {
             sizes.scan(state, workspace, COUNTED_ROWS_PER_STEP_ROW * step.stepRows());
         }
-        addChanges(workspace, raft.lastIndex() + 1, 0);
+        addChanges(workspace, index, 0, writeIndex);
         endBatch(step);
         limitsIndex = raft.lastIndex();
     }

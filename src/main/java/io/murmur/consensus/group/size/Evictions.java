@@ -146,7 +146,9 @@ public final class Evictions {
     }
 
     /// Runs the step that is due, if there is one. The caller must log the workspace next.
-    public void evict(Workspace workspace, GroupStep step) {
+    ///
+    /// @return a log index that includes the last writes of the deleted keys
+    public long evict(Workspace workspace, GroupStep step) {
         for (int turn = 1; turn <= Key.DATABASES; turn++) {
             int number = (lastDatabase + turn) % Key.DATABASES;
             long bytes = (sizes.complete() >>> number & 1) == 0
@@ -158,10 +160,12 @@ public final class Evictions {
                 // A step grows with the writes since the last one, so that it keeps up with pipelines.
                 int keysMax = (int) Math.min(STEP_KEYS_MAX, step.stepRows() + 2 * writtenKeys);
                 writtenKeys = 0;
-                delete(database, Victims.choose(candidates(database, bytes, keysMax), bytes), workspace);
-                return;
+                List<Candidate<KeyedRow>> victims = Victims.choose(candidates(database, bytes, keysMax), bytes);
+                delete(database, victims, workspace);
+                return victims.stream().mapToLong(Candidate::written).max().orElse(0);
             }
         }
+        return 0;
     }
 
     private List<Candidate<KeyedRow>> candidates(Database database, long bytesWanted, int keysMax) {
