@@ -31,6 +31,7 @@ import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -329,5 +330,38 @@ final class RaftEvictionTest {
                 DatabaseSizes.of(leader.allRows().get(HiddenKeys.SIZES).item()).complete());
         work();
         assertCountsAreExact();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void countsAgainAfterARecovery(boolean isRecovery) {
+        fill("key", 20);
+        count();
+        all.forEach(replica -> replica.allRows().remove(Key.of("key7")));
+        leader = all.get(1);
+        if (isRecovery) {
+            leader.raft.recover(Set.of(leader.node));
+        }
+        leader.unreachable.add(all.getFirst().node);
+        leader.winWithoutSyncingFirstEntry(all.get(2));
+        leader.nanos += STEP_NANOS;
+        leader.tick();
+        work();
+        assertTrue(leader.isLeader());
+        assertEquals(isRecovery ? 19 : 20, leader.capacity.usage(0).keys());
+    }
+
+    @Test
+    void measuresTheLargeCollectionsOfAnEarlierRelease() {
+        IntStream.range(0, 100).forEach(_ -> run("RPUSH", "large", "v".repeat(1_000)));
+        Key key = Key.of("large");
+        Row row = leader.allRows().get(key);
+        Item unmeasured = new Item(row.item().content(), Item.NEVER);
+        assertTrue(unmeasured.needsMeasuring());
+        all.forEach(replica -> replica.allRows().put(key, new Row(unmeasured, row.index())));
+        count();
+        all.forEach(replica -> assertFalse(replica.allRows().get(key).item().needsMeasuring()));
+        assertCountsAreExact();
+        assertEquals(100_000.0, (double) recount(0).bytes(), 10_000);
     }
 }
