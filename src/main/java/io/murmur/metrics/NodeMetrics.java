@@ -176,11 +176,10 @@ public final class NodeMetrics implements AutoCloseable {
 
     /// Registers the sizes of namespaces and databases.
     ///
-    /// @param tombstones provides the number of deleted leaderless keys that this node stores
+    /// @param tombstones provides the number of deleted keys that this node stores
     public void bindSizes(Supplier<SizeSummary> summary, LongSupplier tombstones) {
         sizes = new SizeMetrics(registry, summary);
-        bindings.gauge(
-                "murmur.tombstones", "Deleted leaderless keys that this node still stores", asDouble(tombstones));
+        bindings.gauge("murmur.tombstones", "Deleted keys that this node still stores", asDouble(tombstones));
     }
 
     /// Registers the metrics of `paxos` namespaces.

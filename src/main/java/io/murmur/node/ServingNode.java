@@ -279,7 +279,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     private void watchSizes() {
-        metrics.bindSizes(this::sizeSummary, replicas::tombstones);
+        metrics.bindSizes(this::sizeSummary, this::tombstones);
         SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
         actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
     }
@@ -299,7 +299,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     }
 
     private Sizes sizes() {
-        return Sizes.of(sizeSummary(), replicas.tombstones());
+        return Sizes.of(sizeSummary(), tombstones());
+    }
+
+    private long tombstones() {
+        return replicas.tombstones() + consensus.paxosStatistics().tombstones();
     }
 
     /// Returns whether this node has waited long enough for other members to contact it. The backup of a single node

@@ -126,6 +126,11 @@ public final class PaxosReplica {
         sizes.withdraw();
     }
 
+    /// Returns the number of deleted keys in limited databases that are not purged yet.
+    public long tombstones() {
+        return sizes.tombstones();
+    }
+
     /// Returns whether this replica is the one that evicts for its group.
     public boolean isPreferredProposer() {
         return acceptor.isVoter() && context.isPreferredProposer();

@@ -29,6 +29,8 @@ final class RegisterSizes implements Registers.Watcher {
         // The numbers of keys that each of the two rules for eviction allows.
         private long evictableKeys;
         private long evictableExpiringKeys;
+
+        private long tombstones;
     }
 
     private final CommandEnvironment environment;
@@ -121,7 +123,19 @@ final class RegisterSizes implements Registers.Watcher {
             count.evictableKeys += eviction.allows(key, item, Evictable.ALL) ? sign : 0;
             count.evictableExpiringKeys += eviction.allows(key, item, Evictable.EXPIRING) ? sign : 0;
             changed |= 1 << key.database();
+        } else if (proposal.dueMillis() != Item.NEVER) {
+            // A register that keeps a fence is never due.
+            countOf(key.database()).tombstones += sign;
         }
+    }
+
+    /// Returns the number of counted registers that have lost their key, and wait for their purge.
+    long tombstones() {
+        long tombstones = 0;
+        for (int rest = counted; rest != 0; rest &= rest - 1) {
+            tombstones += countOf(Integer.numberOfTrailingZeros(rest)).tombstones;
+        }
+        return tombstones;
     }
 
     /// Starts and stops counts as the limits require. Must be called about once a second.

@@ -111,7 +111,13 @@ public final class PaxosProtocol implements GroupProtocol {
                 .filter(group -> !view.reachesMajority(group) || view.lacksDiskSpace(group))
                 .collect(Collectors.toCollection(TreeSet::new));
         statistics.publish(new PaxosStatistics.View(withoutMajority, groupsBeingFilled));
+        statistics.publishTombstones(
+                hosted.stream().mapToLong(PaxosProtocol::tombstonesOf).sum());
         reportNothingToEvict(hosted);
+    }
+
+    private static long tombstonesOf(HostedGroup replica) {
+        return replica instanceof HostedPaxosGroup group ? group.replica().tombstones() : 0;
     }
 
     /// Tells each namespace that exceeds a limit in which databases none of this node's groups has a key to evict.

@@ -20,6 +20,7 @@ public final class PaxosStatistics implements PaxosMeter {
 
     private final Map<Event, LongAdder> counts = new EnumMap<>(Event.class);
     private volatile View view = new View(Set.of(), Set.of());
+    private volatile long tombstones;
 
     public PaxosStatistics() {
         for (Event event : Event.values()) {
@@ -43,5 +44,14 @@ public final class PaxosStatistics implements PaxosMeter {
 
     public void publish(View newView) {
         view = newView;
+    }
+
+    /// Returns the number of deleted keys in limited databases that this node still stores.
+    public long tombstones() {
+        return tombstones;
+    }
+
+    void publishTombstones(long count) {
+        tombstones = count;
     }
 }

@@ -173,6 +173,19 @@ final class PaxosEvictionTest {
     }
 
     @Test
+    void countsTombstonesWhileAReplicaIsAway() {
+        fill(0, 100);
+        group.node(A).stop();
+        limit(1_000);
+        pass(5);
+        assertEquals(90, group.node(B).replica().tombstones());
+        limit(Long.MAX_VALUE);
+        group.restart(A);
+        pass(20);
+        assertEquals(0, group.node(B).replica().tombstones());
+    }
+
+    @Test
     void keepsFencesTokensLocksAndKeysWithoutExpiry() {
         long token = ((Reply.Int) Objects.requireNonNull(group.ask(A, "KV.LOCK", "reused", "me", "90000"))).value();
         group.submit(A, "SET", "reused", "v", "EX", "900");

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// cluster, so the reports of several nodes must not be added up.
 ///
 /// @param databases the databases that are in use or have a limit
-/// @param tombstones the deleted leaderless keys that this node still stores
+/// @param tombstones the deleted keys that this node still stores
 public record Sizes(List<Size> namespaces, List<Size> databases, long tombstones) {
 
     /// The figures of a namespace or a database. The counters are sums over the reachable nodes, each since its start.
