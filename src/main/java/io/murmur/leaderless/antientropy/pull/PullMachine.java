@@ -59,7 +59,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
 
     @Override
     public void on(PullInput input, ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
-        updatePeers(cluster.peers());
+        updatePeers(cluster, now, out);
         switch (input) {
             case PullInput.Written(var partitions) ->
                 notices.values().forEach(notice -> notice.onWritten(partitions, cluster, now, out));
@@ -75,9 +75,10 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// Adds and removes peers after the partition map has changed.
+    /// Updates the peers and their notifications after the partition map has changed.
     @SuppressWarnings("ReferenceEquality") // The list stays the same object while the map does not change.
-    private void updatePeers(List<NodeId> currentPeers) {
+    private void updatePeers(ClusterState cluster, Now now, Outputs<ExchangeNotice> out) {
+        List<NodeId> currentPeers = cluster.peers();
         if (currentPeers != peers) {
             peers = currentPeers;
             notices.keySet().retainAll(currentPeers);
@@ -86,6 +87,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
                 notices.computeIfAbsent(peer, _ -> new PullNotice(peer, notificationIds, retryPolicy));
                 pullsByPeer.computeIfAbsent(peer, _ -> new PeerPulls());
             }
+            notices.values().forEach(notice -> notice.retainSharedPartitions(cluster, now, out));
         }
     }
 

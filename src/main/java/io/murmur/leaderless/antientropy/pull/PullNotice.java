@@ -9,6 +9,7 @@ import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -40,12 +41,28 @@ final class PullNotice {
 
     void onWritten(List<Integer> partitions, ClusterState cluster, Now now, Outputs<?> out) {
         for (Integer partition : partitions) {
-            if (cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition)) {
+            if (isShared(partition, cluster)) {
                 // Keep the time of the oldest unannounced write. The replication lag is measured from it.
                 unannouncedSinceNanos = unannouncedPartitions.isEmpty() ? now.nanos() : unannouncedSinceNanos;
                 unannouncedPartitions.add(partition);
             }
         }
+        notifyPeer(now, out);
+    }
+
+    private boolean isShared(int partition, ClusterState cluster) {
+        return cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition);
+    }
+
+    /// Forgets the partitions that have moved away from either node. The peer could never confirm a notification that
+    /// names one of them, so no later write would be announced.
+    void retainSharedPartitions(ClusterState cluster, Now now, Outputs<?> out) {
+        if (pending != null && !Set.copyOf(cluster.sharedWith(peer)).containsAll(pending.partitions())) {
+            unannouncedPartitions.addAll(pending.partitions());
+            unannouncedSinceNanos = pendingSinceNanos;
+            pending = null;
+        }
+        unannouncedPartitions.removeIf(partition -> !isShared(partition, cluster));
         notifyPeer(now, out);
     }
 

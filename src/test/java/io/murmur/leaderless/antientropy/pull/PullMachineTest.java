@@ -59,6 +59,7 @@ class PullMachineTest {
     private final PullMachine machine =
             new PullMachine(A, PullSettings.of(AGAIN_MILLIS, ExchangeSettings.DEFAULT), new DialogueTable(0));
     private final List<ExchangeNotice> notices = new ArrayList<>();
+    private PartitionMap partitionMap = PARTITION_MAP;
     private long millis;
 
     private record Said(NodeId to, Message message) {}
@@ -69,7 +70,7 @@ class PullMachineTest {
 
     private List<Said> step(PullInput input) {
         RecordedOutputs<ExchangeNotice> out = new RecordedOutputs<>();
-        machine.on(input, ClusterState.of(A, PARTITION_MAP), now(), out);
+        machine.on(input, ClusterState.of(A, partitionMap), now(), out);
         List<Said> said = new ArrayList<>();
         for (Output<ExchangeNotice> output : out.drain()) {
             switch (output) {
@@ -119,6 +120,18 @@ class PullMachineTest {
         confirmed(B, 1);
         millis = 10 * AGAIN_MILLIS;
         assertEquals(List.of(), step(new PullInput.Ticked()));
+    }
+
+    @Test
+    void replacesNotificationWhosePartitionHasMovedAway() {
+        written(0);
+        written(0, 2);
+        List<PartitionMap.ReplicaSet> moved = new ArrayList<>(PARTITION_MAP.replicaSets());
+        moved.set(0, new PartitionMap.ReplicaSet(EPOCH + 1, List.of(C, B)));
+        partitionMap = new PartitionMap(EPOCH + 1, new Partitions(4), moved);
+        assertEquals(List.of(tells(B, 2, 2)), step(new PullInput.Ticked()));
+        assertEquals(List.of(), confirmed(B, 2));
+        assertEquals(List.of(tells(B, 3, 2)), written(2));
     }
 
     @Test
