@@ -5,6 +5,7 @@ import io.murmur.capacity.EvictionPace;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
 import io.murmur.capacity.Victims;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -32,6 +33,11 @@ public final class LaneEvictor {
     private static final int STEP_VICTIMS_IDLE = 128;
 
     private static final int STEP_VICTIMS_MAX = 1024;
+
+    /// The number of waiting requests above which a lane pushes few deletes, and the victims of such a step.
+    private static final int BACKLOG_REQUESTS = 2048;
+
+    private static final int STEP_VICTIMS_BACKLOG = 64;
 
     /// The pause after a search that found nothing. It grows with the work of that search.
     private static final long PAUSE_MILLIS_MIN = 100;
@@ -103,7 +109,17 @@ public final class LaneEvictor {
         }
         pools.remove(served);
         pools.add(served);
-        return serve(served, cluster, Math.clamp(2L * requests, STEP_VICTIMS_IDLE, STEP_VICTIMS_MAX), now);
+        return serve(served, cluster, victimsMaxOf(served, requests), now);
+    }
+
+    /// Returns the number of victims that a step may aim for. The deletes of an `active` namespace become requests of
+    /// the other replicas. If a backlog made the steps larger, the nodes would flood each other's lanes.
+    private int victimsMaxOf(Pool pool, int requests) {
+        Namespace namespace = sizes.namespaces().all().get(pool.namespace.index());
+        if (requests > BACKLOG_REQUESTS && namespace.replicatesBeforeReply(1)) {
+            return STEP_VICTIMS_BACKLOG;
+        }
+        return Math.clamp(2L * requests, STEP_VICTIMS_IDLE, STEP_VICTIMS_MAX);
     }
 
     /// Returns whether the last step has found an excess that this lane can reduce. The next step should follow soon.

@@ -117,6 +117,19 @@ class LaneEvictorTest {
     }
 
     @Test
+    void laneWithABacklogPushesFewDeletes() {
+        fill(0, 0, "job:", 8_000);
+        lane.limit("default").bytesMax = 1_000;
+        lane.settle();
+        assertEquals(List.of(), evictor.step(lane.cluster, () -> true, 0, lane.now()));
+        lane.millis += 1_000;
+        var withBacklog = evictor.step(lane.cluster, () -> true, 3_000, lane.now());
+        assertEquals(64, withBacklog.size());
+        var withoutBacklog = evictor.step(lane.cluster, () -> true, 500, lane.now());
+        assertEquals(1_000, withoutBacklog.size());
+    }
+
+    @Test
     void stepLoadsABoundedAmountOfLargeValues() {
         IntStream.range(0, 40).forEach(i -> lane.set(0, Key.of("cache:" + i), 300_000));
         cache.bytesMax = 1_000;
