@@ -16,7 +16,8 @@ import java.util.List;
 /// outgrow its limit under load.
 final class LaneCapacity {
 
-    /// While requests arrive, counting pauses for this multiple of the time that its last step took.
+    /// Counting pauses for this multiple of the time that its last step took, except for the first count of an idle
+    /// node. A full namespace with expiring keys counts again for as long as it refuses writes.
     private static final int COUNT_PAUSE_FACTOR = 9;
 
     /// For how long after its last request a lane counts as serving clients.
@@ -32,6 +33,7 @@ final class LaneCapacity {
     private LaneEvictor evictor;
     private long nextCountNanos;
     private long servingUntilNanos;
+    private long readsSeen;
     private long watchUntilNanos;
     private boolean storesValueBytes;
 
@@ -66,8 +68,8 @@ final class LaneCapacity {
         if (sizes.isCounting() && now.hasReached(nextCountNanos)) {
             sizes.countStep(now);
             long endNanos = dependencies.clock().nanos();
-            nextCountNanos =
-                    endNanos + (now.hasReached(servingUntilNanos) ? 0 : COUNT_PAUSE_FACTOR * (endNanos - now.nanos()));
+            boolean pauses = isServing(now) || sizes.hasCountedAll();
+            nextCountNanos = endNanos + (pauses ? COUNT_PAUSE_FACTOR * (endNanos - now.nanos()) : 0);
         }
         ClusterState cluster = dependencies.cluster().get();
         ReplicaGate gate = dependencies.gate();
@@ -79,6 +81,16 @@ final class LaneCapacity {
             watchUntilNanos = now.nanosAfterMillis(WATCH_MILLIS);
         }
         return evictions;
+    }
+
+    /// Returns whether clients are being served. Reads bypass the lane, but their coordinators share its threads.
+    private boolean isServing(Now now) {
+        long reads = dependencies.statistics().reads();
+        if (reads != readsSeen) {
+            readsSeen = reads;
+            servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
+        }
+        return !now.hasReached(servingUntilNanos);
     }
 
     void onBatchDurable(LaneBatch batch) {

@@ -191,6 +191,11 @@ public final class ReplicaSizes {
         return mayHaveCountDue;
     }
 
+    /// Returns whether each partition has been counted at least once.
+    public boolean hasCountedAll() {
+        return sizes.stream().allMatch(size -> size.counted() != null);
+    }
+
     /// Counts about [#ROWS_PER_STEP] index rows. No batch may be in flight.
     public void countStep(Now now) {
         int rowsLeft = ROWS_PER_STEP;

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.eviction;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.capacity.Evictable;
@@ -131,6 +132,15 @@ class ReplicaSizesTest {
         lane.store(0, KEY, lane.object(Value.of("v"), Expiry.NEVER, lane.millis), Provenance.Source.RESTORED);
         lane.settle();
         assertEquals(new Usage(1, 8), cache.usage(0));
+    }
+
+    @Test
+    void tellsTheFirstCountFromLaterOnes() {
+        assertFalse(lane.sizes.hasCountedAll());
+        lane.settle();
+        lane.store(0, KEY, lane.object(Value.of("v"), Expiry.NEVER, lane.millis), Provenance.Source.RESTORED);
+        assertTrue(lane.sizes.isCounting());
+        assertTrue(lane.sizes.hasCountedAll());
     }
 
     @Test
