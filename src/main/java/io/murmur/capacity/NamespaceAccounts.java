@@ -121,7 +121,10 @@ final class NamespaceAccounts implements NamespaceCapacity {
 
     @Override
     public void recordNothingToEvict(int database) {
-        accounts[database].addEmptySearch();
+        // Raft leaders also report their empty databases, which says nothing about the keys above a limit.
+        if (accounts[database].bytes() > 0 && excessShare(database) > 0) {
+            accounts[database].addEmptySearch();
+        }
     }
 
     @Override

@@ -29,7 +29,7 @@ final class Quota {
     private static final long HEADROOM_BYTES_MIN = 1L << 20;
     private static final int HEADROOM_DIVISOR = 2;
 
-    /// How long writes wait for the other nodes after one node has found nothing to evict.
+    /// How long writes wait for the other nodes after one node has found no expiring key.
     private static final long EMPTY_SEARCH_WAIT_MILLIS = 1_000;
     /// How long writes wait if no node evicts or reports an empty search. It is longer than a failover.
     private static final long STALL_WAIT_MILLIS = 5_000;
@@ -117,6 +117,9 @@ final class Quota {
         for (Member member : members) {
             if (member.evictable() != Evictable.NONE) {
                 evictions += member.account().clusterEvictions();
+            }
+            // If all keys may be evicted, an empty search only shows that the keys are on other nodes.
+            if (member.evictable() == Evictable.EXPIRING) {
                 emptySearches += member.account().clusterEmptySearches();
             }
         }

@@ -175,6 +175,18 @@ class QuotaTest {
     }
 
     @Test
+    void waitsThroughAFailoverAlthoughSomeLeadersHaveNoKeys() {
+        configure(limit(100, WhenFull.EVICT), limit(100, WhenFull.EVICT_EXPIRING), NONE);
+        setSize(cache, 106);
+        setSize(jobs, 106);
+        cache.recordNothingToEvict(0);
+        jobs.recordNothingToEvict(1);
+        nodes.run(4_000);
+        assertEquals(Room.EVICTION_BEHIND, cache.room(0));
+        assertEquals(Room.EVICTION_BEHIND, jobs.room(0));
+    }
+
+    @Test
     void forgetsReportsWhenANamespaceChangesItsProtocol() {
         setSize(cache, 1);
         Limits old = TestNodes.limits(NONE, NONE, NONE);
