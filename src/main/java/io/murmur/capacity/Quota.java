@@ -97,12 +97,13 @@ final class Quota {
 
     /// Returns whether eviction cannot make room.
     private boolean isFull() {
+        long protectedBytes = 0;
         for (Member member : members) {
-            if (member.evictable() != Evictable.NONE && member.account().bytes() > 0) {
-                return isExhausted;
+            if (member.evictable() == Evictable.NONE) {
+                protectedBytes += member.account().bytes();
             }
         }
-        return true;
+        return isExhausted || protectedBytes >= bytesMax;
     }
 
     void tick(long nowMillis) {

@@ -187,6 +187,21 @@ class QuotaTest {
     }
 
     @Test
+    void evictableKeysDoNotReopenADatabaseThatProtectedKeysHaveFilled() {
+        configure(NONE, new SizeLimit(0, WhenFull.REFUSE), limit(100, WhenFull.EVICT));
+        setSize(cache, 1);
+        setSize(jobs, 101);
+        assertEquals(Room.HEADROOM, jobs.room(0));
+        setSize(jobs, 120);
+        nodes.run(1_000);
+        cache.recordEvictions(0, 1);
+        nodes.run(250);
+        assertEquals(Room.HEADROOM, jobs.room(0));
+        setSize(jobs, 170);
+        assertEquals(Room.NONE, jobs.room(0));
+    }
+
+    @Test
     void forgetsReportsWhenANamespaceChangesItsProtocol() {
         setSize(cache, 1);
         Limits old = TestNodes.limits(NONE, NONE, NONE);
