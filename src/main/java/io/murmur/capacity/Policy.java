@@ -31,6 +31,10 @@ record Policy(
     Room room() {
         Room inNamespace = roomOf(namespace);
         Room inDatabase = roomOf(database);
+        // A protected queue does not wait for the cache beside it. It is refused once it fills the database itself.
+        if (inDatabase == Room.EVICTION_BEHIND && byDatabase == Evictable.NONE) {
+            return inNamespace;
+        }
         return inNamespace.compareTo(inDatabase) >= 0 ? inNamespace : inDatabase;
     }
 

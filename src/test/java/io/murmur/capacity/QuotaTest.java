@@ -106,7 +106,8 @@ class QuotaTest {
         assertEquals(0.5, others.excessShare(0), PRECISION);
         assertEquals(0, jobs.excessShare(0));
         assertEquals(Evictable.NONE, jobs.evictable(0));
-        assertEquals(Room.EVICTION_BEHIND, jobs.room(0));
+        assertEquals(Room.EVICTION_BEHIND, cache.room(0));
+        assertEquals(Room.FREE, jobs.room(0), "a protected namespace does not wait for eviction");
         assertEquals(0, cache.excessShare(1));
         assertEquals(1, cache.limitedDatabases());
         assertEquals(100 * MIB, jobs.bytesMax(0));
