@@ -26,6 +26,9 @@ final class Quota {
     /// estimates.
     private static final double BEHIND = 1.05;
 
+    /// The size before a limit was set is an estimate, so the first ceiling adds the excess divided by this number.
+    private static final int CEILING_MARGIN_DIVISOR = 8;
+
     private static final long HEADROOM_BYTES_MIN = 1L << 20;
     private static final int HEADROOM_DIVISOR = 2;
 
@@ -37,8 +40,12 @@ final class Quota {
     private static final long NEVER = Long.MAX_VALUE;
 
     private final long bytesMax;
+    private final long behindBytes;
     private final String refusal;
     private final Member[] members;
+
+    /// The size above which writes wait. See [#lowerCeiling] for when it exceeds the usual multiple of the limit.
+    private volatile long ceilingBytes;
 
     private volatile boolean isExhausted;
     /// The size at which the headroom ends.
@@ -54,6 +61,11 @@ final class Quota {
         this.bytesMax = bytesMax;
         this.refusal = refusal;
         this.members = members.toArray(Member[]::new);
+        this.behindBytes = (long) (bytesMax * BEHIND);
+        long bytes = bytes();
+        this.ceilingBytes = Math.max(behindBytes, bytes + (bytes - bytesMax) / CEILING_MARGIN_DIVISOR);
+        this.evictionsSeen = evictions();
+        this.emptySearchesSeen = emptySearches();
     }
 
     long bytesMax() {
@@ -72,7 +84,7 @@ final class Quota {
         if (isFull()) {
             return bytes < headroomEnd ? Room.HEADROOM : Room.NONE;
         }
-        return bytes > bytesMax * BEHIND ? Room.EVICTION_BEHIND : Room.FREE;
+        return bytes > ceilingBytes ? Room.EVICTION_BEHIND : Room.FREE;
     }
 
     /// Returns the fraction of their bytes that the evictable members should give up.
@@ -112,35 +124,65 @@ final class Quota {
         placeHeadroom(bytes);
     }
 
-    private void watchEviction(long bytes, long nowMillis) {
+    private long evictions() {
         long evictions = 0;
-        long emptySearches = 0;
         for (Member member : members) {
             if (member.evictable() != Evictable.NONE) {
                 evictions += member.account().clusterEvictions();
             }
+        }
+        return evictions;
+    }
+
+    private long emptySearches() {
+        long emptySearches = 0;
+        for (Member member : members) {
             // If all keys may be evicted, an empty search only shows that the keys are on other nodes.
             if (member.evictable() == Evictable.EXPIRING) {
                 emptySearches += member.account().clusterEmptySearches();
             }
         }
+        return emptySearches;
+    }
+
+    private void watchEviction(long bytes, long nowMillis) {
+        long evictions = evictions();
+        long emptySearches = emptySearches();
         // The sums fall when a node becomes unreachable, which is no progress.
         boolean hasProgress = evictions > evictionsSeen;
+        if (hasProgress && ceilingBytes > behindBytes) {
+            lowerCeiling(evictions - evictionsSeen);
+        }
         evictionsSeen = evictions;
         emptySearchesSeen = Math.min(emptySearchesSeen, emptySearches);
+        boolean foundNothing = emptySearches > emptySearchesSeen;
         if (hasProgress || bytes < bytesMax) {
             isExhausted = false;
             behindSinceMillis = NEVER;
             emptySearchesSeen = emptySearches;
-        } else if (bytes > bytesMax * BEHIND) {
+        } else if (bytes > (foundNothing ? behindBytes : ceilingBytes)) {
             behindSinceMillis = Math.min(behindSinceMillis, nowMillis);
-            long waitMillis = emptySearches > emptySearchesSeen ? EMPTY_SEARCH_WAIT_MILLIS : STALL_WAIT_MILLIS;
+            long waitMillis = foundNothing ? EMPTY_SEARCH_WAIT_MILLIS : STALL_WAIT_MILLIS;
             if (nowMillis - behindSinceMillis >= waitMillis) {
                 isExhausted = true;
             }
         } else {
             behindSinceMillis = NEVER;
         }
+    }
+
+    /// If a limit is set far below the size, writes must not wait until the whole excess is counted and evicted. So the
+    /// ceiling begins above that size, and falls by half of the evicted bytes. Writes may use the other half.
+    private void lowerCeiling(long evictedKeys) {
+        Usage evictable = Usage.NONE;
+        for (Member member : members) {
+            if (member.evictable() != Evictable.NONE) {
+                evictable = evictable.plus(member.account().usage());
+            }
+        }
+        double keyBytes = (double) evictable.bytes() / Math.max(1, evictable.keys());
+        long loweredBytes = ceilingBytes - (long) (evictedKeys * keyBytes / 2);
+        ceilingBytes = Math.max(behindBytes, loweredBytes);
     }
 
     /// Lets the headroom begin at the lowest size since the limit was reached, and not at the limit. Otherwise

@@ -203,6 +203,26 @@ class QuotaTest {
     }
 
     @Test
+    void sharesTheEvictionWithWritesAfterALimitIsSetFarBelowTheSize() {
+        setSize(cache, 900);
+        configure(limit(100, WhenFull.EVICT), NONE, NONE);
+        nodes.run(10_000);
+        assertEquals(Room.FREE, cache.room(0), "nothing is evicted while the replicas count their keys");
+
+        cache.recordEvictions(0, 600);
+        setSize(cache, 690);
+        nodes.run(250);
+        assertEquals(Room.FREE, cache.room(0));
+        setSize(cache, 710);
+        assertEquals(Room.EVICTION_BEHIND, cache.room(0));
+
+        cache.recordEvictions(0, 1_200);
+        setSize(cache, 106);
+        nodes.run(250);
+        assertEquals(Room.EVICTION_BEHIND, cache.room(0));
+    }
+
+    @Test
     void forgetsReportsWhenANamespaceChangesItsProtocol() {
         setSize(cache, 1);
         Limits old = TestNodes.limits(NONE, NONE, NONE);
