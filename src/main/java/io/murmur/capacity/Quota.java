@@ -56,6 +56,11 @@ final class Quota {
     private long emptySearchesSeen;
     private long partitionsSeen;
 
+    /// The size when the limit was set, or 0 once the data has been drained below the limit.
+    private long startBytes;
+
+    private boolean hasBeenBelowLimit;
+
     /// @param refusal the text of the `OOM` error
     Quota(long bytesMax, String refusal, List<Member> members) {
         this.bytesMax = bytesMax;
@@ -64,6 +69,7 @@ final class Quota {
         this.behindBytes = (long) (bytesMax * BEHIND);
         long bytes = bytes();
         this.ceilingBytes = Math.max(behindBytes, bytes + (bytes - bytesMax) / CEILING_MARGIN_DIVISOR);
+        this.startBytes = bytes;
         this.evictionsSeen = evictions();
         this.emptySearchesSeen = emptySearches();
     }
@@ -187,15 +193,23 @@ final class Quota {
 
     /// Lets the headroom begin at the lowest size since the limit was reached, and not at the limit. Otherwise
     /// workers could not drain a queue whose limit was set far below its size.
+    ///
+    /// Under a new limit, the replicas count from zero, so the size falls below the limit once and then rises. That
+    /// must not use up the headroom, which therefore begins no lower than [#startBytes].
     private void placeHeadroom(long bytes) {
         long partitions = 0;
         for (Member member : members) {
             partitions += member.account().remote().partitionCount();
         }
+        if (bytes < bytesMax) {
+            startBytes = hasBeenBelowLimit && headroomEnd != NEVER ? 0 : startBytes;
+            hasBeenBelowLimit = true;
+        }
         // After a start, the size grows with each partition that reports, although no client writes.
         long previousEnd = partitions > partitionsSeen ? NEVER : headroomEnd;
         partitionsSeen = partitions;
         long headroom = Math.max(bytesMax / HEADROOM_DIVISOR, HEADROOM_BYTES_MIN);
-        headroomEnd = bytes >= bytesMax && isFull() ? Math.min(previousEnd, bytes + headroom) : NEVER;
+        long end = Math.min(previousEnd, Math.max(bytes, startBytes) + headroom);
+        headroomEnd = bytes >= bytesMax && isFull() ? end : NEVER;
     }
 }

@@ -223,6 +223,24 @@ class QuotaTest {
     }
 
     @Test
+    void countingFromZeroDoesNotUseUpTheHeadroom() {
+        setSize(jobs, 500);
+        configure(NONE, limit(100, WhenFull.REFUSE), NONE);
+        for (int mebibytes : new int[] {500, 0, 50, 110, 300, 510}) {
+            setSize(jobs, mebibytes);
+            nodes.run(1_000);
+        }
+        assertEquals(Room.HEADROOM, jobs.room(0));
+
+        setSize(jobs, 90);
+        nodes.run(1_000);
+        setSize(jobs, 100);
+        nodes.run(1_000);
+        setSize(jobs, 150);
+        assertEquals(Room.NONE, jobs.room(0));
+    }
+
+    @Test
     void forgetsReportsWhenANamespaceChangesItsProtocol() {
         setSize(cache, 1);
         Limits old = TestNodes.limits(NONE, NONE, NONE);
