@@ -5,6 +5,7 @@ import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigParseOptions;
+import com.typesafe.config.ConfigRenderOptions;
 import com.typesafe.config.ConfigResolveOptions;
 import com.typesafe.config.ConfigUtil;
 import com.typesafe.config.ConfigValue;
@@ -34,6 +35,10 @@ public final class ConfigurationFile {
     /// template for the allowed keys.
     private static final Map<String, String> TEMPLATE_BY_OPEN_BLOCK =
             Map.of(NAMESPACES, "default", DATABASES, "0", USERS, "default");
+    /// The blocks that earlier releases did not have, each with its settings. Existing files may have variables with
+    /// the names of these blocks.
+    private static final Map<String, List<String>> SETTINGS_BY_NEW_BLOCK =
+            Map.of("databases", List.of("size-max", "when-full"), "eviction", List.of("uses-bytes-max"));
 
     private ConfigurationFile() {}
 
@@ -127,7 +132,7 @@ public final class ConfigurationFile {
         List<String> misplaced = new ArrayList<>();
         parsed.root().forEach((key, value) -> {
             boolean isTypo = !key.equals(ROOT) && Levenshtein.distance(key, ROOT) <= TYPO_DISTANCE_MAX;
-            if (isTypo || murmurBlock.containsKey(key)) {
+            if (isTypo || (murmurBlock.containsKey(key) && !isVariable(key, value))) {
                 misplaced.add(key + " (" + value.origin().description() + ") has no effect outside of " + ROOT
                         + " { }; did you mean " + (isTypo ? ROOT : ROOT + "." + key) + "?");
             }
@@ -135,6 +140,17 @@ public final class ConfigurationFile {
         if (!misplaced.isEmpty()) {
             throw new BadSettings(misplaced);
         }
+    }
+
+    /// Returns whether a top-level key has the name of a new block, but contains none of that block's settings.
+    private static boolean isVariable(String key, ConfigValue value) {
+        List<String> settings = SETTINGS_BY_NEW_BLOCK.get(key);
+        if (settings == null) {
+            return false;
+        }
+        // The value is not resolved yet, so only its text can be examined.
+        String text = value.render(ConfigRenderOptions.concise());
+        return settings.stream().noneMatch(text::contains);
     }
 
     /// Returns the sections `murmur` and `pekko` of `config`, merged with the defaults of `reference.conf` and with

@@ -199,6 +199,16 @@ final class SettingsFilesTest {
         assertEquals(7, NodeSettings.load(variable, Map.of()).lanes());
     }
 
+    @ParameterizedTest
+    @CsvSource({"databases, 1.size-max", "eviction, uses-bytes-max"})
+    void keepsVariablesWithTheNamesOfNewBlocks(String block, String setting) throws Exception {
+        String use = "\nmurmur.storage.lanes = ${" + block + ".lanes}";
+        Path variable = good("seven = 7\n" + block + ".lanes = ${seven}" + use);
+        assertEquals(7, NodeSettings.load(variable, Map.of()).lanes());
+        String said = refusalOf(good(block + "." + setting + " = 1 GiB"));
+        assertTrue(said.contains("did you mean murmur." + block + "?"), said);
+    }
+
     @Test
     void problemNamesFileAndLine() throws Exception {
         Path file = good("murmur.storage.lanes = 700");
