@@ -102,6 +102,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
     public void prune(int keep) throws IOException {
         Pruning.Result result = archive.prune(keep);
         result.deleted().forEach(name -> out.println("Deleted " + name));
+        result.namespacesByOldBackup().forEach(this::printKept);
         String spaceMessage = archive.keepsDeletedFiles()
                 ? "Marked " + formatSize(result.freedBytes())
                         + " as deleted. The bucket keeps old versions, so only a lifecycle rule frees that space."
@@ -110,6 +111,10 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
         if (result.isBackupRunning()) {
             out.println("A backup is running, so no chunks were deleted. The next prune frees their space.");
         }
+    }
+
+    private void printKept(String name, List<String> namespaces) {
+        out.println("Kept " + name + ", because newer backups lack the namespace " + String.join(", ", namespaces));
     }
 
     private static String formatSize(long bytes) {

@@ -3,11 +3,14 @@ package io.murmur.backup.archive;
 import io.murmur.backup.archive.store.Store;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.regex.Pattern;
 
 /// Deletes old backups, and the chunks that no remaining backup needs. Manifests are deleted before chunks, so an
@@ -19,10 +22,17 @@ public final class Pruning {
     /// @param deleted the names of the deleted backups
     /// @param kept the number of remaining backups
     /// @param isBackupRunning whether all chunks were kept because a running backup may need them
-    public record Result(List<String> deleted, int kept, long freedBytes, boolean isBackupRunning) {
+    /// @param namespacesByOldBackup the backups that stay only because the newer ones lack these namespaces
+    public record Result(
+            List<String> deleted,
+            int kept,
+            long freedBytes,
+            boolean isBackupRunning,
+            Map<String, List<String>> namespacesByOldBackup) {
 
         public Result {
             deleted = List.copyOf(deleted);
+            namespacesByOldBackup = Collections.unmodifiableMap(new TreeMap<>(namespacesByOldBackup));
         }
     }
 
@@ -52,35 +62,60 @@ public final class Pruning {
         Set<String> neededChunks = new HashSet<>();
         Map<String, Integer> backupCountByCluster = new HashMap<>();
         // Each cluster's newest backup with keys is always kept, so that empty backups after a FLUSHALL cannot
-        // displace it.
-        Map<String, Manifest> newestWithKeys = new HashMap<>();
+        // displace it. So is the newest backup of each namespace that the cluster's newest backup has left out.
+        List<Manifest> protectedBackups = new ArrayList<>();
+        Set<String> clustersWithKeys = new HashSet<>();
+        Map<String, Set<String>> lackingByCluster = new HashMap<>();
+        Map<String, List<String>> namespacesByOldBackup = new HashMap<>();
         Set<String> prunedClusters = new HashSet<>();
         for (String name : names.reversed()) {
             Manifest manifest = manifest(name);
-            boolean isNewestWithKeys =
-                    manifest.keys() > 0 && newestWithKeys.putIfAbsent(manifest.clusterId(), manifest) == null;
+            boolean isNewestWithKeys = manifest.keys() > 0 && clustersWithKeys.add(manifest.clusterId());
+            List<String> lastOf = takeLackingNamespaces(manifest, lackingByCluster);
+            boolean isProtected = isNewestWithKeys || !lastOf.isEmpty();
             // The loop goes from new to old, so the count is this backup's rank in its cluster: 1 for the newest.
-            if (backupCountByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep && !isNewestWithKeys) {
+            boolean isOld = backupCountByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep;
+            if (isOld && !isProtected) {
                 obsoleteBackups.addFirst(name);
                 prunedClusters.add(manifest.clusterId());
             } else {
                 manifest.chunkFiles().forEach(neededChunks::add);
             }
+            if (isProtected) {
+                protectedBackups.add(manifest);
+            }
+            if (isOld && !lastOf.isEmpty()) {
+                namespacesByOldBackup.put(name, lastOf);
+            }
         }
         List<Store.FileInfo> unusedChunks = findUnusedChunks(neededChunks);
-        // Before a cluster loses a backup, check that its newest backup with keys can be restored.
-        newestWithKeys.keySet().retainAll(prunedClusters);
-        for (Manifest newest : newestWithKeys.values()) {
-            requireIntact(newest);
+        // Before a cluster loses a backup, check that its protected backups can be restored.
+        for (Manifest backup : protectedBackups) {
+            if (prunedClusters.contains(backup.clusterId())) {
+                requireIntact(backup);
+            }
         }
         delete(obsoleteBackups.stream().map(Archive::manifestFile).toList());
         lease.deleteExpired();
+        int kept = names.size() - obsoleteBackups.size();
         if (isBackupRunning) {
-            return new Result(obsoleteBackups, names.size() - obsoleteBackups.size(), 0, true);
+            return new Result(obsoleteBackups, kept, 0, true, namespacesByOldBackup);
         }
         delete(unusedChunks.stream().map(Store.FileInfo::name).toList());
         long freedBytes = unusedChunks.stream().mapToLong(Store.FileInfo::bytes).sum();
-        return new Result(obsoleteBackups, names.size() - obsoleteBackups.size(), freedBytes, false);
+        return new Result(obsoleteBackups, kept, freedBytes, false, namespacesByOldBackup);
+    }
+
+    /// Returns the namespaces that a backup has and all newer ones lack, and removes them from `lackingByCluster`. Must
+    /// be called for each backup, newest first.
+    private static List<String> takeLackingNamespaces(Manifest backup, Map<String, Set<String>> lackingByCluster) {
+        List<String> skipped = backup.state().skippedNamespaces();
+        Set<String> lacking = lackingByCluster.computeIfAbsent(backup.clusterId(), _ -> new TreeSet<>(skipped));
+        List<String> found = lacking.stream()
+                .filter(namespace -> backup.parts().stream().anyMatch(part -> part.belongsTo(namespace)))
+                .toList();
+        found.forEach(lacking::remove);
+        return found;
     }
 
     private Manifest manifest(String name) throws IOException {

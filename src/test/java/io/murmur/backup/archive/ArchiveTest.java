@@ -20,6 +20,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Random;
@@ -287,6 +288,34 @@ final class ArchiveTest {
         Backups.write(open(), new TreeMap<>(), 1);
         assertEquals(List.of(empty), open().prune(1).deleted());
         assertEquals(Backups.keys(10, 10), Backups.read(open(), full));
+    }
+
+    @Test
+    void pruneKeepsTheLastBackupOfASkippedNamespace() throws IOException {
+        String oldest = Backups.write(open(), Backups.keys(9, 10), 1).name();
+        String full = Backups.write(open(), Backups.keys(10, 10), 1).name();
+        String partial = writeWithoutDefaultNamespace();
+        writeWithoutDefaultNamespace();
+        Pruning.Result result = open().prune(1);
+        assertEquals(List.of(oldest, partial), result.deleted());
+        assertEquals(Map.of(full, List.of("default")), result.namespacesByOldBackup());
+        assertEquals(Backups.keys(10, 10), Backups.read(open(), full));
+
+        String newest = Backups.write(open(), Backups.keys(11, 10), 1).name();
+        assertEquals(Map.of(), open().prune(1).namespacesByOldBackup());
+        assertEquals(List.of(newest), open().backupNames());
+    }
+
+    private String writeWithoutDefaultNamespace() throws IOException {
+        var skipped = new ClusterState.Namespace("default", "raft", List.of("default"), true);
+        var other = new ClusterState.Namespace("other", "raft", List.of("other"));
+        var state = new ClusterState(Instant.EPOCH, List.of(skipped, other), List.of(), List.of(), Map.of());
+        try (BackupWriter writer = open().beginBackup("cluster")) {
+            BackupWriter.Part part = writer.part("other", 0);
+            part.add(new DumpedKey(Key.of("other:key"), DumpedKey.NEVER, Value.of("value")));
+            part.finish();
+            return writer.commit(state).name();
+        }
     }
 
     @Test
