@@ -119,7 +119,7 @@ public final class SpaceReclaimer implements AutoCloseable {
         }
     }
 
-    /// Stops scheduling work, without waiting. Closing a database waits for its running step.
+    /// Stops scheduling work, without waiting. Closing a database aborts its running step.
     @Override
     public void close() {
         scheduler.shutdown();

@@ -22,8 +22,8 @@ import org.rocksdb.Status;
 /// Runs the compactions that free the space of deleted and replaced rows, even on a disk that is nearly full.
 ///
 /// RocksDB frees this space only when a compaction moves the newer entry down to the level of the old row. A manual
-/// compaction of a whole range may need gigabytes at once, and cannot be interrupted. So this class moves files down
-/// one level at a time, in steps that fit on the disk even if they free nothing.
+/// compaction of a whole range may need gigabytes at once. So this class moves files down one level at a time, in
+/// steps that fit on the disk even if they free nothing.
 public final class Compactions {
 
     private static final long FILE_BYTES = 64L << 20;
@@ -38,7 +38,7 @@ public final class Compactions {
     /// The result of an attempt to move files down.
     public enum Progress {
         COMPACTED,
-        /// The disk has too little space, or RocksDB is compacting the files itself.
+        /// The disk has too little space, RocksDB is compacting the files itself, or the database is closing.
         BLOCKED,
         /// All selected files are in the bottom level.
         FINISHED
@@ -201,8 +201,9 @@ public final class Compactions {
         } catch (RocksDBException failure) {
             Status.Code code =
                     failure.getStatus() == null ? null : failure.getStatus().getCode();
-            if (code == Status.Code.Aborted || code == Status.Code.InvalidArgument) {
-                // An automatic compaction has taken one of the files in the meantime.
+            // An automatic compaction may have taken one of the files in the meantime.
+            boolean isTaken = code == Status.Code.Aborted || code == Status.Code.InvalidArgument;
+            if (isTaken || code == Status.Code.ShutdownInProgress) {
                 return -1;
             }
             throw failure;

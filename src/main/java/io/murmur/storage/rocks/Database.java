@@ -437,6 +437,7 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     @Override
     public void close() {
+        abortCompactions();
         closeLock.writeLock().lock();
         try {
             if (!closed) {
@@ -445,6 +446,18 @@ public final class Database implements BatchWriter, AutoCloseable {
             }
         } finally {
             closeLock.writeLock().unlock();
+        }
+    }
+
+    /// Aborts a running step of [Compactions], which holds the read lock and may take longer than a shutdown may.
+    private void abortCompactions() {
+        closeLock.readLock().lock();
+        try {
+            if (!closed) {
+                rocks.cancelAllBackgroundWork(false);
+            }
+        } finally {
+            closeLock.readLock().unlock();
         }
     }
 

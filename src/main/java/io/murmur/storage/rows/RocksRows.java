@@ -762,6 +762,10 @@ public final class RocksRows implements StoredRows {
     @Override
     public void close() {
         writeLock.lock();
+        if (!isClosed) {
+            // A step of `Compactions` holds the read lock, and may take longer than a shutdown may.
+            rocks.cancelAllBackgroundWork(false);
+        }
         closeLock.writeLock().lock();
         try {
             isClosed = true;

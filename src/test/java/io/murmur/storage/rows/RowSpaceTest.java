@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -160,6 +161,31 @@ final class RowSpaceTest {
             assertFalse(rows.compactIfDue(_ -> true));
             assertTrue(rows.compactIfDue(_ -> true));
             assertFalse(rows.hasManyDeletions());
+        }
+    }
+
+    @Test
+    void abortsACompactionInsteadOfWaitingForItToClose() throws IOException, InterruptedException {
+        try (RocksRows rows = open()) {
+            write(rows, numbered(0, 80, 100_000));
+            write(rows, numbered(0, 80, DELETED));
+            rows.flush();
+            Thread closing = new Thread(rows::close);
+            // The step asks for space while it holds the lock that closing needs.
+            LongPredicate hasSpaceOnceClosing = _ -> {
+                if (closing.getState() == Thread.State.NEW) {
+                    closing.start();
+                }
+                while (closing.isAlive() && closing.getState() != Thread.State.WAITING) {
+                    Thread.onSpinWait();
+                }
+                return true;
+            };
+            assertFalse(rows.reclaim(hasSpaceOnceClosing));
+            closing.join();
+        }
+        try (RocksRows rows = open()) {
+            assertTrue(rows.reclaim(_ -> true), "the step is still to be done");
         }
     }
 
