@@ -27,11 +27,13 @@ class HitRateTest {
     private static final class Cache {
         final TreeMap<Key, Long> writeNumbers = new TreeMap<>();
         final NamespaceCapacity capacity;
+        final boolean evictsHalf;
         Key cursor = Key.beforeHash(0);
         long writes;
 
-        Cache(NamespaceCapacity capacity) {
+        Cache(NamespaceCapacity capacity, boolean evictsHalf) {
             this.capacity = capacity;
+            this.evictsHalf = evictsHalf;
             IntStream.range(0, TestNodes.PARTITIONS).forEach(partition -> capacity.report(partition, 0, Usage.NONE));
         }
 
@@ -57,22 +59,27 @@ class HitRateTest {
                 cursor = next.getKey();
                 page.add(new Victims.Candidate<>(cursor, 1, capacity.idleMillis(cursor), next.getValue()));
             }
-            Victims.choose(page, (long) (capacity.excessShare(0) * writeNumbers.size()))
-                    .forEach(victim -> writeNumbers.remove(victim.subject()));
+            long bytes = (long) (capacity.excessShare(0) * writeNumbers.size());
+            List<Victims.Candidate<Key>> victims =
+                    evictsHalf ? Victims.chooseUpToHalf(page, bytes) : Victims.choose(page, bytes);
+            victims.forEach(victim -> writeNumbers.remove(victim.subject()));
         }
     }
 
-    @ParameterizedTest(name = "exponent {0}, {1} keys, {2} reads per ms, {3} KiB for uses")
+    @ParameterizedTest(name = "exponent {0}, {1} keys, {2} reads per ms, {3} KiB for uses, half: {5}")
     @CsvSource({
-        "0.99, 5000, 10, 16384, 1",
+        "0.99, 5000, 10, 16384, 1, false",
+        "0.99, 5000, 10, 16384, 1.5, true",
         // The cache turns over in about a second.
-        "0.8, 5000, 10, 16384, 1",
+        "0.8, 5000, 10, 16384, 1, false",
+        "0.8, 5000, 10, 16384, 1.5, true",
         // The table of uses has room for half of the keys.
-        "0.8, 16000, 10, 64, 3"
+        "0.8, 16000, 10, 64, 3, false"
     })
-    void staysCloseToExactLru(double exponent, int cacheKeys, int readsPerMilli, long useKibibytes, int pointsMax) {
+    void staysCloseToExactLru(
+            double exponent, int cacheKeys, int readsPerMilli, long useKibibytes, double pointsMax, boolean half) {
         TestNodes nodes = new TestNodes(2, TestNodes.cacheOf(cacheKeys), 1, useKibibytes << 10);
-        Cache cache = new Cache(nodes.of(0, "cache"));
+        Cache cache = new Cache(nodes.of(0, "cache"), half);
         LinkedHashMap<Key, Boolean> exact = new LinkedHashMap<>(16, 0.75f, true);
         double[] weights = IntStream.rangeClosed(1, KEYS)
                 .mapToDouble(rank -> Math.pow(rank, -exponent))

@@ -160,7 +160,8 @@ public final class Evictions {
                 // A step grows with the writes since the last one, so that it keeps up with pipelines.
                 int keysMax = (int) Math.min(STEP_KEYS_MAX, step.stepRows() + 2 * writtenKeys);
                 writtenKeys = 0;
-                List<Candidate<KeyedRow>> victims = Victims.choose(candidates(database, bytes, keysMax), bytes);
+                List<Candidate<KeyedRow>> victims =
+                        Victims.chooseUpToHalf(candidates(database, bytes, keysMax), bytes);
                 delete(database, victims, workspace);
                 return victims.stream().mapToLong(Candidate::written).max().orElse(0);
             }
@@ -172,7 +173,7 @@ public final class Evictions {
         Usage usage = sizes.usage(database.number);
         double keysWanted = Math.ceil((double) bytesWanted * usage.keys() / Math.max(1, usage.bytes()));
         List<KeyedRow> found = database.sweep.next(
-                Math.max(CANDIDATES_MIN, Victims.CANDIDATES_PER_VICTIM * (int) Math.min(keysWanted, keysMax)),
+                Math.max(CANDIDATES_MIN, Victims.CANDIDATES_PER_VICTIM_MIN * (int) Math.min(keysWanted, keysMax)),
                 Math.max(CANDIDATES_MIN, Victims.CANDIDATES_PER_VICTIM * keysMax),
                 row -> eviction.allows(row.key(), row.row().item(), database.rule));
         List<Candidate<KeyedRow>> candidates = new ArrayList<>(found.size());
