@@ -70,7 +70,7 @@ public final class Evictions {
     /// The database of the last step. The databases take turns.
     private int lastDatabase;
 
-    /// The number of keys that clients have written since the last step.
+    /// The number of keys that clients have written since the last step, or since no step was due.
     private long writtenKeys;
 
     /// Creates the instance for a term that is just starting.
@@ -112,6 +112,8 @@ public final class Evictions {
         for (int rest = sizes.complete(); rest != 0; rest &= rest - 1) {
             isDue |= bytesDue(Integer.numberOfTrailingZeros(rest), nanos) > 0;
         }
+        // Otherwise the first step after a pause would be a long one, during which all clients wait.
+        writtenKeys = isDue ? writtenKeys : 0;
         return isDue;
     }
 
