@@ -41,6 +41,9 @@ public final class Evictions {
     /// A step ends at this size of its changes, so that its entry fits into one message.
     private static final long CHANGED_BYTES_MAX = 512 << 10;
 
+    /// The pause after a step whose candidates were all in use.
+    private static final long RETRY_NANOS = 20_000_000;
+
     /// The state of one database that has exceeded a limit in this term.
     private static final class Database {
         private final int number;
@@ -50,7 +53,11 @@ public final class Evictions {
         /// The rule by which the sweep has judged the keys.
         private Evictable rule = Evictable.NONE;
 
+        /// The time before which no step is due.
+        private long resumeNanos;
+
         private Database(int number, Rows rows, RandomGenerator random, long nanos) {
+            this.resumeNanos = nanos;
             this.number = number;
             this.pace = new EvictionPace(random.nextDouble(), nanos);
             this.sweep = new VictimSweep(rows, number, random.nextLong());
@@ -131,7 +138,8 @@ public final class Evictions {
             database.rule = rule;
             database.sweep.recordCandidate();
         }
-        return database.pace.bytesDue(database.sweep.isExhausted() ? 0 : share, sizes.usage(number), nanos);
+        long bytes = database.pace.bytesDue(database.sweep.isExhausted() ? 0 : share, sizes.usage(number), nanos);
+        return nanos - database.resumeNanos < 0 ? 0 : bytes;
     }
 
     /// Returns the bit mask of the databases in which this group has no key that may be evicted.
@@ -163,7 +171,7 @@ public final class Evictions {
                 int keysMax = (int) Math.min(STEP_KEYS_MAX, step.stepRows() + 2 * writtenKeys);
                 writtenKeys = 0;
                 List<Candidate<KeyedRow>> victims =
-                        Victims.chooseUpToHalf(candidates(database, bytes, keysMax), bytes);
+                        Victims.chooseUpToHalf(candidates(database, bytes, keysMax, step), bytes);
                 delete(database, victims, workspace);
                 return victims.stream().mapToLong(Candidate::written).max().orElse(0);
             }
@@ -171,7 +179,7 @@ public final class Evictions {
         return 0;
     }
 
-    private List<Candidate<KeyedRow>> candidates(Database database, long bytesWanted, int keysMax) {
+    private List<Candidate<KeyedRow>> candidates(Database database, long bytesWanted, int keysMax, GroupStep step) {
         Usage usage = sizes.usage(database.number);
         double keysWanted = Math.ceil((double) bytesWanted * usage.keys() / Math.max(1, usage.bytes()));
         List<KeyedRow> found = database.sweep.next(
@@ -186,6 +194,9 @@ public final class Evictions {
                 candidates.add(new Candidate<>(
                         row, bytes, capacity.idleMillis(key), row.row().index()));
             }
+        }
+        if (candidates.isEmpty() && !found.isEmpty()) {
+            database.resumeNanos = step.now().nanos() + RETRY_NANOS;
         }
         return candidates;
     }
