@@ -105,12 +105,20 @@ final class BatchGatherer {
     }
 
     /// Returns whether the object exists but its index row is missing. Anti-entropy may have fetched the object for
-    /// that reason alone.
+    /// that reason alone. A merge that brings a new event writes the index row anyway, like a pushed one, so the row
+    /// is not read for it.
     private boolean isUnindexed(ReplicaRequest.Change request, StoredObject object) {
         return object.isKnown()
                 && request instanceof ReplicaRequest.Merge merge
                 && merge.askedAt() != ReplicaRequest.Merge.UNASKED
+                && !bringsNewEvent(merge, object)
                 && objects.indexRow(merge.routing().partition(), merge.key()) == null;
+    }
+
+    private static boolean bringsNewEvent(ReplicaRequest.Merge merge, StoredObject stored) {
+        return merge.object().siblings().stream()
+                .anyMatch(sibling ->
+                        !stored.holds(sibling.dot()) && !stored.context().covers(sibling.dot()));
     }
 
     private @Nullable StoredObject load(int partition, Key key) {
