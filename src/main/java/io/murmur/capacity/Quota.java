@@ -82,15 +82,23 @@ final class Quota {
         return refusal;
     }
 
+    /// Writes also wait for evictable data that the other replicas have not fetched yet, but are never refused for it.
     Room room() {
         long bytes = bytes();
-        if (bytes < bytesMax) {
-            return Room.FREE;
-        }
-        if (isFull()) {
+        if (bytes >= bytesMax && isFull()) {
             return bytes < headroomEnd ? Room.HEADROOM : Room.NONE;
         }
-        return bytes > ceilingBytes ? Room.EVICTION_BEHIND : Room.FREE;
+        return bytes + leadBytes() > ceilingBytes ? Room.EVICTION_BEHIND : Room.FREE;
+    }
+
+    private long leadBytes() {
+        long bytes = 0;
+        for (Member member : members) {
+            if (member.evictable() != Evictable.NONE) {
+                bytes += member.account().remote().leadBytes();
+            }
+        }
+        return bytes;
     }
 
     /// Returns the fraction of their bytes that the evictable members should give up.

@@ -17,6 +17,9 @@ import java.util.List;
 ///
 /// This node's replicas may be the stale ones, for example after a restart. If their sum differs from that of the
 /// medians for a while, or as soon as they can be compared, they are *outvoted*. The medians then count instead.
+///
+/// They may also be ahead, because this node takes writes faster than the others fetch them. So whatever they have
+/// gained since they became comparable is their *lead*. It makes writes wait ([Quota#room]), but evicts nothing.
 final class SizeEstimate {
 
     private static final Comparator<Usage> BY_BYTES = Comparator.comparingLong(Usage::bytes);
@@ -35,6 +38,8 @@ final class SizeEstimate {
     private long differsSinceMillis = NEVER;
     private long previousOwnBytes;
     private int previousComparedCount;
+    /// The smallest surplus over the medians since replicas last became comparable. It is no part of the lead.
+    private long staleBytes;
 
     SizeEstimate(NamespaceAccounts namespace, int database) {
         this.namespace = namespace;
@@ -62,10 +67,14 @@ final class SizeEstimate {
             return;
         }
         Sums sums = sum(peers);
-        Usage usage = isOutvoted(sums, account.ownBytes(), nowMillis) ? sums.others.plus(sums.correction) : sums.others;
+        long surplusBytes = Math.max(0, -sums.correction.bytes());
+        staleBytes = sums.comparedCount > previousComparedCount ? surplusBytes : Math.min(staleBytes, surplusBytes);
+        boolean isOutvoted = isOutvoted(sums, account.ownBytes(), nowMillis);
+        Usage usage = isOutvoted ? sums.others.plus(sums.correction) : sums.others;
+        long leadBytes = isOutvoted ? surplusBytes - staleBytes : 0;
         double weight = (double) sums.otherCount / Math.max(1, sums.ownCount);
         account.setRemote(new Account.Remote(
-                usage, counters, emptySearches, sums.ownCount + sums.otherCount, previousOwnBytes, weight));
+                usage, counters, emptySearches, sums.ownCount + sums.otherCount, previousOwnBytes, weight, leadBytes));
         previousOwnBytes = account.ownBytes();
     }
 

@@ -89,6 +89,20 @@ class SizeExchangeTest {
         report(0, 400);
         nodes.run(350);
         assertEquals(0, nodes.of(0, "cache").excessShare(0));
+        assertEquals(Room.FREE, nodes.of(0, "cache").room(0));
+    }
+
+    @Test
+    void delaysTheWritesOfANodeThatIsAheadOfTheOtherReplicas() {
+        reportAtAllReplicas(60);
+        nodes.run(1_000);
+        report(0, 110);
+        nodes.run(10_000);
+        assertEquals(Room.EVICTION_BEHIND, nodes.of(0, "cache").room(0));
+        assertEquals(0, nodes.of(0, "cache").excessShare(0));
+        assertEquals(Room.FREE, nodes.of(1, "cache").room(0));
+        report(0, 100);
+        assertEquals(Room.FREE, nodes.of(0, "cache").room(0));
     }
 
     @Test
