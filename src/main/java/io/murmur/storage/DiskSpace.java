@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongPredicate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -90,6 +91,12 @@ final class DiskSpace implements AutoCloseable {
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.
     boolean hasSpaceFor(long bytes) {
         return usableBytes() - bytes > reserveBytes / 4;
+    }
+
+    /// Returns the test for the temporary files of reclaiming. They may use the reserve only to end a shortage,
+    /// because they would otherwise cause one.
+    LongPredicate spaceForReclaiming(boolean isShortOfSpace) {
+        return isShortOfSpace ? this::hasSpaceFor : bytes -> usableBytes() - bytes > reserveBytes;
     }
 
     @Override

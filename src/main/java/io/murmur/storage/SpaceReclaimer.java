@@ -89,7 +89,7 @@ public final class SpaceReclaimer implements AutoCloseable {
                 if (inspects) {
                     inspect(store, isShortOfSpace);
                 }
-                compact(store, reclaimsAll);
+                compact(store, reclaimsAll, diskSpace.spaceForReclaiming(isShortOfSpace));
             } catch (IOException failed) {
                 warn(failed);
             }
@@ -99,17 +99,16 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// Inspects a store. A failure must not prevent the compactions, which may be the only way out of a full disk.
     private void inspect(Store store, boolean isShortOfSpace) {
         try {
-            store.inspectSpace(isShortOfSpace, diskSpace::hasSpaceFor);
+            store.inspectSpace(isShortOfSpace, diskSpace.spaceForReclaiming(isShortOfSpace));
         } catch (IOException failed) {
             warn(failed);
         }
     }
 
-    private void compact(Store store, boolean reclaimsAll) throws IOException {
+    private void compact(Store store, boolean reclaimsAll, LongPredicate hasSpaceFor) throws IOException {
         boolean hasMore = true;
         for (int steps = 0; hasMore && steps < ROUND_STEPS_MAX && !scheduler.isShutdown(); steps++) {
-            hasMore = store.compactIfDue(diskSpace::hasSpaceFor)
-                    || (reclaimsAll && store.reclaim(diskSpace::hasSpaceFor));
+            hasMore = store.compactIfDue(hasSpaceFor) || (reclaimsAll && store.reclaim(hasSpaceFor));
         }
     }
 

@@ -167,4 +167,14 @@ class DataDirectoryTest {
             }
         }
     }
+
+    @Test
+    void reclaimingUsesTheReserveOnlyDuringAShortage(@TempDir Path disk) throws IOException {
+        long free = Files.getFileStore(disk).getUsableSpace();
+        try (DiskSpace space = new DiskSpace(disk, free / 2)) {
+            assertTrue(space.spaceForReclaiming(false).test(free / 4));
+            assertFalse(space.spaceForReclaiming(false).test(free / 3 * 2));
+            assertTrue(space.spaceForReclaiming(true).test(free / 3 * 2));
+        }
+    }
 }
