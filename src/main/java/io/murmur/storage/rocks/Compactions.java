@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactionOptions;
 import org.rocksdb.CompressionType;
@@ -23,7 +24,7 @@ import org.rocksdb.Status;
 ///
 /// RocksDB frees this space only when a compaction moves the newer entry down to the level of the old row. A manual
 /// compaction of a whole range may need gigabytes at once. So this class moves files down one level at a time, in
-/// steps that fit on the disk even if they free nothing.
+/// steps that fit on the disk even if they free nothing. Not thread-safe.
 public final class Compactions {
 
     private static final long FILE_BYTES = 64L << 20;
@@ -34,6 +35,9 @@ public final class Compactions {
 
     /// A smaller file has too few blocks to be split.
     private static final long SPLIT_BYTES_MIN = 16 << 10;
+
+    /// The input above which a step is divided even if it fits on the disk. A long step holds up other compactions.
+    private static final long STEP_BYTES_MAX = 1L << 30;
 
     /// The result of an attempt to move files down.
     public enum Progress {
@@ -59,14 +63,24 @@ public final class Compactions {
         }
     }
 
-    private Compactions() {}
+    private final long stepBytesMax;
+
+    /// The names of the files that came out of a split in one piece. Another attempt would only rewrite them.
+    private final Set<String> indivisibleFiles = new HashSet<>();
+
+    Compactions() {
+        this(STEP_BYTES_MAX);
+    }
+
+    Compactions(long stepBytesMax) {
+        this.stepBytesMax = stepBytesMax;
+    }
 
     /// Runs one compaction that moves deletions down. Blocks.
     ///
     /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
     /// @return false if there is no deletion to move, or not enough space to move one
-    public static boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor)
-            throws RocksDBException {
+    boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor) throws RocksDBException {
         return moveDown(rocks, family, file -> file.numDeletions() > 0, hasSpaceFor) == Progress.COMPACTED;
     }
 
@@ -74,7 +88,7 @@ public final class Compactions {
     ///
     /// With ample space it begins at the top, so that each level is rewritten only once. Otherwise it begins at the
     /// bottom, where a step frees space soonest.
-    static Progress moveDown(
+    Progress moveDown(
             RocksDB rocks, ColumnFamilyHandle family, Predicate<LiveFileMetaData> isSelected, LongPredicate hasSpaceFor)
             throws RocksDBException {
         List<LiveFileMetaData> files = filesOf(rocks, family);
@@ -93,12 +107,17 @@ public final class Compactions {
             if (step.inputs().stream().anyMatch(LiveFileMetaData::beingCompacted)) {
                 continue;
             }
-            if (hasSpaceFor.test(bytesOf(step.inputs()))) {
+            long bytes = bytesOf(step.inputs());
+            boolean fits = hasSpaceFor.test(bytes);
+            if ((!fits || bytes > stepBytesMax) && canSplit(step, hasSpaceFor)) {
+                int overlapped = step.lowerFiles().size();
+                long parts = fits ? Math.ceilDiv(bytes, stepBytesMax) : overlapped;
+                if (split(rocks, family, step, parts)) {
+                    return Progress.COMPACTED;
+                }
+            } else if (fits) {
                 long fileBytes = hasAmpleSpace || step.outputLevel() == bottomLevel ? FILE_BYTES : SMALL_FILE_BYTES;
-                return compact(rocks, family, step, fileBytes) < 0 ? Progress.BLOCKED : Progress.COMPACTED;
-            }
-            if (split(rocks, family, step, hasSpaceFor)) {
-                return Progress.COMPACTED;
+                return compact(rocks, family, step, fileBytes) == null ? Progress.BLOCKED : Progress.COMPACTED;
             }
         }
         return Progress.BLOCKED;
@@ -165,23 +184,35 @@ public final class Compactions {
         return new Step(upperFiles, lowerFiles, outputLevel);
     }
 
-    /// Splits a file that overlaps too many files of the next level. Deletions are small, so one file of them may cover
-    /// the whole database. The pieces go to the level just above the files that they overlap.
-    ///
-    /// @return whether there are now pieces that overlap fewer files
-    private static boolean split(RocksDB rocks, ColumnFamilyHandle family, Step tooLarge, LongPredicate hasSpaceFor)
-            throws RocksDBException {
-        int level = tooLarge.outputLevel() - 1;
+    private boolean canSplit(Step tooLarge, LongPredicate hasSpaceFor) {
         long bytes = bytesOf(tooLarge.upperFiles());
         List<LiveFileMetaData> lowerFiles = tooLarge.lowerFiles();
         long largest =
                 lowerFiles.stream().mapToLong(LiveFileMetaData::size).max().orElse(0);
         // Even a small piece may overlap two files.
-        if (level == 0 || bytes < SPLIT_BYTES_MIN || lowerFiles.size() <= 2 || !hasSpaceFor.test(bytes + 2 * largest)) {
-            return false;
+        return tooLarge.outputLevel() > 1
+                && bytes >= SPLIT_BYTES_MIN
+                && lowerFiles.size() > 2
+                && !indivisibleFiles.contains(tooLarge.upperFiles().getFirst().fileName())
+                && hasSpaceFor.test(bytes + 2 * largest);
+    }
+
+    /// Splits a file that overlaps too many files of the next level. Deletions are small, so one file of them may cover
+    /// the whole database. The pieces go to the level just above the files that they overlap.
+    ///
+    /// @param parts the number of pieces that would suffice if the keys were spread evenly
+    /// @return whether the files were rewritten
+    private boolean split(RocksDB rocks, ColumnFamilyHandle family, Step tooLarge, long parts) throws RocksDBException {
+        Step inPlace = new Step(tooLarge.upperFiles(), List.of(), tooLarge.outputLevel() - 1);
+        List<String> paths = compact(rocks, family, inPlace, Math.max(1, bytesOf(inPlace.inputs()) / (2 * parts)));
+        if (paths != null && paths.size() == 1) {
+            List<String> names = rocks.getLiveFilesMetaData().stream()
+                    .map(LiveFileMetaData::fileName)
+                    .toList();
+            indivisibleFiles.retainAll(names);
+            names.stream().filter(paths.getFirst()::endsWith).forEach(indivisibleFiles::add);
         }
-        Step inPlace = new Step(tooLarge.upperFiles(), List.of(), level);
-        return compact(rocks, family, inPlace, bytes / (2L * lowerFiles.size())) > 1;
+        return paths != null;
     }
 
     /// Returns whether all keys of the first file sort before all keys of the second.
@@ -189,22 +220,21 @@ public final class Compactions {
         return Arrays.compareUnsigned(candidate.largestKey(), other.smallestKey()) < 0;
     }
 
-    /// Returns the number of output files, or -1 if the compaction could not run.
-    private static int compact(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
+    /// Returns the paths of the output files, or null if the compaction could not run.
+    private static @Nullable List<String> compact(RocksDB rocks, ColumnFamilyHandle family, Step step, long fileBytes)
             throws RocksDBException {
         try (CompactionOptions options = new CompactionOptions()) {
             options.setCompression(CompressionType.LZ4_COMPRESSION).setOutputFileSizeLimit(fileBytes);
             List<String> names =
                     step.inputs().stream().map(LiveFileMetaData::fileName).toList();
-            return rocks.compactFiles(options, family, names, step.outputLevel(), 0, null)
-                    .size();
+            return rocks.compactFiles(options, family, names, step.outputLevel(), 0, null);
         } catch (RocksDBException failure) {
             Status.Code code =
                     failure.getStatus() == null ? null : failure.getStatus().getCode();
             // An automatic compaction may have taken one of the files in the meantime.
             boolean isTaken = code == Status.Code.Aborted || code == Status.Code.InvalidArgument;
             if (isTaken || code == Status.Code.ShutdownInProgress) {
-                return -1;
+                return null;
             }
             throw failure;
         }

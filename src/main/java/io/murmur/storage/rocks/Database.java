@@ -330,7 +330,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         Lock readLock = lockIfOpen();
         try (FlushOptions flushOptions = new FlushOptions().setWaitForFlush(true)) {
             for (ColumnFamilyHandle family : families) {
-                if (Compactions.step(rocks, family, hasSpaceFor)) {
+                if (deadSpace.compactDeletions(family, hasSpaceFor)) {
                     return true;
                 }
             }

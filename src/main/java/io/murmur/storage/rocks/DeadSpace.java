@@ -47,6 +47,7 @@ public final class DeadSpace {
     private final RocksDB rocks;
     private final List<ColumnFamilyHandle> families;
     private final AtomicLong writtenBytes = new AtomicLong();
+    private final Compactions compactions = new Compactions();
 
     /// The families that are being compacted, each with the sequence number of the last write that must move down.
     private final Map<ColumnFamilyHandle, Long> dueFamilies = new LinkedHashMap<>();
@@ -126,7 +127,7 @@ public final class DeadSpace {
         for (ColumnFamilyHandle family : List.copyOf(dueFamilies.keySet())) {
             // Later writes may stay where they are, so that the work ends even under load.
             long lastWrite = dueFamilies.getOrDefault(family, 0L);
-            switch (Compactions.moveDown(rocks, family, file -> file.smallestSeqno() <= lastWrite, hasSpaceFor)) {
+            switch (compactions.moveDown(rocks, family, file -> file.smallestSeqno() <= lastWrite, hasSpaceFor)) {
                 case COMPACTED -> {
                     return true;
                 }
@@ -135,5 +136,12 @@ public final class DeadSpace {
             }
         }
         return false;
+    }
+
+    /// Runs one compaction that moves deletions down, however little it frees.
+    ///
+    /// @return false if there is no deletion to move, or not enough space to move one
+    public boolean compactDeletions(ColumnFamilyHandle family, LongPredicate hasSpaceFor) throws RocksDBException {
+        return compactions.step(rocks, family, hasSpaceFor);
     }
 }

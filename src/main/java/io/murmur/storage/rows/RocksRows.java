@@ -13,7 +13,6 @@ import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.BackgroundJobs;
-import io.murmur.storage.rocks.Compactions;
 import io.murmur.storage.rocks.DeadSpace;
 import io.murmur.storage.rocks.NativeLibrary;
 import java.io.IOException;
@@ -474,7 +473,7 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public boolean reclaim(LongPredicate hasSpaceFor) throws IOException {
-        return freeSpace(() -> Compactions.step(rocks, rocks.getDefaultColumnFamily(), hasSpaceFor));
+        return freeSpace(() -> deadSpace.compactDeletions(rocks.getDefaultColumnFamily(), hasSpaceFor));
     }
 
     @FunctionalInterface

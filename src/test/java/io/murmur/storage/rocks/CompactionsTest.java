@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.LongPredicate;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,6 +25,9 @@ final class CompactionsTest {
 
     private static final int ROWS = 1_000;
     private static final int ROW_BYTES = 4_096;
+    private static final int SMALL_ROWS = 40_000;
+
+    private final Compactions compactions = new Compactions();
 
     private static byte[] keyOf(int row) {
         return ByteBuffer.allocate(4).putInt(row).array();
@@ -47,7 +52,7 @@ final class CompactionsTest {
                 rocks.put(keyOf(row), value);
             }
             rocks.compactRange();
-            assertFalse(Compactions.step(rocks, rocks.getDefaultColumnFamily(), _ -> true), "nothing is deleted");
+            assertFalse(compactions.step(rocks, rocks.getDefaultColumnFamily(), _ -> true), "nothing is deleted");
             for (int row = 0; row < ROWS; row++) {
                 if (row % 10 != 0) {
                     rocks.delete(keyOf(row));
@@ -56,9 +61,9 @@ final class CompactionsTest {
             rocks.flush(flush);
             long before = bytesOf(rocks);
 
-            assertFalse(Compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes < before / 2));
+            assertFalse(compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes < before / 2));
             int steps = 0;
-            while (Compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes <= before)) {
+            while (compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes <= before)) {
                 assertTrue(++steps < rocks.numberLevels());
             }
             assertTrue(bytesOf(rocks) < before / 8, bytesOf(rocks) + " of " + before);
@@ -105,13 +110,74 @@ final class CompactionsTest {
 
             // The free space grows with what has been freed.
             LongPredicate fits = bytes -> bytesOf(rocks) + bytes <= before + (2 << 20);
-            for (int steps = 0; Compactions.step(rocks, rocks.getDefaultColumnFamily(), fits); steps++) {
+            for (int steps = 0; compactions.step(rocks, rocks.getDefaultColumnFamily(), fits); steps++) {
                 assertTrue(steps < 500);
             }
             assertTrue(bytesOf(rocks) < before / 8, bytesOf(rocks) + " of " + before);
             for (int row = 0; row < rows; row++) {
                 assertEquals(row % 10 == 0, rocks.get(keyOf(row)) != null);
             }
+        }
+    }
+
+    @Test
+    void dividesALargeStepAlthoughItFits(@TempDir Path folder) throws IOException, RocksDBException {
+        NativeLibrary.load(folder);
+        try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
+                FlushOptions flush = new FlushOptions().setWaitForFlush(true);
+                RocksDB rocks = RocksDB.open(options, folder.resolve("db").toString())) {
+            fillBottomLevel(rocks, flush);
+            for (int row = 0; row < SMALL_ROWS; row++) {
+                rocks.delete(keyOf(row));
+            }
+            rocks.flush(flush);
+            long stepBytesMax = 2 << 20;
+            Compactions bounded = new Compactions(stepBytesMax);
+            long before = bytesOf(rocks);
+            for (int steps = 0; bounded.step(rocks, rocks.getDefaultColumnFamily(), _ -> true); steps++) {
+                assertTrue(steps < 100);
+                assertTrue(before - bytesOf(rocks) <= stepBytesMax);
+                before = bytesOf(rocks);
+            }
+            assertEquals(0, bytesOf(rocks));
+        }
+    }
+
+    @Test
+    void rewritesAnIndivisibleFileOnlyOnce(@TempDir Path folder) throws IOException, RocksDBException {
+        NativeLibrary.load(folder);
+        try (Options options = new Options().setCreateIfMissing(true).setDisableAutoCompactions(true);
+                FlushOptions flush = new FlushOptions().setWaitForFlush(true);
+                RocksDB rocks = RocksDB.open(options, folder.resolve("db").toString())) {
+            fillBottomLevel(rocks, flush);
+            byte[] value = new byte[64 << 10];
+            new Random(1).nextBytes(value);
+            rocks.delete(keyOf(0));
+            rocks.put(keyOf(SMALL_ROWS), value);
+            rocks.flush(flush);
+
+            Set<String> names = new HashSet<>();
+            int files = rocks.getLiveFilesMetaData().size();
+            for (int round = 0; round < 5; round++) {
+                var _ = compactions.step(rocks, rocks.getDefaultColumnFamily(), bytes -> bytes < 2 << 20);
+                rocks.getLiveFilesMetaData().forEach(file -> names.add(file.fileName()));
+            }
+            assertEquals(files, names.size());
+        }
+    }
+
+    private static void fillBottomLevel(RocksDB rocks, FlushOptions flush) throws RocksDBException {
+        Random random = new Random(1);
+        byte[] value = new byte[200];
+        for (int row = 0; row < SMALL_ROWS; row++) {
+            random.nextBytes(value);
+            rocks.put(keyOf(row), value);
+        }
+        rocks.flush(flush);
+        try (CompactionOptions smallFiles = new CompactionOptions().setOutputFileSizeLimit(256 << 10)) {
+            List<String> loaded =
+                    List.of(rocks.getLiveFilesMetaData().getFirst().fileName());
+            var _ = rocks.compactFiles(smallFiles, loaded, rocks.numberLevels() - 1, 0, null);
         }
     }
 }
