@@ -29,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// | is the bookkeeping of a worker | allowed | refused |
 /// | does anything else | refused | refused |
 ///
+/// On a disk, a replaced row takes space until a compaction. So if the disks have no room, a write must also shrink the
+/// data, or change only when it expires.
+///
 /// A retry that finds its stored reply changes nothing, so it is never refused. The commit of a prepared transaction
 /// executes no command, so it is not checked either.
 public final class RoomCheck {
@@ -112,7 +115,8 @@ public final class RoomCheck {
             }
         }
         Room diskRoom = workspace.environment().diskRoom();
-        if (diskRoom != Room.FREE && !allows(diskRoom, Key.ALL_DATABASES)) {
+        if ((diskRoom != Room.FREE && !allows(diskRoom, Key.ALL_DATABASES))
+                || (diskRoom == Room.NONE && onlyReplacesData())) {
             throw new Aborted(DISK_FULL.code(), DISK_FULL.message());
         }
     }
@@ -129,6 +133,16 @@ public final class RoomCheck {
         }
         return room == Room.HEADROOM
                 && (drainsQueue(changes) || (growthBytes <= BOOKKEEPING_BYTES_MAX && isBookkeeping(changes)));
+    }
+
+    /// Returns whether the write neither shrinks the data nor merely changes when it expires.
+    private boolean onlyReplacesData() {
+        if (commands.stream().allMatch(RoomCheck::addsNothing)) {
+            return false;
+        }
+        List<KeyChange> changes = KeyChange.allIn(workspace, Key.ALL_DATABASES);
+        return changes.stream().mapToLong(KeyChange::growthBytes).sum() >= 0
+                && !changes.stream().allMatch(KeyChange::changesOnlyExpiry);
     }
 
     private static boolean addsNothing(Request command) {

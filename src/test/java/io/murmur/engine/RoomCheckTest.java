@@ -194,6 +194,21 @@ final class RoomCheckTest implements CommandEnvironment {
         assertEquals(DONE, eval("redis.call('DEL', 'job:1')" + FINISH_JOB.replace("10000", "100"), "2"));
     }
 
+    @Test
+    void overwritesEndBeforeTheDiskStopsRemovals() {
+        assertEquals(DONE, run("SET a 1; SET b 1; RPUSH list a b; XADD stream 1-1 f v; XADD stream 1-2 f v"));
+        diskRoom = Room.HEADROOM;
+        assertEquals(DONE, run("SET a 2; SET b 2"));
+
+        diskRoom = Room.NONE;
+        assertEquals("DISKFULL", run("SET a 3; SET b 3"));
+        assertEquals("DISKFULL", eval("redis.call('SET', 'a', '3', 'EX', 60)", ""));
+        assertEquals(DONE, eval("redis.call('EXPIRE', 'a', 60)", ""));
+        assertEquals(DONE, eval("redis.call('LPOP', 'list')", ""));
+        assertEquals(DONE, eval("redis.call('XDEL', 'stream', '1-1')", ""));
+        assertEquals(DONE, eval("redis.call('DEL', 'b')", ""));
+    }
+
     private void setRoom(boolean isDisk, Room room) {
         diskRoom = isDisk ? room : Room.FREE;
         capacity.setRoom(0, isDisk ? Room.FREE : room);

@@ -42,6 +42,14 @@ public record KeyChange(@Nullable Item before, @Nullable Item after, long growth
         return before == null && after != null;
     }
 
+    /// Returns whether the key keeps its value and gets another expiry time.
+    public boolean changesOnlyExpiry() {
+        return before != null
+                && after != null
+                && before.expiresAt() != after.expiresAt()
+                && before.content().value().equals(after.content().value());
+    }
+
     /// Returns whether the key had or has this type.
     public boolean concerns(CollectionType type) {
         return hasType(before, type) || hasType(after, type);
