@@ -168,12 +168,8 @@ public final class GroupPlan {
     /// Returns the group that runs scripts and transactions without keys, or null if there is no `raft` namespace. It
     /// is the first group of the first `raft` namespace. That namespace is `default` if `default` uses `raft`.
     public @Nullable GroupId groupWithoutKeys() {
-        for (int namespaceIndex = 0; namespaceIndex < namespaces.all().size(); namespaceIndex++) {
-            if (namespaces.all().get(namespaceIndex).kind() instanceof NamespaceKind.Raft) {
-                return idOf(namespaceIndex, homesOf(namespaceIndex).getFirst());
-            }
-        }
-        return null;
+        int index = namespaces.indexOfFirstRaft();
+        return index < 0 ? null : idOf(index, homesOf(index).getFirst());
     }
 
     /// Returns the partition whose nodes have the replicas of a group.

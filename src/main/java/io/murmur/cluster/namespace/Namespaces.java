@@ -208,6 +208,16 @@ public final class Namespaces implements NamespaceSource {
         return 0;
     }
 
+    /// Returns the index in [#all] of the namespace that runs scripts without keys, or -1 if none uses `raft`.
+    public int indexOfFirstRaft() {
+        for (int i = 0; i < all.size(); i++) {
+            if (all.get(i).kind() instanceof NamespaceKind.Raft) {
+                return i;
+            }
+        }
+        return -1;
+    }
+
     private static boolean hasPrefix(Key key, byte[] prefix) {
         byte[] bytes = key.bytes();
         // The name of a key starts after the bytes that encode its numbered database.

@@ -25,4 +25,13 @@ class NamespacesTest {
             assertEquals(fallback, namespaces.of(in(database, "caches:1")));
         }
     }
+
+    @Test
+    void scriptsWithoutKeysRunInTheFirstRaftNamespace() {
+        Namespace leaderless = TestNamespace.active("default", 2, 2);
+        List<Namespace> named = List.of(TestNamespace.passive("cache", 1), Namespace.raft("jobs", 2, false));
+        assertEquals(-1, new Namespaces(leaderless, List.of()).indexOfFirstRaft());
+        assertEquals(2, new Namespaces(leaderless, named).indexOfFirstRaft());
+        assertEquals(0, new Namespaces(Namespace.raft("default", 2, false), named).indexOfFirstRaft());
+    }
 }

@@ -93,8 +93,12 @@ public final class WriteGate {
         int targetDatabase = targetDatabaseOf(facts, command, database);
         List<Integer> positions = facts.keys().positionsIn(command);
         if (positions.isEmpty() && kind == WriteKind.SCRIPT) {
-            // A script without keys runs in the default namespace.
-            Target target = table.targets().get(targetDatabase);
+            int namespace = table.namespaces().indexOfFirstRaft();
+            if (namespace < 0) {
+                // The script is refused when it is routed.
+                return;
+            }
+            Target target = table.targets().get(namespace * Key.DATABASES + targetDatabase);
             if (isLimited(target, facts) && !found.contains(target)) {
                 found.add(target);
             }
