@@ -17,7 +17,8 @@ final class Account {
     /// @param partitionCount the number of partitions that have a report from any node
     /// @param ownBytesBefore the size of this node's replicas at about the time when the messages were sent
     /// @param weight the number of partitions that only other nodes report, for each one that this node reports
-    /// @param leadBytes what outvoted replicas of this node have gained over the others. `usage` takes it off the size
+    /// @param leadBytes what outvoted replicas of this node have gained over the others. `usage` takes it off the
+    ///     size
     record Remote(
             Usage usage,
             Counters counters,

@@ -19,6 +19,11 @@ public interface Capacities {
         return List.of();
     }
 
+    /// Returns the lag of the other replicas behind this node's `passive` writes.
+    default PullLag pullLag() {
+        return new PullLag();
+    }
+
     /// Returns whether a limit may evict any keys, so that their uses are recorded.
     default boolean tracksUses() {
         return false;

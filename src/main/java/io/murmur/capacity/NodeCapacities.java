@@ -37,6 +37,7 @@ public final class NodeCapacities implements Capacities {
     private final int partitionCount;
     private final long useEntriesMax;
     private final LongSupplier clockMillis;
+    private final PullLag pullLag = new PullLag();
     private volatile Layout layout = new Layout(
             new Limits(List.of(), List.of(), _ -> 0, _ -> 0), List.of(), new LookupTable<>(), List.of(), false);
 
@@ -157,6 +158,11 @@ public final class NodeCapacities implements Capacities {
     /// Returns the other nodes that report a replica of a key.
     List<NodeId> holdersOf(Key key) {
         return entryOf(key).exchange().holdersOf(partitionOf(key));
+    }
+
+    @Override
+    public PullLag pullLag() {
+        return pullLag;
     }
 
     private Entry entryOf(Key key) {

@@ -131,6 +131,7 @@ final class BackgroundWork {
                         new PullMachine(
                                 jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
                         pulls,
+                        replicas.capacities().pullLag(),
                         jobContext),
                 purging,
                 new Handoffs(handoff, handoffs, jobContext),

@@ -1,5 +1,7 @@
 package io.murmur.actor.background;
 
+import io.murmur.capacity.PullLag;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -8,6 +10,7 @@ import io.murmur.leaderless.antientropy.pull.PullMachine;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import java.util.Arrays;
 import java.util.List;
 
 /// The asynchronous replication job. It notifies other replicas of writes on this node, and fetches the writes that
@@ -16,10 +19,12 @@ public final class Pulls {
 
     private final PullMachine machine;
     private final PullStatistics statistics;
+    private final PullLag pullLag;
     private final JobContext context;
     private final Protocol<PullInput, ExchangeNotice> protocol;
 
-    public Pulls(PullMachine machine, PullStatistics statistics, JobContext context) {
+    public Pulls(PullMachine machine, PullStatistics statistics, PullLag pullLag, JobContext context) {
+        this.pullLag = pullLag;
         this.machine = machine;
         this.statistics = statistics;
         this.context = context;
@@ -56,9 +61,19 @@ public final class Pulls {
     /// Updates the replication lag of each peer in the statistics.
     void measureLag() {
         Now now = context.clock().now();
-        for (NodeId peer : context.cluster().get().peers()) {
-            statistics.recordBacklog(peer, machine.replicationLagNanos(peer, now), now.nanos());
+        ClusterState cluster = context.cluster().get();
+        long[] reachableLags = new long[cluster.peers().size()];
+        int reachableCount = 0;
+        for (NodeId peer : cluster.peers()) {
+            long lagNanos = machine.replicationLagNanos(peer, now);
+            statistics.recordBacklog(peer, lagNanos, now.nanos());
+            if (cluster.isReachable(peer)) {
+                reachableLags[reachableCount++] = lagNanos;
+            }
         }
+        // Take the lower median, so that a single peer that is catching up does not slow down writes.
+        Arrays.sort(reachableLags, 0, reachableCount);
+        pullLag.record(reachableCount == 0 ? 0 : reachableLags[(reachableCount - 1) / 2], now.nanos());
     }
 
     private void onNotice(ExchangeNotice notice) {

@@ -105,8 +105,8 @@ final class BatchGatherer {
     }
 
     /// Returns whether the object exists but its index row is missing. Anti-entropy may have fetched the object for
-    /// that reason alone. A merge that brings a new event writes the index row anyway, like a pushed one, so the row
-    /// is not read for it.
+    /// that reason alone. A merge that brings a new event writes the index row anyway, like a pushed one, so the
+    /// row is not read for it.
     private boolean isUnindexed(ReplicaRequest.Change request, StoredObject object) {
         return object.isKnown()
                 && request instanceof ReplicaRequest.Merge merge

@@ -39,7 +39,7 @@ final class DeletedKeys {
 
     /// Records that the entry at `index` deletes a key. Forgets the oldest deletion of its kind if there are too many.
     ///
-    /// @param writeIndex for an eviction, an earlier index that includes the last write of the key. Otherwise `index`
+    /// @param writeIndex for an eviction, an earlier index that includes the key's last write. Otherwise `index`
     void add(Key key, long index, long writeIndex) {
         boolean isEviction = writeIndex < index;
         ArrayDeque<Deletion> queue = isEviction ? evictions : deletions;

@@ -2,9 +2,11 @@ package io.murmur.server.redis.connection;
 
 import io.murmur.capacity.Capacities;
 import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.PullLag;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.engine.WriteKind;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandError;
@@ -168,8 +170,9 @@ public final class WriteGate {
         List<Target> targets = new ArrayList<>();
         for (Namespace namespace : current.all()) {
             NamespaceCapacity capacity = capacities.of(namespace.name());
+            PullLag lag = namespace.protocol() == ReplicationProtocol.PASSIVE ? capacities.pullLag() : null;
             for (int database = 0; database < Key.DATABASES; database++) {
-                var window = new WriteWindow(capacity, database, System::nanoTime);
+                var window = new WriteWindow(capacity, database, lag, System::nanoTime);
                 targets.add(new Target(capacity, database, namespace.isLeaderless(), window));
             }
         }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.capacity.PullLag;
 import io.murmur.capacity.Room;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
@@ -12,7 +13,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A write waits while eviction is behind. It also waits while the writes in flight exceed a small part of the limit,
 /// because the measured size does not include them yet. Otherwise deep pipelines could overshoot a small limit many
-/// times over. Waiting writes start in the order of their arrival.
+/// times over. The same bound applies to the [UnfetchedWrites] of a `passive` namespace.
+///
+/// Waiting writes start in the order of their arrival.
 final class WriteWindow {
 
     /// The longest wait of a write. It is long enough for the election of a new leader, which then evicts.
@@ -35,6 +38,7 @@ final class WriteWindow {
 
     // The following fields, and those of the tickets, are guarded by `this`.
     private final SequencedSet<Ticket> waiting = new LinkedHashSet<>();
+    private final @Nullable UnfetchedWrites unfetched;
     private long bytesInFlight;
     private boolean isPolling;
 
@@ -44,7 +48,9 @@ final class WriteWindow {
     /// The time since which no waiting write has started.
     private long stalledSinceNanos;
 
-    WriteWindow(NamespaceCapacity capacity, int database, LongSupplier nanoClock) {
+    /// @param lag the lag of the other replicas in a `passive` namespace, and otherwise null
+    WriteWindow(NamespaceCapacity capacity, int database, @Nullable PullLag lag, LongSupplier nanoClock) {
+        this.unfetched = lag == null ? null : new UnfetchedWrites(lag);
         this.capacity = capacity;
         this.database = database;
         this.nanoClock = nanoClock;
@@ -114,6 +120,9 @@ final class WriteWindow {
                 if (isInFlight) {
                     isInFlight = false;
                     bytesInFlight -= enteredGeneration == generation ? bytes : 0;
+                    if (unfetched != null) {
+                        unfetched.add(bytes, nanoClock.getAsLong());
+                    }
                     admitWaiting();
                 } else {
                     waiting.remove(this);
@@ -123,7 +132,9 @@ final class WriteWindow {
     }
 
     private boolean isOpen() {
-        return bytesInFlight < Math.max(BYTES_MIN, capacity.bytesMax(database) / LIMIT_DIVISOR)
+        long bytesMax = Math.max(BYTES_MIN, capacity.bytesMax(database) / LIMIT_DIVISOR);
+        return bytesInFlight < bytesMax
+                && (unfetched == null || unfetched.bytesAt(nanoClock.getAsLong()) < bytesMax)
                 && capacity.room(database) != Room.EVICTION_BEHIND;
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.capacity.FixedCapacity;
+import io.murmur.capacity.PullLag;
 import io.murmur.capacity.Room;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -19,7 +20,8 @@ final class WriteWindowTest {
     private final ArrayDeque<Runnable> timers = new ArrayDeque<>();
     private final List<String> turns = new ArrayList<>();
     private long nanos;
-    private final WriteWindow window = new WriteWindow(capacity, 0, () -> nanos);
+    private final PullLag lag = new PullLag();
+    private final WriteWindow window = new WriteWindow(capacity, 0, lag, () -> nanos);
 
     private WriteWindow.Ticket waiting(String name, long bytes) {
         WriteWindow.Ticket ticket = window.newTicket(bytes);
@@ -83,5 +85,38 @@ final class WriteWindowTest {
         capacity.setRoom(0, Room.HEADROOM);
         timers.remove().run();
         assertEquals(List.of("first fails", "second starts"), turns);
+    }
+
+    private void writeWithoutFetch() {
+        WriteWindow.Ticket ticket = window.newTicket(WriteWindow.BYTES_MIN);
+        assertTrue(ticket.tryEnter());
+        lag.record(1, nanos);
+        ticket.leave();
+    }
+
+    @Test
+    void passiveWritesWaitUntilEarlierOnesAreFetched() {
+        writeWithoutFetch();
+        waiting("first", 1);
+        nanos += UnfetchedWrites.COUNTED_NANOS / 2;
+        timers.remove().run();
+        assertEquals(List.of(), turns);
+
+        lag.record(0, nanos);
+        timers.remove().run();
+        assertEquals(List.of("first starts"), turns);
+    }
+
+    @Test
+    void replicasThatFetchNothingDoNotStopPassiveWrites() {
+        writeWithoutFetch();
+        WriteWindow.Ticket first = waiting("first", WriteWindow.BYTES_MIN);
+        nanos += UnfetchedWrites.COUNTED_NANOS;
+        timers.remove().run();
+        assertEquals(List.of("first starts"), turns);
+
+        nanos += UnfetchedWrites.LAG_NANOS_MAX;
+        first.leave();
+        assertTrue(window.newTicket(1).tryEnter());
     }
 }
