@@ -19,6 +19,8 @@ final class Account {
     /// @param weight the number of partitions that only other nodes report, for each one that this node reports
     /// @param leadBytes what outvoted replicas of this node have gained over the others. `usage` takes it off the
     ///     size
+    /// @param deficitBytes what outvoted replicas of this node lack, compared with the others. `usage` includes it,
+    ///     but it may be this node's own evictions, which the others have not fetched yet
     record Remote(
             Usage usage,
             Counters counters,
@@ -26,9 +28,10 @@ final class Account {
             int partitionCount,
             long ownBytesBefore,
             double weight,
-            long leadBytes) {
+            long leadBytes,
+            long deficitBytes) {
 
-        static final Remote NONE = new Remote(Usage.NONE, Counters.NONE, 0, 0, 0, 0, 0);
+        static final Remote NONE = new Remote(Usage.NONE, Counters.NONE, 0, 0, 0, 0, 0, 0);
     }
 
     private static final VarHandle REPORTS = MethodHandles.arrayElementVarHandle(SharedLongs[].class);
@@ -102,7 +105,7 @@ final class Account {
     long bytesAfterEvictions() {
         Remote known = remote;
         long ownBytes = ownBytes();
-        long remoteBytes = known.usage().bytes();
+        long remoteBytes = known.usage().bytes() - known.deficitBytes();
         long assumedDrop = (long) ((known.ownBytesBefore() - ownBytes) * known.weight());
         return Math.max(0, ownBytes + remoteBytes - Math.clamp(assumedDrop, 0, Math.max(0, remoteBytes)));
     }

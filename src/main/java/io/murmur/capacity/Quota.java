@@ -101,6 +101,17 @@ final class Quota {
         return bytes;
     }
 
+    /// Returns the evictable bytes that this node does not evict for, so that a pause of eviction is no stall.
+    private long deficitBytes() {
+        long bytes = 0;
+        for (Member member : members) {
+            if (member.evictable() != Evictable.NONE) {
+                bytes += member.account().remote().deficitBytes();
+            }
+        }
+        return bytes;
+    }
+
     /// Returns the fraction of their bytes that the evictable members should give up.
     double excessShare() {
         long bytes = 0;
@@ -174,7 +185,7 @@ final class Quota {
             isExhausted = false;
             behindSinceMillis = NEVER;
             emptySearchesSeen = emptySearches;
-        } else if (bytes > (foundNothing ? behindBytes : ceilingBytes)) {
+        } else if (foundNothing ? bytes > behindBytes : bytes - deficitBytes() > ceilingBytes) {
             behindSinceMillis = Math.min(behindSinceMillis, nowMillis);
             long waitMillis = foundNothing ? EMPTY_SEARCH_WAIT_MILLIS : STALL_WAIT_MILLIS;
             if (nowMillis - behindSinceMillis >= waitMillis) {

@@ -20,6 +20,8 @@ import java.util.List;
 ///
 /// They may also be ahead, because this node takes writes faster than the others fetch them. So whatever they have
 /// gained since they became comparable is their *lead*. It makes writes wait ([Quota#room]), but evicts nothing.
+/// The same holds for their *deficit*, the bytes by which single replicas are below their medians. This node may have
+/// evicted those itself, and would otherwise go on until another replica had fetched the deletes.
 final class SizeEstimate {
 
     private static final Comparator<Usage> BY_BYTES = Comparator.comparingLong(Usage::bytes);
@@ -73,8 +75,16 @@ final class SizeEstimate {
         Usage usage = isOutvoted ? sums.others.plus(sums.correction) : sums.others;
         long leadBytes = isOutvoted ? surplusBytes - staleBytes : 0;
         double weight = (double) sums.otherCount / Math.max(1, sums.ownCount);
+        long deficitBytes = isOutvoted ? sums.deficitBytes : 0;
         account.setRemote(new Account.Remote(
-                usage, counters, emptySearches, sums.ownCount + sums.otherCount, previousOwnBytes, weight, leadBytes));
+                usage,
+                counters,
+                emptySearches,
+                sums.ownCount + sums.otherCount,
+                previousOwnBytes,
+                weight,
+                leadBytes,
+                deficitBytes));
         previousOwnBytes = account.ownBytes();
     }
 
@@ -83,6 +93,9 @@ final class SizeEstimate {
         Usage others = Usage.NONE;
         /// The medians minus this node's reports, in the partitions that it holds.
         Usage correction = Usage.NONE;
+        /// The sum of the positive terms of `correction`.
+        long deficitBytes;
+
         int ownCount;
         /// The number of this node's partitions that have enough reports for a median.
         int comparedCount;
@@ -107,6 +120,7 @@ final class SizeEstimate {
                 Usage agreed = votes.size() < VOTES_MIN ? own : medianOf(votes);
                 sums.correction =
                         sums.correction.plus(new Usage(agreed.keys() - own.keys(), agreed.bytes() - own.bytes()));
+                sums.deficitBytes += Math.max(0, agreed.bytes() - own.bytes());
             } else if (!votes.isEmpty()) {
                 sums.otherCount++;
                 sums.others = sums.others.plus(medianOf(votes));

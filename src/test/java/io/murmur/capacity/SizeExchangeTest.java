@@ -106,6 +106,20 @@ class SizeExchangeTest {
     }
 
     @Test
+    void stopsEvictingAndRefusesNothingWhileTheOthersHaveNotFetchedItsEvictions() {
+        reportAtAllReplicas(107);
+        nodes.run(1_000);
+        NamespaceCapacity cache = nodes.of(0, "cache");
+        assertTrue(cache.excessShare(0) > 0);
+        report(0, 98);
+        nodes.run(2_000);
+        assertEquals(0, cache.excessShare(0));
+        assertEquals(107 * MIB, figuresAt(0).usage().bytes());
+        nodes.run(10_000);
+        assertEquals(Room.EVICTION_BEHIND, cache.room(0));
+    }
+
+    @Test
     void countsALargeWriteThatTheOthersHaveNotReportedYet() {
         reportAtAllReplicas(0);
         nodes.run(1_000);

@@ -26,12 +26,13 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             PurgeEvidence purgeEvidence,
             int sourcesNeeded) {
 
-        /// Creates the context for a phase that runs alone, without comparison and cleanup.
+        /// Creates the context for a phase that runs alone, without comparison and cleanup. A partition that moves
+        /// meanwhile does not end it.
         ///
         /// @param requests a sender with its own correlation ids
         public static Context forSinglePhase(
                 NodeId self, NodeId peer, ExchangeSettings settings, RequestSender requests, Budget budget) {
-            FetchedObjects stores = new FetchedObjects(self, requests);
+            FetchedObjects stores = new FetchedObjects(self, requests, true);
             SyncTimes agreements = new SyncTimes(settings.compareAllMillis());
             return new Context(self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0);
         }

@@ -28,6 +28,7 @@ final class FetchedObjects {
 
     private final NodeId self;
     private final RequestSender requests;
+    private final boolean skipsMoved;
     /// The partition of each unanswered request, by correlation id.
     private final TreeMap<Long, Integer> pendingRequests = new TreeMap<>();
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
@@ -35,6 +36,13 @@ final class FetchedObjects {
     private @Nullable Refusal refusal;
 
     FetchedObjects(NodeId self, RequestSender requests) {
+        this(self, requests, false);
+    }
+
+    /// @param skipsMoved whether a partition that has moved or changed its epoch only counts as incomplete. Otherwise
+    ///     it is a failure
+    FetchedObjects(NodeId self, RequestSender requests, boolean skipsMoved) {
+        this.skipsMoved = skipsMoved;
         this.self = self;
         this.requests = requests;
     }
@@ -111,6 +119,9 @@ final class FetchedObjects {
             // again.
             case ReplicaReply.Refused(_, Refusal reason)
             when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> incompletePartitions.add(partition);
+            case ReplicaReply.Refused(_, Refusal reason)
+            when skipsMoved && reason == Refusal.NOT_AN_OWNER -> incompletePartitions.add(partition);
+            case ReplicaReply.StaleEpoch _ when skipsMoved -> incompletePartitions.add(partition);
             case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
             case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
             case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
@@ -119,7 +130,7 @@ final class FetchedObjects {
     }
 
     /// Returns whether an object of `partition` was not stored, because the local row of its key is corrupt or
-    /// because a purge happened in the meantime.
+    /// because a purge or a move happened in the meantime.
     boolean isIncomplete(int partition) {
         return incompletePartitions.contains(partition);
     }

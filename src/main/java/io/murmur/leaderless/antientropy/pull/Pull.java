@@ -16,16 +16,11 @@ final class Pull {
 
     private final ExchangePhase.Context context;
     private final ClockCatchUp catchUp;
-    private final List<Integer> partitions;
-    private final long notificationId;
     private boolean failed;
 
-    /// @param notificationId the correlation id of the peer's message
-    Pull(ExchangePhase.Context context, List<Integer> partitions, long notificationId) {
+    Pull(ExchangePhase.Context context, List<Integer> partitions) {
         this.context = context;
-        this.partitions = partitions;
         this.catchUp = new ClockCatchUp(context, partitions);
-        this.notificationId = notificationId;
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -61,16 +56,12 @@ final class Pull {
         }
     }
 
-    long notificationId() {
-        return notificationId;
-    }
-
     boolean isDone() {
         return failed || catchUp.isDone();
     }
 
-    /// Returns whether this node has stored all writes that the peer held when it sent the message.
-    boolean hasFetchedAll() {
-        return !failed && catchUp.isDone() && catchUp.caughtUp().containsAll(partitions);
+    /// Returns the partitions in which this node has stored all writes that the peer held when it sent the message.
+    List<Integer> fetchedPartitions() {
+        return !failed && catchUp.isDone() ? catchUp.caughtUp() : List.of();
     }
 }

@@ -17,6 +17,7 @@ import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -42,6 +43,22 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
     private static final class PeerPulls {
         private @Nullable Pull running;
         private SyncMessage.@Nullable Unpushed queued;
+        /// The id of the notification that was pulled last.
+        private long notificationId;
+        /// The partitions of that notification that no pull has fetched yet. While replicas move, most pulls miss a
+        /// partition whose epoch has changed, so the pulls of one notification add up.
+        private final TreeSet<Integer> unfetched = new TreeSet<>();
+
+        /// Takes note of a notification. Each copy names all partitions that the peer waits for, and maybe others.
+        void expect(SyncMessage.Unpushed unpushed) {
+            if (unfetched.isEmpty() || unpushed.correlation() != notificationId) {
+                notificationId = unpushed.correlation();
+                unfetched.clear();
+                unfetched.addAll(unpushed.partitions());
+            } else {
+                unfetched.retainAll(new TreeSet<>(unpushed.partitions()));
+            }
+        }
     }
 
     /// Creates the machine when the process starts.
@@ -93,16 +110,11 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
 
     private void onNotification(NodeId from, SyncMessage.Unpushed unpushed, Now now, Outputs<ExchangeNotice> out) {
         PeerPulls pulls = pullsByPeer.get(from);
-        if (pulls != null && !isRunning(pulls, unpushed)) {
+        if (pulls != null) {
             // Replace any queued notification: the peer has only one pending, so the older one is obsolete.
             pulls.queued = unpushed;
             startNext(from, pulls, now, out);
         }
-    }
-
-    /// Returns whether `unpushed` is a duplicate of the notification that the running pull will confirm.
-    private static boolean isRunning(PeerPulls pulls, SyncMessage.Unpushed unpushed) {
-        return pulls.running != null && pulls.running.notificationId() == unpushed.correlation();
     }
 
     private void startNext(NodeId from, PeerPulls pulls, Now now, Outputs<ExchangeNotice> out) {
@@ -112,7 +124,8 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
             var requests = new RequestSender(
                     settings.catchUp().retryMillis(), settings.catchUp().attemptsMax(), dialogues.open());
             var context = ExchangePhase.Context.forSinglePhase(self, from, settings.catchUp(), requests, budget);
-            Pull pull = new Pull(context, unpushed.partitions(), unpushed.correlation());
+            pulls.expect(unpushed);
+            Pull pull = new Pull(context, unpushed.partitions());
             pulls.running = pull;
             pull.begin(now, out);
         }
@@ -125,7 +138,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
             if (pull != null) {
                 action.accept(pull);
                 if (pull.isDone()) {
-                    confirmIfComplete(entry.getKey(), pull, out);
+                    confirmIfComplete(entry.getKey(), pulls, pull, out);
                     pulls.running = null;
                     startNext(entry.getKey(), pulls, now, out);
                 }
@@ -133,10 +146,17 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         }
     }
 
-    /// Confirms a successful pull. A failed pull is not confirmed, so the peer resends its notification.
-    private static void confirmIfComplete(NodeId peer, Pull pull, Outputs<ExchangeNotice> out) {
-        if (pull.hasFetchedAll()) {
-            out.send(peer, new SyncMessage.Pulled(pull.notificationId()));
+    /// Confirms a notification once all its partitions are fetched. Until then the peer resends it.
+    private static void confirmIfComplete(NodeId peer, PeerPulls pulls, Pull pull, Outputs<ExchangeNotice> out) {
+        SyncMessage.Unpushed queued = pulls.queued;
+        boolean isResent = queued != null && queued.correlation() == pulls.notificationId;
+        if (queued != null && isResent) {
+            pulls.expect(queued);
+        }
+        pull.fetchedPartitions().forEach(pulls.unfetched::remove);
+        if (pulls.unfetched.isEmpty()) {
+            out.send(peer, new SyncMessage.Pulled(pulls.notificationId));
+            pulls.queued = isResent ? null : queued;
         }
     }
 

@@ -9,14 +9,14 @@ import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the partitions in which one peer still has to fetch writes from this node, and notifies the peer of them.
 ///
 /// At most one notification is pending. It is resent until the peer confirms that it has fetched the writes. Writes
-/// that happen in the meantime are collected for the next notification.
+/// that happen in the meantime are collected for the next notification. A resent notification names their partitions
+/// too, so that a partition which the peer cannot fetch does not hold back the others.
 ///
 /// Mutable, owned by one [PullMachine].
 final class PullNotice {
@@ -54,13 +54,14 @@ final class PullNotice {
         return cluster.isReplica(partition) && cluster.partitionMap().isReplica(peer, partition);
     }
 
-    /// Forgets the partitions that have moved away from either node. The peer could never confirm a notification that
-    /// names one of them, so no later write would be announced.
+    /// Forgets the partitions that have moved away from either node, because the peer could never confirm them. The
+    /// pending notification keeps its id. Otherwise no pull that is slower than the moves would ever confirm one.
     void retainSharedPartitions(ClusterState cluster, Now now, Outputs<?> out) {
-        if (pending != null && !Set.copyOf(cluster.sharedWith(peer)).containsAll(pending.partitions())) {
-            unannouncedPartitions.addAll(pending.partitions());
-            unannouncedSinceNanos = pendingSinceNanos;
-            pending = null;
+        if (pending != null) {
+            List<Integer> shared = pending.partitions().stream()
+                    .filter(partition -> isShared(partition, cluster))
+                    .toList();
+            pending = shared.isEmpty() ? null : new SyncMessage.Unpushed(pending.correlation(), shared);
         }
         unannouncedPartitions.removeIf(partition -> !isShared(partition, cluster));
         notifyPeer(now, out);
@@ -78,7 +79,9 @@ final class PullNotice {
 
     void tick(Now now, Outputs<?> out) {
         if (pending != null && poll.tick(now)) {
-            poll.send(pending, now, out);
+            TreeSet<Integer> partitions = new TreeSet<>(unannouncedPartitions);
+            partitions.addAll(pending.partitions());
+            poll.send(new SyncMessage.Unpushed(pending.correlation(), List.copyOf(partitions)), now, out);
         }
     }
 

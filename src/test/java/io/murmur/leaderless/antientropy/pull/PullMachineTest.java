@@ -123,15 +123,25 @@ class PullMachineTest {
     }
 
     @Test
-    void replacesNotificationWhosePartitionHasMovedAway() {
-        written(0);
+    void dropsPartitionThatHasMovedAwayAndStillAcceptsTheConfirmation() {
         written(0, 2);
         List<PartitionMap.ReplicaSet> moved = new ArrayList<>(PARTITION_MAP.replicaSets());
         moved.set(0, new PartitionMap.ReplicaSet(EPOCH + 1, List.of(C, B)));
         partitionMap = new PartitionMap(EPOCH + 1, new Partitions(4), moved);
-        assertEquals(List.of(tells(B, 2, 2)), step(new PullInput.Ticked()));
-        assertEquals(List.of(), confirmed(B, 2));
-        assertEquals(List.of(tells(B, 3, 2)), written(2));
+        millis = AGAIN_MILLIS;
+        assertEquals(List.of(tells(B, 1, 2)), step(new PullInput.Ticked()));
+        assertEquals(List.of(), confirmed(B, 1));
+        assertEquals(0, machine.replicationLagNanos(B, now()));
+        assertEquals(List.of(tells(B, 2, 2)), written(2));
+    }
+
+    @Test
+    void resentNotificationAlsoNamesLaterWrites() {
+        written(0);
+        written(2);
+        millis = AGAIN_MILLIS;
+        assertEquals(List.of(tells(B, 1, 0, 2)), step(new PullInput.Ticked()));
+        assertEquals(List.of(tells(B, 2, 2)), confirmed(B, 1));
     }
 
     @Test
@@ -217,6 +227,60 @@ class PullMachineTest {
         var refused = new ReplicaReply.Refused(merge.routing().correlation(), Refusal.DISK_FULL);
         assertEquals(List.of(), step(new PullInput.Stored(refused)));
         only(SyncRequest.ShowClocks.class, A, told(44, 0));
+    }
+
+    /// Answers the request for A's clocks in `said`, and returns the id of A's request to B.
+    private long askedPeer(List<Said> said) {
+        var own = only(SyncRequest.ShowClocks.class, A, said);
+        List<ReplicaClock> clocks = own.partitions().stream()
+                .map(partition -> new ReplicaClock(partition, EPOCH, 0, 5, new PartitionClock()))
+                .toList();
+        var shown = new PullInput.Answered(A, new SyncReply.ClocksShown(own.correlation(), clocks));
+        return only(SyncRequest.SendMissing.class, B, step(shown)).correlation();
+    }
+
+    /// Lets B send the last page of a partition.
+    private List<Said> completed(long request, int partition, KeyedObject... objects) {
+        var looked = new SyncReply.Looked(partition, 1, new PartitionClock(), true, true);
+        return step(new PullInput.Answered(B, new SyncReply.MissingSent(request, List.of(objects), List.of(looked))));
+    }
+
+    /// Lets B send a page without any partition, as it does for partitions of another epoch.
+    private List<Said> skippedRest(List<Said> said) {
+        long request = only(SyncRequest.SendMissing.class, B, said).correlation();
+        return step(new PullInput.Answered(B, new SyncReply.MissingSent(request, List.of(), List.of())));
+    }
+
+    @Test
+    void confirmsWhenSeveralPullsTogetherHaveFetchedAllPartitions() {
+        assertEquals(List.of(), skippedRest(completed(askedPeer(told(44, 0, 2)), 0)));
+        assertEquals(
+                List.of(new Said(B, new SyncMessage.Pulled(44))), skippedRest(completed(askedPeer(told(44, 0, 2)), 2)));
+        assertEquals(List.of(), skippedRest(completed(askedPeer(told(45, 0, 2)), 0)));
+        assertEquals(List.of(), skippedRest(completed(askedPeer(told(46, 0, 2)), 2)));
+    }
+
+    @Test
+    void confirmsWithoutAPartitionThatThePeerNoLongerNames() {
+        long request = askedPeer(told(44, 0, 2));
+        told(44, 2);
+        assertEquals(List.of(new Said(B, new SyncMessage.Pulled(44))), skippedRest(completed(request, 2)));
+    }
+
+    @Test
+    void fetchesTheOtherPartitionsIfOneHasChangedItsEpoch() {
+        List<Said> said = completed(askedPeer(told(44, 0, 2)), 0, new KeyedObject(0, Key.of("k"), OBJECT));
+        var merge = only(ReplicaRequest.Merge.class, A, said.subList(0, 1));
+        var next = only(SyncRequest.SendMissing.class, B, said.subList(1, 2));
+        step(new PullInput.Stored(new ReplicaReply.StaleEpoch(merge.routing().correlation(), 0, EPOCH + 1)));
+        var second = only(
+                ReplicaRequest.Merge.class,
+                A,
+                completed(next.correlation(), 2, new KeyedObject(2, Key.of("l"), OBJECT)));
+        var stored = new ReplicaReply.Stored(second.routing().correlation());
+        assertEquals(List.of(), step(new PullInput.Stored(stored)), "partition 0 is not fetched yet");
+        assertEquals(
+                List.of(new Said(B, new SyncMessage.Pulled(44))), skippedRest(completed(askedPeer(told(44, 0, 2)), 0)));
     }
 
     @Test
