@@ -8,6 +8,8 @@ public final class PullLag {
 
     private volatile long sinceNanos = NOT_BEHIND;
 
+    /// Records the current lag.
+    ///
     /// @param lagNanos the age of the oldest write that has not been fetched, or 0 if there is none
     public void record(long lagNanos, long nowNanos) {
         sinceNanos = lagNanos == 0 ? NOT_BEHIND : nowNanos - lagNanos;

@@ -7,6 +7,8 @@ package io.murmur.capacity;
 /// @param cluster the sum of the counters of all nodes that are reachable
 public record SizeFigures(String namespace, int database, Usage usage, Counters own, Counters cluster) {
 
+    /// Counts events since the start of a node.
+    ///
     /// @param refusals the commands that got the error `OOM`
     public record Counters(long evictions, long refusals, long hits, long misses) {
 
