@@ -3,6 +3,8 @@ package io.murmur.capacity;
 import io.murmur.capacity.SizeFigures.Counters;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// The size and the counters of one namespace in one database, on one node. Thread-safe.
@@ -14,6 +16,7 @@ final class Account {
     /// What the messages of other nodes add to this node's own figures.
     ///
     /// @param usage the size of the partitions without a replica here, and the correction of outvoted replicas
+    /// @param otherPartitions the size that `usage` includes for each partition without a replica here
     /// @param partitionCount the number of partitions that have a report from any node
     /// @param ownBytesBefore the size of this node's replicas at about the time when the messages were sent
     /// @param weight the number of partitions that only other nodes report, for each one that this node reports
@@ -23,6 +26,7 @@ final class Account {
     ///     but it may be this node's own evictions, which the others have not fetched yet
     record Remote(
             Usage usage,
+            Map<Integer, Usage> otherPartitions,
             Counters counters,
             long emptySearches,
             int partitionCount,
@@ -31,7 +35,28 @@ final class Account {
             long leadBytes,
             long deficitBytes) {
 
-        static final Remote NONE = new Remote(Usage.NONE, Counters.NONE, 0, 0, 0, 0, 0, 0);
+        static final Remote NONE = new Remote(Usage.NONE, Map.of(), Counters.NONE, 0, 0, 0, 0, 0, 0);
+
+        /// Returns a copy that no longer includes a partition.
+        Remote without(int partition) {
+            Usage included = otherPartitions.get(partition);
+            if (included == null) {
+                return this;
+            }
+            Map<Integer, Usage> rest = new TreeMap<>(otherPartitions);
+            rest.remove(partition);
+            Usage smaller = new Usage(usage.keys() - included.keys(), usage.bytes() - included.bytes());
+            return new Remote(
+                    smaller,
+                    rest,
+                    counters,
+                    emptySearches,
+                    partitionCount,
+                    ownBytesBefore,
+                    weight,
+                    leadBytes,
+                    deficitBytes);
+        }
     }
 
     private static final VarHandle REPORTS = MethodHandles.arrayElementVarHandle(SharedLongs[].class);

@@ -5,6 +5,8 @@ import io.murmur.capacity.SizeFigures.Counters;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 
 /// Computes what other nodes add to this node's figures for one namespace in one database. Not thread-safe.
 ///
@@ -78,6 +80,7 @@ final class SizeEstimate {
         long deficitBytes = isOutvoted ? sums.deficitBytes : 0;
         account.setRemote(new Account.Remote(
                 usage,
+                sums.otherPartitions,
                 counters,
                 emptySearches,
                 sums.ownCount + sums.otherCount,
@@ -91,6 +94,8 @@ final class SizeEstimate {
     private static final class Sums {
         /// The size of the partitions that only other nodes report.
         Usage others = Usage.NONE;
+        /// The terms of `others`, by partition.
+        final Map<Integer, Usage> otherPartitions = new TreeMap<>();
         /// The medians minus this node's reports, in the partitions that it holds.
         Usage correction = Usage.NONE;
         /// The sum of the positive terms of `correction`.
@@ -123,7 +128,9 @@ final class SizeEstimate {
                 sums.deficitBytes += Math.max(0, agreed.bytes() - own.bytes());
             } else if (!votes.isEmpty()) {
                 sums.otherCount++;
-                sums.others = sums.others.plus(medianOf(votes));
+                Usage median = medianOf(votes);
+                sums.others = sums.others.plus(median);
+                sums.otherPartitions.put(partition, median);
             }
         }
         return sums;

@@ -201,4 +201,14 @@ class SizeExchangeTest {
         assertEquals(new IdleTime(2_000, false), idleTimeAt(0));
         assertNull(nodes.node(0).capacities.idleTime(Key.of("jobs:a")));
     }
+
+    @Test
+    void firstReportOfAReplicaReplacesThoseOfOtherNodesAtOnce() {
+        reportAtAllReplicas(90);
+        nodes.run(1_000);
+        report(3, 90);
+        assertEquals(90 * MIB, figuresAt(3).usage().bytes());
+        assertEquals(0, nodes.of(3, "cache").excessShare(0));
+        assertEquals(Room.FREE, nodes.of(3, "cache").room(0));
+    }
 }
