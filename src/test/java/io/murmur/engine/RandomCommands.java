@@ -223,6 +223,7 @@ final class RandomCommands {
         RESTORE key 0 payload FREQ 1 IDLETIME 1
         OBJECT ENCODING key
         OBJECT REFCOUNT list
+        OBJECT IDLETIME never-written
         MEMORY USAGE zset | SAMPLES small; x
         MOVE key database
         """;

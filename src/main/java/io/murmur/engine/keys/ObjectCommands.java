@@ -45,11 +45,11 @@ final class ObjectCommands {
 
     /// Executes `OBJECT IDLETIME` in a transaction or a script, where only this replica can be asked.
     private static Reply idleTime(Invocation call, Key key) {
-        IdleTime time = call.workspace().environment().capacity().idleTime(key);
-        if (time == null) {
-            return new Reply.Failure("NOTSUPPORTED", IdleTime.NOT_TRACKED);
+        if (call.workspace().find(key) == null) {
+            return Replies.NULL;
         }
-        return call.workspace().find(key) == null ? Replies.NULL : Reply.number(time.seconds());
+        IdleTime time = call.workspace().environment().capacity().idleTime(key);
+        return time == null ? new Reply.Failure("NOTSUPPORTED", IdleTime.NOT_TRACKED) : Reply.number(time.seconds());
     }
 
     private static String encodingOf(Invocation call, Item item) {
