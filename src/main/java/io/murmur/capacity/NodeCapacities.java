@@ -122,6 +122,7 @@ public final class NodeCapacities implements Capacities {
         }
         String refusal = OUT_OF_MEMORY + " The " + subject + " has reached its size-max of " + limit.bytesMax()
                 + " bytes" + (limit.evictable() == Evictable.NONE ? "" : ", and no key can be evicted")
+                + (limit.evictable() == Evictable.EXPIRING ? ". It evicts only keys with an expiry time" : "")
                 + ". Delete keys, or raise the limit with murmur plan";
         quotas.add(new Quota(limit.bytesMax(), refusal, members));
         return quotas.getLast();

@@ -46,7 +46,7 @@ final class Changes {
             if (rules != null && runningPlan != null) {
                 throw new PlanRefused("replicas and namespaces change only while no other plan runs");
             } else if (rules != null && !targetRules.equals(nextEpoch.rules)) {
-                throw new PlanRefused("replicas and namespaces change one at a time, as do databases, and the draft"
+                throw new PlanRefused("a plan changes the replicas, one namespace or one database, and the draft"
                         + " already has such a change. Execute it with murmur plan commit, or discard it with"
                         + " murmur plan abort");
             }

@@ -33,6 +33,7 @@ final class SizeLimitSettings {
     private static final long BYTES_MAX = 1L << 50;
     private static final String UNLIMITED = SettingsText.defaultOf(SIZE_MAX);
     private static final String ALLOWED_SIZES = UNLIMITED + " or a size from 64 KiB to 1 PiB, such as 512MiB or 2GiB."
+            + " Units are case-sensitive, so write Redis's 2gb as 2GiB."
             + " A number without a unit counts bytes, and GB and MB are powers of 1000";
 
     private SizeLimitSettings() {}
