@@ -287,11 +287,15 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Returns the free space that a member has last reported, less the reserve. All members are assumed to have the
     /// reserve of this node.
     private OptionalLong spareDiskBytesOf(NodeId node) {
+        long reserveBytes = settings.storage().reserveBytes();
+        if (node.equals(actors.self().node())) {
+            // Gossip has no report in the first second after a start.
+            return OptionalLong.of(report.disk().freeBytes() - reserveBytes);
+        }
         DatedReport known = gossip.reportOf(node);
         return known == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(known.report().condition().freeDiskBytes()
-                        - settings.storage().reserveBytes());
+                : OptionalLong.of(known.report().condition().freeDiskBytes() - reserveBytes);
     }
 
     private SizeSummary sizeSummary() {
