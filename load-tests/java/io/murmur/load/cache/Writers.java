@@ -73,9 +73,7 @@ final class Writers implements AutoCloseable {
             try (RespClient client = new RespClient(node, CacheCluster.TIMEOUT_MILLIS)) {
                 while (!isClosed && node.equals(nodeOf(connection))) {
                     awaitTurn();
-                    while (pending.size() < shape.depth()) {
-                        pending.add(keys.next());
-                    }
+                    refill(pending);
                     exchange(client, pending);
                 }
             } catch (IOException _) {
@@ -84,6 +82,12 @@ final class Writers implements AutoCloseable {
                 }
                 Pause.millis(PAUSE_MILLIS);
             }
+        }
+    }
+
+    private void refill(Deque<NewKeys.Write> pending) {
+        while (pending.size() < shape.depth()) {
+            pending.add(keys.next());
         }
     }
 

@@ -3,6 +3,7 @@ package io.murmur.capacity;
 import io.murmur.capacity.SizeFigures.Counters;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
+import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -35,7 +36,7 @@ final class Account {
             long leadBytes,
             long deficitBytes) {
 
-        static final Remote NONE = new Remote(Usage.NONE, Map.of(), Counters.NONE, 0, 0, 0, 0, 0, 0);
+        static final Remote NONE = new Remote(Usage.NONE, Collections.emptyMap(), Counters.NONE, 0, 0, 0, 0, 0, 0);
 
         /// Returns a copy that no longer includes a partition.
         Remote without(int partition) {

@@ -45,7 +45,7 @@ import io.murmur.shard.hosting.ShardThread;
 import io.murmur.shard.peers.Detours;
 import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.FreeSpace;
-import io.murmur.storage.SpaceReclaimer;
+import io.murmur.storage.rocks.Reclaimable;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
@@ -354,7 +354,7 @@ public final class Shard implements AutoCloseable {
     }
 
     /// Returns the rows that are currently open, for freeing their dead space. May be called from any thread.
-    public SpaceReclaimer.Store space() {
+    public Reclaimable space() {
         return files.stored();
     }
 

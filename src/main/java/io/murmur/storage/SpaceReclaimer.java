@@ -1,5 +1,6 @@
 package io.murmur.storage;
 
+import io.murmur.storage.rocks.Reclaimable;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -34,26 +35,8 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// The number of steps after which a round ends, so that a long series of compactions does not hide a shortage.
     private static final int ROUND_STEPS_MAX = 32;
 
-    /// A database whose space can be reclaimed. All methods block, and are called on one thread. Their parameter
-    /// `hasSpaceFor` tests whether the disk has space for a given number of bytes.
-    public interface Store {
-
-        /// Looks for dead space. It is called at regular intervals, and costs nothing if nothing was written.
-        void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException;
-
-        /// Does a bounded amount of the work that is worthwhile even without a shortage.
-        ///
-        /// @return false if there was nothing to do, or not enough space to do it
-        boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException;
-
-        /// Does a bounded amount of any work that may free space.
-        ///
-        /// @return false if there was nothing to do, or not enough space to do it
-        boolean reclaim(LongPredicate hasSpaceFor) throws IOException;
-    }
-
     private final DiskSpace diskSpace;
-    private final List<Supplier<? extends Store>> stores = new CopyOnWriteArrayList<>();
+    private final List<Supplier<? extends Reclaimable>> stores = new CopyOnWriteArrayList<>();
     private final ScheduledExecutorService scheduler = Executors.newSingleThreadScheduledExecutor(
             Thread.ofPlatform().name("murmur-reclaim").daemon(true).factory());
 
@@ -70,7 +53,7 @@ public final class SpaceReclaimer implements AutoCloseable {
     /// Adds a database.
     ///
     /// @param store returns the database that is currently open, because a corrupt one may be replaced
-    public void add(Supplier<? extends Store> store) {
+    public void add(Supplier<? extends Reclaimable> store) {
         stores.add(store);
     }
 
@@ -83,8 +66,8 @@ public final class SpaceReclaimer implements AutoCloseable {
         if (inspects) {
             roundsSinceInspection = 0;
         }
-        for (Supplier<? extends Store> current : stores) {
-            Store store = current.get();
+        for (Supplier<? extends Reclaimable> current : stores) {
+            Reclaimable store = current.get();
             try {
                 if (inspects) {
                     inspect(store, isShortOfSpace);
@@ -97,7 +80,7 @@ public final class SpaceReclaimer implements AutoCloseable {
     }
 
     /// Inspects a store. A failure must not prevent the compactions, which may be the only way out of a full disk.
-    private void inspect(Store store, boolean isShortOfSpace) {
+    private void inspect(Reclaimable store, boolean isShortOfSpace) {
         try {
             store.inspectSpace(isShortOfSpace, diskSpace.spaceForReclaiming(isShortOfSpace));
         } catch (IOException failed) {
@@ -105,7 +88,7 @@ public final class SpaceReclaimer implements AutoCloseable {
         }
     }
 
-    private void compact(Store store, boolean reclaimsAll, LongPredicate hasSpaceFor) throws IOException {
+    private void compact(Reclaimable store, boolean reclaimsAll, LongPredicate hasSpaceFor) throws IOException {
         boolean hasMore = true;
         for (int steps = 0; hasMore && steps < ROUND_STEPS_MAX && !scheduler.isShutdown(); steps++) {
             hasMore = store.compactIfDue(hasSpaceFor) || (reclaimsAll && store.reclaim(hasSpaceFor));

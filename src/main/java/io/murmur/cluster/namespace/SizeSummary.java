@@ -63,17 +63,20 @@ public record SizeSummary(List<Total> namespaces, List<Total> databases) {
             SizeLimit limit = settings.limitOfDatabase(database);
             Sum sum = new Sum(capacities);
             for (Namespace namespace : settings.all()) {
-                for (SizeFigures part : figures) {
-                    if (part.database() == database && part.namespace().equals(namespace.name())) {
-                        sum.add(part, limit.evictableIn(namespace.limit()));
-                    }
-                }
+                partsOf(figures, namespace, database)
+                        .forEach(part -> sum.add(part, limit.evictableIn(namespace.limit())));
             }
             if (sum.hasParts || limit.isSet()) {
                 databases.add(sum.total(Integer.toString(database), limit));
             }
         }
         return new SizeSummary(namespaces, databases);
+    }
+
+    private static List<SizeFigures> partsOf(List<SizeFigures> figures, Namespace namespace, int database) {
+        return figures.stream()
+                .filter(part -> part.database() == database && part.namespace().equals(namespace.name()))
+                .toList();
     }
 
     private static final class Sum {

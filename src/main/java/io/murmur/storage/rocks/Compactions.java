@@ -131,13 +131,14 @@ public final class Compactions {
         Deque<LiveFileMetaData> unplanned = new ArrayDeque<>(selected);
         for (LiveFileMetaData file = unplanned.poll(); file != null; file = unplanned.poll()) {
             // All files of level 0 have the same steps.
-            if (file.level() < bottomLevel && planned.add(file.level() == 0 ? "" : file.fileName())) {
-                for (List<LiveFileMetaData> upperFiles : upperFilesFor(file, files)) {
-                    Step step = planStep(upperFiles, files, bottomLevel);
-                    steps.add(step);
-                    if (!hasSpaceFor.test(bytesOf(step.inputs()))) {
-                        unplanned.addAll(step.lowerFiles());
-                    }
+            if (file.level() >= bottomLevel || !planned.add(file.level() == 0 ? "" : file.fileName())) {
+                continue;
+            }
+            for (List<LiveFileMetaData> upperFiles : upperFilesFor(file, files)) {
+                Step step = planStep(upperFiles, files, bottomLevel);
+                steps.add(step);
+                if (!hasSpaceFor.test(bytesOf(step.inputs()))) {
+                    unplanned.addAll(step.lowerFiles());
                 }
             }
         }

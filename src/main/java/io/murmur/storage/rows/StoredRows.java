@@ -11,7 +11,7 @@ import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
-import io.murmur.storage.SpaceReclaimer;
+import io.murmur.storage.rocks.Reclaimable;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The checkpointed rows of all Raft and Paxos groups of a shard. [RocksRows] is the real implementation, and the
 /// simulator has one in memory. Thread-safe.
-public interface StoredRows extends SpaceReclaimer.Store, AutoCloseable {
+public interface StoredRows extends Reclaimable, AutoCloseable {
 
     /// The protocol state that is stored together with the rows of a group. It may be encoded on another thread.
     @FunctionalInterface

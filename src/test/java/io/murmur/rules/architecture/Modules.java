@@ -223,6 +223,7 @@ final class Modules {
                 "shard.hosting",
                 "bytes",
                 "machine",
+                "capacity",
                 "cluster.ring",
                 "engine",
                 "consensus",

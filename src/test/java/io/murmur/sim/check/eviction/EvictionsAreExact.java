@@ -53,11 +53,12 @@ public record EvictionsAreExact(ConflictRule conflict, boolean keepsAllEvents) i
             for (Sibling other : competing(seen)) {
                 boolean isNewer =
                         evictedWinner.isEmpty() || Sibling.compareByWriteOrder(other, evictedWinner.get()) > 0;
-                if (other.isValue() && isNewer) {
-                    history.judged("EvictionsAreExact.newerWrites");
-                    if (Sibling.compareByWriteOrder(evicted.delete(), other) > 0) {
-                        history.violate("hidden by an eviction: " + other + " in " + read);
-                    }
+                if (!other.isValue() || !isNewer) {
+                    continue;
+                }
+                history.judged("EvictionsAreExact.newerWrites");
+                if (Sibling.compareByWriteOrder(evicted.delete(), other) > 0) {
+                    history.violate("hidden by an eviction: " + other + " in " + read);
                 }
             }
         }
