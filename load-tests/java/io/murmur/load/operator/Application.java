@@ -1,5 +1,6 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
 import java.io.IOException;
 import java.util.List;
@@ -12,6 +13,11 @@ interface Application {
     int TIMEOUT_MILLIS = 8_000;
 
     String name();
+
+    /// Returns a new client of a node.
+    default Caller callerAt(AdminClient nodes, int node) {
+        return nodes.nodes().caller(node, TIMEOUT_MILLIS);
+    }
 
     /// Runs one iteration of a client. Does nothing before the first [#check].
     void operate(Caller caller, RandomGenerator random) throws IOException;

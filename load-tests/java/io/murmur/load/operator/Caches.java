@@ -1,7 +1,9 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -51,6 +53,13 @@ final class Caches implements Application {
     @Override
     public String name() {
         return "the caches";
+    }
+
+    /// Only the plain port has numbered databases.
+    @Override
+    public Caller callerAt(AdminClient nodes, int node) {
+        String host = nodes.nodes().site().host(node);
+        return new Caller(new InetSocketAddress(host, nodes.plainPorts().get(node)), TIMEOUT_MILLIS);
     }
 
     @Override

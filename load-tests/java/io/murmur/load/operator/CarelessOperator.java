@@ -8,6 +8,7 @@ import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Network;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Ports;
 import io.murmur.load.target.Site;
 import io.murmur.machine.Safeguard;
 import java.io.IOException;
@@ -160,8 +161,12 @@ public final class CarelessOperator implements Callable<Integer> {
         }
     }
 
-    private AdminClient questionsTo(MurmurFleet fleet) {
-        return new AdminClient(fleet, options.program(), List.of(), List.of(), timeoutSeconds * 1_000L);
+    private AdminClient questionsTo(MurmurFleet fleet) throws IOException {
+        List<Integer> plainPorts = Ports.free(fleet.size());
+        for (int node = 0; node < fleet.size(); node++) {
+            fleet.configure(node, "murmur.ports.single = " + plainPorts.get(node) + "\n");
+        }
+        return new AdminClient(fleet, options.program(), plainPorts, List.of(), timeoutSeconds * 1_000L);
     }
 
     /// @param skipped receives a line for each action that this machine does not support

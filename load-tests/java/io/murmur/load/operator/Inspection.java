@@ -102,7 +102,7 @@ final class Inspection {
     }
 
     private String errorOf(Application application, int node) {
-        try (Caller caller = cluster.fleet().caller(node, Application.TIMEOUT_MILLIS)) {
+        try (Caller caller = application.callerAt(cluster.questions(), node)) {
             if (!caller.connect()) {
                 return "no connection";
             }

@@ -49,7 +49,7 @@ final class OperatorDrill implements AutoCloseable {
         this.ledgers = new Ledgers(plan.newApplications());
         this.progress = line -> progress.accept(timeOfDay() + " " + line);
         this.cluster = new Cluster(questions, ledgers, this.progress);
-        this.writers = new Writers(fleet, ledgers, plan.seed());
+        this.writers = new Writers(questions, ledgers, plan.seed());
         this.inspection = new Inspection(cluster, ledgers, writers);
         this.outages = new Outages(cluster, writers, inspection, hittable, clock);
         this.plans = new Plans(cluster, inspection);

@@ -1,5 +1,6 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Fleet;
 import io.murmur.load.target.Pause;
@@ -31,8 +32,8 @@ final class Writers implements AutoCloseable {
     private volatile boolean isClosed;
 
     /// Starts the clients. They stay idle until [#use] is called.
-    Writers(Fleet fleet, Ledgers ledgers, long seed) {
-        this.fleet = fleet;
+    Writers(AdminClient nodes, Ledgers ledgers, long seed) {
+        this.fleet = nodes.nodes();
         this.ledgers = ledgers;
         SplittableRandom seeds = new SplittableRandom(seed);
         for (Kind kind : Kind.all()) {
@@ -42,14 +43,14 @@ final class Writers implements AutoCloseable {
                 Thread.ofPlatform().daemon().start(() -> work(kind, node, random));
             }
         }
-        startApplications(seeds);
+        startApplications(nodes, seeds);
     }
 
     /// Starts one client of each application at each node. They run while all namespaces with a log are in use.
-    private void startApplications(SplittableRandom seeds) {
+    private void startApplications(AdminClient nodes, SplittableRandom seeds) {
         for (Application application : ledgers.applications()) {
             for (int node = 0; node < fleet.size(); node++) {
-                Caller caller = fleet.caller(node, Application.TIMEOUT_MILLIS);
+                Caller caller = application.callerAt(nodes, node);
                 RandomGenerator random = seeds.split();
                 Thread.ofPlatform().daemon().start(() -> run(application, caller, random));
             }
