@@ -61,6 +61,7 @@ final class Account {
     }
 
     private static final VarHandle REPORTS = MethodHandles.arrayElementVarHandle(SharedLongs[].class);
+    private static final VarHandle REMOTE = MethodHandles.arrayElementVarHandle(Remote[].class);
 
     private static final int BYTES = 0;
     private static final int EVICTIONS = 1;
@@ -74,7 +75,8 @@ final class Account {
     /// Holds the keys and the bytes of each partition. Most databases stay empty, so it is filled on demand.
     private final @Nullable SharedLongs[] reports = new SharedLongs[1];
 
-    private volatile Remote remote = Remote.NONE;
+    /// Holds the current [Remote], which several threads replace.
+    private final Remote[] remote = {Remote.NONE};
 
     Account(int partitionCount) {
         this.partitionCount = partitionCount;
@@ -123,13 +125,13 @@ final class Account {
 
     /// Returns the size in the whole cluster.
     long bytes() {
-        return Math.max(0, ownBytes() + remote.usage().bytes());
+        return Math.max(0, ownBytes() + remote().usage().bytes());
     }
 
     /// Returns the size in the whole cluster, if the other partitions have shrunk like this node's since their last
     /// reports. Otherwise each node would go on evicting for an excess that the others have already removed.
     long bytesAfterEvictions() {
-        Remote known = remote;
+        Remote known = remote();
         long ownBytes = ownBytes();
         long remoteBytes = known.usage().bytes() - known.deficitBytes();
         long assumedDrop = (long) ((known.ownBytesBefore() - ownBytes) * known.weight());
@@ -137,15 +139,23 @@ final class Account {
     }
 
     Usage usage() {
-        return new Usage(Math.max(0, ownKeys() + remote.usage().keys()), bytes());
+        return new Usage(Math.max(0, ownKeys() + remote().usage().keys()), bytes());
     }
 
     Remote remote() {
-        return remote;
+        return (Remote) REMOTE.getVolatile(remote, 0);
     }
 
     void setRemote(Remote next) {
-        remote = next;
+        REMOTE.setVolatile(remote, 0, next);
+    }
+
+    /// Stops counting the reports of other nodes for a partition.
+    void removeRemote(int partition) {
+        Remote known = remote();
+        while (!REMOTE.compareAndSet(remote, 0, known, known.without(partition))) {
+            known = remote();
+        }
     }
 
     void addEvictions(int keys) {
@@ -174,11 +184,11 @@ final class Account {
     }
 
     long clusterEvictions() {
-        return sums.get(EVICTIONS) + remote.counters().evictions();
+        return sums.get(EVICTIONS) + remote().counters().evictions();
     }
 
     long clusterEmptySearches() {
-        return ownEmptySearches() + remote.emptySearches();
+        return ownEmptySearches() + remote().emptySearches();
     }
 
     /// Returns whether this node has never had keys here, and has counted nothing.

@@ -78,31 +78,16 @@ final class NamespaceAccounts implements NamespaceCapacity {
 
     @Override
     public void report(int partition, int database, Usage usage) {
-        if (holds(partition)) {
-            record(partition, database, usage);
-        } else {
-            recordFirst(partition, database, usage);
+        if (!holds(partition)) {
+            heldSinceMillis.set(partition, clockMillis.getAsLong());
+            // Until now, the reports of other nodes have stood for the partition. If both counted until the next
+            // estimate, each start and each move would evict keys or refuse writes.
+            for (Account account : accounts) {
+                account.removeRemote(partition);
+            }
         }
-    }
-
-    private void record(int partition, int database, Usage usage) {
         // A replica's estimate can fall below zero.
         accounts[database].report(partition, Math.max(0, usage.keys()), Math.max(0, usage.bytes()));
-    }
-
-    /// Until now, the reports of other nodes have stood for the partition. If both counted until the next estimate,
-    /// each start and each move would evict keys or refuse writes.
-    private synchronized void recordFirst(int partition, int database, Usage usage) {
-        for (Account account : accounts) {
-            account.setRemote(account.remote().without(partition));
-        }
-        record(partition, database, usage);
-        heldSinceMillis.set(partition, clockMillis.getAsLong());
-    }
-
-    /// Runs an update of the accounts' estimates. No partition reports for the first time meanwhile.
-    synchronized void updateEstimates(Runnable update) {
-        update.run();
     }
 
     @Override

@@ -88,6 +88,8 @@ final class SizeEstimate {
                 weight,
                 leadBytes,
                 deficitBytes));
+        // Another thread may have made the first report for one of these partitions meanwhile.
+        sums.otherPartitions.keySet().stream().filter(namespace::holds).forEach(account::removeRemote);
         previousOwnBytes = account.ownBytes();
     }
 

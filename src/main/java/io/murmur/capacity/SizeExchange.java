@@ -88,7 +88,7 @@ final class SizeExchange {
         if (isDue || (isLimited && hasNews)) {
             hasNews = false;
             List<PeerSizes> known = List.copyOf(peers.values());
-            namespace.updateEstimates(() -> estimates.forEach(estimate -> estimate.update(known, nowMillis)));
+            estimates.forEach(estimate -> estimate.update(known, nowMillis));
         }
         return isLimited && isBusy;
     }
