@@ -2,6 +2,7 @@ package io.murmur.load.operator;
 
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.Caller;
+import io.murmur.load.target.RespClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class Caches implements Application {
     private static final String LOCK_MILLIS = Long.toString(30L * 24 * 3_600_000);
 
     private final AtomicLong numbers = new AtomicLong();
+    private final AtomicLong refusals = new AtomicLong();
     private final List<String> violations = new ArrayList<>();
 
     /// The acknowledged keys of synchronous namespaces, oldest first. Each key is written only once.
@@ -64,9 +66,20 @@ final class Caches implements Application {
 
     @Override
     public void operate(Caller caller, RandomGenerator random) throws IOException {
-        if (!isSetUp()) {
-            return;
+        try {
+            if (isSetUp()) {
+                write(caller, random);
+            }
+        } catch (RespClient.RefusedException refused) {
+            // A cache refuses writes while too few nodes are up to evict. Each check requires that it has recovered.
+            if (!String.valueOf(refused.getMessage()).startsWith("OOM")) {
+                throw refused;
+            }
+            refusals.incrementAndGet();
         }
+    }
+
+    private void write(Caller caller, RandomGenerator random) throws IOException {
         caller.call("SELECT", "0");
         for (int count = 0; count < WRITES; count++) {
             caller.call("SET", "cache:" + numbers.incrementAndGet(), VALUE);
@@ -95,7 +108,9 @@ final class Caches implements Application {
     @Override
     public void check(Caller caller) throws IOException {
         requireWithinLimit(caller, "0", "cache:*");
+        caller.call("SET", "cache:check", "1");
         requireWithinLimit(caller, "1", "*:cached-*");
+        caller.call("SET", Kind.TOGETHER.key("cached-" + numbers.incrementAndGet()), VALUE);
         if (!isSetUp()) {
             caller.call("SET", KEPT, VALUE);
             for (String lock : LOCKS) {
@@ -169,6 +184,7 @@ final class Caches implements Application {
 
     @Override
     public synchronized String summary() {
-        return numbers.get() + " keys of 1 KiB sent; " + evictionsSeen + " evictions seen";
+        return numbers.get() + " keys of 1 KiB sent; " + evictionsSeen + " evictions seen; " + refusals.get()
+                + " times OOM";
     }
 }
