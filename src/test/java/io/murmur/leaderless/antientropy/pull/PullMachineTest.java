@@ -75,8 +75,8 @@ class PullMachineTest {
         for (Output<ExchangeNotice> output : out.drain()) {
             switch (output) {
                 case Output.Send<ExchangeNotice>(var to, var message, _) -> said.add(new Said(to, message));
-                case Output.Publish<ExchangeNotice>(ExchangeNotice notice) -> notices.add(notice);
-                default -> throw new IllegalStateException("nobody expected " + output);
+                case Output.Publish<ExchangeNotice>(var notice) -> notices.add((ExchangeNotice) notice);
+                case Output.Answer<ExchangeNotice> _ -> throw new IllegalStateException("nobody expected " + output);
             }
         }
         return said;
