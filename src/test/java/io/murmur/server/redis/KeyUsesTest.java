@@ -103,6 +103,7 @@ class KeyUsesTest {
     @Test
     void hasNoIdleTimeForAMissingKeyOrOneThatIsNeverEvicted() throws IOException {
         assertEquals("nil", client.ask("OBJECT", "IDLETIME", "missing"));
+        assertEquals("nil", client.ask("OBJECT", "IDLETIME", "jobs:a"));
         client.ask("SET", "jobs:a", "v");
         assertTrue(client.ask("OBJECT", "IDLETIME", "jobs:a").startsWith("-NOTSUPPORTED OBJECT IDLETIME needs"));
     }

@@ -49,13 +49,13 @@ public final class IdleTimeCommand {
     private void handle(Call call) {
         Key key = arguments.key(call, KEY_INDEX);
         if (capacities.idleTime(key) == null) {
-            call.answer(NOT_TRACKED);
+            answerIfExists(call, NOT_TRACKED);
         } else {
-            call.await(replicas.apply(key), time -> answerIfExists(call, time));
+            call.await(replicas.apply(key), time -> answerIfExists(call, Reply.number(time.seconds())));
         }
     }
 
-    private void answerIfExists(Call call, IdleTime time) {
+    private void answerIfExists(Call call, Reply answer) {
         // This command replies with a number if the key exists, and with null otherwise.
         Request lookup = Request.ofBytes(
                 call.request().bytesAt(0),
@@ -63,10 +63,6 @@ public final class IdleTimeCommand {
                 call.request().bytesAt(KEY_INDEX));
         registry.uncheckedEntryOf(lookup, call.session())
                 .handler()
-                .handle(new InnerCall(
-                        call,
-                        lookup,
-                        lookup,
-                        (reply, _) -> reply instanceof Reply.Int ? Reply.number(time.seconds()) : reply));
+                .handle(new InnerCall(call, lookup, lookup, (reply, _) -> reply instanceof Reply.Int ? answer : reply));
     }
 }
