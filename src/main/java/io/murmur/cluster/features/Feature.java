@@ -74,10 +74,19 @@ public enum Feature {
     WRITE_BACK(12),
 
     /// Namespaces and databases can have size limits. Nodes exchange sizes and uses of keys, and store sizes.
-    SIZE_LIMITS(13);
+    SIZE_LIMITS(13),
+
+    /// Libraries of Lua functions are stored in the groups, and leaders execute `FCALL`.
+    FUNCTIONS(14),
+
+    /// Leaders and proposers execute the conditional commands and the stream deletions of Redis 8 and Valkey.
+    CONDITIONAL_COMMANDS(14),
+
+    /// Nodes send their commands to the nodes that have a client in `MONITOR`.
+    MONITOR(14);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 13;
+    static final int OWN_LEVEL = 14;
 
     private final int level;
 
