@@ -12,11 +12,11 @@ public final class XxHash64 {
     private static final VarHandle LONGS = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
     private static final VarHandle INTS = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.LITTLE_ENDIAN);
 
-    private static final long PRIME_1 = 0x9E3779B185EBCA87L;
-    private static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
-    private static final long PRIME_3 = 0x165667B19E3779F9L;
-    private static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
-    private static final long PRIME_5 = 0x27D4EB2F165667C5L;
+    static final long PRIME_1 = 0x9E3779B185EBCA87L;
+    static final long PRIME_2 = 0xC2B2AE3D27D4EB4FL;
+    static final long PRIME_3 = 0x165667B19E3779F9L;
+    static final long PRIME_4 = 0x85EBCA77C2B2AE63L;
+    static final long PRIME_5 = 0x27D4EB2F165667C5L;
     private static final int STRIPE_BYTES = 32;
 
     private XxHash64() {}
@@ -56,14 +56,17 @@ public final class XxHash64 {
             hash = Long.rotateLeft(hash ^ round(0, longAt(bytes, position)), 27) * PRIME_1 + PRIME_4;
         }
         if (position + 4 <= end) {
-            hash = Long.rotateLeft(hash ^ ((int) INTS.get(bytes, position) & 0xFFFFFFFFL) * PRIME_1, 23) * PRIME_2
-                    + PRIME_3;
+            hash = Long.rotateLeft(hash ^ unsignedIntAt(bytes, position) * PRIME_1, 23) * PRIME_2 + PRIME_3;
             position += 4;
         }
         for (; position < end; position++) {
             hash = Long.rotateLeft(hash ^ (bytes[position] & 0xFF) * PRIME_5, 11) * PRIME_1;
         }
-        hash = (hash ^ (hash >>> 33)) * PRIME_2;
+        return avalanche(hash);
+    }
+
+    static long avalanche(long value) {
+        long hash = (value ^ (value >>> 33)) * PRIME_2;
         hash = (hash ^ (hash >>> 29)) * PRIME_3;
         return hash ^ (hash >>> 32);
     }
@@ -76,7 +79,11 @@ public final class XxHash64 {
         return (hash ^ round(0, accumulator)) * PRIME_1 + PRIME_4;
     }
 
-    private static long longAt(byte[] bytes, int position) {
+    static long longAt(byte[] bytes, int position) {
         return (long) LONGS.get(bytes, position);
+    }
+
+    static long unsignedIntAt(byte[] bytes, int position) {
+        return (int) INTS.get(bytes, position) & 0xFFFFFFFFL;
     }
 }

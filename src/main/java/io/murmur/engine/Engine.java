@@ -94,6 +94,9 @@ public final class Engine {
         Command command = commands.get(request.bytesAt(0));
         if (command == null) {
             throw new IllegalArgumentException("no command " + request.text(0));
+        } else if (!workspace.environment().hasConditionalCommands() && ConditionalCommands.includes(request)) {
+            // The client's node checks this too, but it cannot see the commands of a script.
+            return ConditionalCommands.UPGRADE_REQUIRED;
         }
         return run(command, request, workspace, client);
     }

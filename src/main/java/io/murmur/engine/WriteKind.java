@@ -31,10 +31,10 @@ public enum WriteKind {
 
     static {
         register(REMOVAL, """
-            DEL UNLINK GETDEL KV.DEL KV.FLUSH KV.FLUSHPAGE KV.FLUSHSTEP FLUSHALL FLUSHDB \
+            DEL UNLINK GETDEL DELEX DELIFEQ KV.DEL KV.FLUSH KV.FLUSHPAGE KV.FLUSHSTEP FLUSHALL FLUSHDB \
             EXPIRE PEXPIRE EXPIREAT PEXPIREAT PERSIST GETEX KV.RENEW KV.UNLOCK KV.UNFENCE \
             HDEL HGETDEL HEXPIRE HPEXPIRE HEXPIREAT HPEXPIREAT HPERSIST HGETEX \
-            SREM SPOP LPOP RPOP LMPOP BLPOP BRPOP BLMPOP LREM LTRIM XDEL XTRIM XACK \
+            SREM SPOP LPOP RPOP LMPOP BLPOP BRPOP BLMPOP LREM LTRIM XDEL XDELEX XACKDEL XTRIM XACK \
             ZREM ZREMRANGEBYSCORE ZREMRANGEBYRANK ZREMRANGEBYLEX ZPOPMIN ZPOPMAX ZMPOP BZPOPMIN BZPOPMAX BZMPOP\
             """);
         register(MOVE, "LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH SMOVE RENAME RENAMENX XREADGROUP XCLAIM XAUTOCLAIM XGROUP");
@@ -55,9 +55,12 @@ public enum WriteKind {
         if (kind != null) {
             return kind;
         }
-        return command.is(0, "SET") && hasOption(command, "NX", "XX") && hasOption(command, "EX", "PX")
-                ? LOCK
-                : ADDITION;
+        return command.is(0, "SET") && hasOption(command, "EX", "PX") && isGuarded(command) ? LOCK : ADDITION;
+    }
+
+    /// Returns whether a `SET` has a condition with which programs acquire or renew a lock.
+    private static boolean isGuarded(Request set) {
+        return hasOption(set, "NX", "XX") || hasOption(set, "IFEQ", "IFDEQ");
     }
 
     private static boolean hasOption(Request set, String one, String other) {

@@ -22,10 +22,11 @@ final class Facts {
     private static final CommandTable TABLE = readTable();
 
     /// The commands that reply 0 only if they have changed nothing.
-    private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(8);
+    private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(16);
 
     static {
-        for (String name : List.of("DEL", "UNLINK", "SETNX", "MSETNX", "RENAMENX", "COPY", "PERSIST")) {
+        for (String name : List.of(
+                "DEL", "UNLINK", "DELEX", "DELIFEQ", "SETNX", "MSETNX", "MSETEX", "RENAMENX", "COPY", "PERSIST")) {
             ZERO_IF_UNCHANGED.put(name, true);
         }
     }

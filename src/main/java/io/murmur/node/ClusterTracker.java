@@ -451,6 +451,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasConditionalCommands() {
+        return cluster.order().features().has(Feature.CONDITIONAL_COMMANDS);
+    }
+
+    @Override
     public boolean hasLocalReads() {
         return cluster.order().features().has(Feature.LOCAL_READS);
     }

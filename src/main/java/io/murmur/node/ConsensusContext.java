@@ -184,6 +184,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean hasConditionalCommands() {
+                return features.has(Feature.CONDITIONAL_COMMANDS);
+            }
+
+            @Override
             public boolean mayShareTransactions() {
                 return !plan.get().isTogether(group);
             }

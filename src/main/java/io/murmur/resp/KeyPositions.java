@@ -22,6 +22,8 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         COUNTED,
         /// Like [#COUNTED], but the number may be 0. Scripts declare their keys this way.
         DECLARED,
+        /// Like [#COUNTED], but each key is followed by its value.
+        PAIRS,
         /// The keys are the first half of the arguments after `STREAMS`.
         STREAMS,
         /// The key is the argument after `STORE` or `STOREDIST`.
@@ -91,20 +93,21 @@ public record KeyPositions(int first, int last, int step, Further further, int f
         }
         switch (further) {
             case NONE -> {}
-            case COUNTED -> addCounted(request, 1, positions);
-            case DECLARED -> addCounted(request, 0, positions);
+            case COUNTED -> addCounted(request, 1, 1, positions);
+            case DECLARED -> addCounted(request, 0, 1, positions);
+            case PAIRS -> addCounted(request, 1, 2, positions);
             case STREAMS -> addStreams(request, positions);
             case STORE -> addStoreDestination(request, positions);
         }
         return positions;
     }
 
-    private void addCounted(Request request, int min, List<Integer> positions) {
+    private void addCounted(Request request, int min, int distance, List<Integer> positions) {
         long count = request.number(furtherStart, INVALID_ARGUMENTS);
-        if (count < min || count >= request.size() - furtherStart) {
+        if (count < min || count > Math.ceilDiv(request.size() - furtherStart - 1, distance)) {
             throw new CommandError(INVALID_ARGUMENTS);
         }
-        IntStream.rangeClosed(furtherStart + 1, furtherStart + (int) count).forEach(positions::add);
+        IntStream.range(0, (int) count).forEach(key -> positions.add(furtherStart + 1 + distance * key));
     }
 
     private void addStreams(Request request, List<Integer> positions) {

@@ -117,6 +117,11 @@ public interface CommandEnvironment {
         return true;
     }
 
+    /// Returns whether all nodes have the conditional commands and stream deletions of Redis 8 and Valkey.
+    default boolean hasConditionalCommands() {
+        return true;
+    }
+
     /// Returns whether all nodes can read a hash whose fields expire.
     default boolean mayExpireFields() {
         return true;

@@ -88,6 +88,15 @@ final class StoredStream {
         return fieldsAndValues;
     }
 
+    /// Deletes an entry as `XDEL` does, and returns whether it existed.
+    boolean delete(EntryId id) {
+        boolean existed = entries.remove(id.bytes());
+        if (existed && deletedIdMax.isBefore(id)) {
+            deletedIdMax = id;
+        }
+        return existed;
+    }
+
     boolean contains(EntryId id) {
         return entries.get(id.bytes()) != null;
     }

@@ -19,6 +19,8 @@ public final class StreamCommands {
         commands.put("XADD", StreamCommands::add);
         commands.put("XTRIM", StreamCommands::trim);
         commands.put("XDEL", StreamCommands::delete);
+        commands.put("XDELEX", DeleteCommand::delete);
+        commands.put("XACKDEL", DeleteCommand::acknowledgeAndDelete);
         commands.put(
                 "XLEN", call -> Reply.number(StoredStream.open(call, 1).entries.size()));
         commands.put("XRANGE", call -> range(call, false));
@@ -32,6 +34,20 @@ public final class StreamCommands {
         commands.put("XCLAIM", call -> new ClaimCommand(call).claimByIds());
         commands.put("XAUTOCLAIM", call -> new ClaimCommand(call).claimIdle());
         commands.put("XINFO", StreamDescription::run);
+    }
+
+    /// Returns whether an `XADD` or `XTRIM` has the option `KEEPREF`, `DELREF` or `ACKED`.
+    public static boolean hasReferenceRule(Request request) {
+        Trimming trimming = new Trimming();
+        try {
+            int index = 2;
+            for (int consumedCount = 1; consumedCount > 0 && index < request.size(); index += consumedCount) {
+                consumedCount = request.is(index, "NOMKSTREAM") ? 1 : trimming.parseOption(request, index);
+            }
+        } catch (CommandError _) {
+            // The command reports this error when it executes.
+        }
+        return trimming.hasRule();
     }
 
     /// Executes `XADD key [NOMKSTREAM] [trimming] id field value...`.
@@ -119,10 +135,7 @@ public final class StreamCommands {
         }
         int count = 0;
         for (EntryId id : EntryId.parseAll(call.request(), 2)) {
-            if (stream.entries.remove(id.bytes())) {
-                stream.deletedIdMax = stream.deletedIdMax.isBefore(id) ? id : stream.deletedIdMax;
-                count++;
-            }
+            count += stream.delete(id) ? 1 : 0;
         }
         if (count > 0) {
             stream.saveConsumed("xdel");

@@ -4,8 +4,8 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import org.jspecify.annotations.Nullable;
 
-/// Parses and applies the options `MAXLEN | MINID [= | ~] threshold [LIMIT count]` of `XADD` and `XTRIM`. Use one
-/// instance per command.
+/// Parses and applies the options `MAXLEN | MINID [= | ~] threshold [LIMIT count] [KEEPREF | DELREF | ACKED]` of
+/// `XADD` and `XTRIM`. Use one instance per command.
 final class Trimming {
     /// With `~`, entries are removed in multiples of this number, as Redis removes whole nodes. Most additions then
     /// write only one leaf.
@@ -19,9 +19,17 @@ final class Trimming {
     /// The `LIMIT` option: the most entries to remove, 0 for no limit, or -1 if the option was not given.
     private long limit = -1;
 
+    private References.@Nullable Rule rule;
+
     /// Parses the option in argument `index`. Returns the number of arguments that it consumed, or 0 if it is not a
     /// trimming option.
     int parseOption(Request request, int index) {
+        if (rule == null) {
+            rule = References.Rule.parseOption(request, index);
+            if (rule != null) {
+                return 1;
+            }
+        }
         if (index + 1 == request.size()) {
             return 0;
         } else if (request.is(index, "LIMIT")) {
@@ -50,6 +58,10 @@ final class Trimming {
         return number;
     }
 
+    boolean hasRule() {
+        return rule != null;
+    }
+
     private boolean hasThreshold() {
         return lengthMax >= 0 || idMin != null;
     }
@@ -72,8 +84,15 @@ final class Trimming {
         }
         long length = stream.entries.size();
         long count = idMin == null ? Math.max(0, length - lengthMax) : stream.entries.rankOf(idMin);
-        if (isApproximate) {
-            count = limit == 0 ? count : Math.min(count, limit < 0 ? LIMIT_DEFAULT : limit);
+        // If some of the oldest entries must stay, MAXLEN removes later ones instead.
+        long candidates = idMin == null ? length : count;
+        if (isApproximate && limit != 0) {
+            count = Math.min(count, limit < 0 ? LIMIT_DEFAULT : limit);
+        }
+        if (rule != null && rule != References.Rule.KEEPREF) {
+            // As in Redis, these rules do not wait for a whole batch.
+            return count == 0 ? 0 : new References(stream, rule).trim(candidates, count);
+        } else if (isApproximate) {
             // Round down to whole batches, unless the stream becomes empty.
             count -= count == length ? 0 : count % BATCH_SIZE;
         }

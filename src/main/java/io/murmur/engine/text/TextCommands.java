@@ -11,6 +11,7 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -21,6 +22,7 @@ public final class TextCommands {
 
     private static final Reply ONE = Reply.number(1);
     private static final Reply EMPTY = Reply.bulk(new byte[0]);
+    private static final String INVALID_COUNT = "invalid numkeys value";
 
     private TextCommands() {}
 
@@ -36,6 +38,7 @@ public final class TextCommands {
         commands.put("MGET", TextCommands::getMany);
         commands.put("MSET", TextCommands::setMany);
         commands.put("MSETNX", TextCommands::setManyIfAbsent);
+        commands.put("MSETEX", SetCommand::runForSeveral);
         commands.put("APPEND", TextCommands::append);
         commands.put("STRLEN", call -> Reply.number(call.string(call.key(1)).length()));
         commands.put("GETRANGE", TextCommands::getRange);
@@ -43,6 +46,25 @@ public final class TextCommands {
         commands.put("SETRANGE", TextCommands::setRange);
         commands.put("LCS", CommonSubsequence::run);
         NumberCommands.addTo(commands);
+        ComparingCommands.addTo(commands);
+    }
+
+    /// Returns whether a `SET` has a [ValueCondition].
+    public static boolean hasValueCondition(Request set) {
+        return SetCommand.hasValueCondition(set);
+    }
+
+    /// Returns the number of keys of `MSETEX count key value...`.
+    ///
+    /// @throws CommandError if the number is invalid, or if the request has fewer keys and values
+    public static int parsePairCount(Request request) {
+        long count = request.number(1, INVALID_COUNT);
+        if (count < 1 || count > Integer.MAX_VALUE) {
+            throw new CommandError(INVALID_COUNT);
+        } else if (2 + 2 * count > request.size()) {
+            throw new CommandError("wrong number of key-value pairs");
+        }
+        return (int) count;
     }
 
     static Reply toReply(@Nullable Value value) {

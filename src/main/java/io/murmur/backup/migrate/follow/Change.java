@@ -31,7 +31,20 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
                 && !FIELD_EXPIRY_COMMANDS.contains(name)
                 && !RELATIVE_EXPIRY_COMMANDS.contains(name)
                 && !INDIRECT_COMMANDS.contains(name)
-                && !(name.equals("SET") && (hasOption("EX") || hasOption("PX")));
+                && !(hasSetOptions() && (hasOption("EX") || hasOption("PX")))
+                && !mayTrimDifferently();
+    }
+
+    private boolean hasSetOptions() {
+        return name.equals("MSETEX") || (name.equals("SET") && request.size() > 3);
+    }
+
+    /// Redis 8.8 replicates `MINID ~ id` as `MINID = other-id`. With `DELREF` or `ACKED`, that other id can be too low.
+    private boolean mayTrimDifferently() {
+        return (name.equals("XADD") || name.equals("XTRIM"))
+                && hasOption("MINID")
+                && hasOption("=")
+                && (hasOption("DELREF") || hasOption("ACKED"));
     }
 
     /// Returns whether the effect of the command is independent of the previous values of its keys.
@@ -45,7 +58,7 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
 
     /// Returns whether the command, which must be replayable, can set the expiry time of a key.
     boolean maySetExpiry() {
-        return name.contains("EXPIRE") || (name.equals("SET") && request.size() > 3);
+        return name.contains("EXPIRE") || hasSetOptions();
     }
 
     /// Returns whether Redis may have generated the command itself, because a key or a field expired.
@@ -53,8 +66,8 @@ record Change(String name, int database, Request request, List<Key> keys, boolea
         return DELETE_COMMANDS.contains(name) || name.equals("HDEL");
     }
 
+    /// Returns whether any argument after the first is this word. A value that looks like an option only causes a copy.
     private boolean hasOption(String option) {
-        // The options start after `SET key value`.
-        return IntStream.range(3, request.size()).anyMatch(i -> request.is(i, option));
+        return IntStream.range(2, request.size()).anyMatch(i -> request.is(i, option));
     }
 }

@@ -52,6 +52,11 @@ public final class ShownClusterCache {
         return view.hasLocalReads();
     }
 
+    /// Returns whether all members have the conditional commands and stream deletions of Redis 8 and Valkey.
+    public boolean hasConditionalCommands() {
+        return view.hasConditionalCommands();
+    }
+
     /// Returns whether all members support locks and fences.
     public boolean hasLocks() {
         return view.hasLocks();

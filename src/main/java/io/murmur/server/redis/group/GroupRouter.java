@@ -2,6 +2,7 @@ package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.engine.ConditionalCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
@@ -76,6 +77,9 @@ public final class GroupRouter implements CommandRoute {
     @Override
     public @Nullable Entry entryOf(CommandFacts facts, Request request, Session session) {
         GroupPlan plan = sender.plan();
+        if (!cluster.hasConditionalCommands() && needsUpgradedGroup(facts, request, plan)) {
+            return GroupHandlers.reject(facts, ConditionalCommands.UPGRADE_REQUIRED);
+        }
         OrdinaryCommand ordinary = ordinaryCommandOf(facts, request);
         if (ordinary != null && session.transaction() == null && !plan.hasReserved()) {
             GroupId group = plan.groupOf(arguments.key(request, facts.keys().first(), session.database()));
@@ -250,6 +254,16 @@ public final class GroupRouter implements CommandRoute {
             return NamespaceErrors.reserved(plan.reservedNamespace());
         }
         return !cluster.hasLocks() && LockCommands.NAMES.contains(facts.name()) ? LockCommands.UPGRADE_REQUIRED : null;
+    }
+
+    /// Returns whether a request is one of the [ConditionalCommands], and may be sent to a group. Leaderless keys need
+    /// no upgrade, because this node translates the command into operations that all versions know.
+    private boolean needsUpgradedGroup(CommandFacts facts, Request request, GroupPlan plan) {
+        if (!ConditionalCommands.includes(request)) {
+            return false;
+        }
+        List<Integer> positions = CommandKeys.positionsOf(facts, request);
+        return positions.isEmpty() || plan.groupOf(arguments.key(request, positions.getFirst(), 0)) != null;
     }
 
     /// Returns the error for a command without keys that a transaction cannot queue, or else null.

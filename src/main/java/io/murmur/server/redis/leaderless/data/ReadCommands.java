@@ -1,6 +1,7 @@
 package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.KeyType;
+import io.murmur.engine.text.ValueCondition;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.StoredObject;
@@ -36,6 +37,14 @@ public final class ReadCommands {
 
     void strlen(Call call) {
         dependencies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
+    }
+
+    void digest(Call call) {
+        dependencies.readValue(call, value -> value == null ? Replies.NULL : digestOf(value.bytes()));
+    }
+
+    private static Reply digestOf(byte[] bytes) {
+        return Reply.bulk(ValueCondition.digestOf(bytes.length, (from, to) -> Arrays.copyOfRange(bytes, from, to)));
     }
 
     /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.

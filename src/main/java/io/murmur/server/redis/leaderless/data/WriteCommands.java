@@ -1,25 +1,26 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.text.TextCommands;
+import io.murmur.engine.text.ValueCondition;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
-import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
-import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
 
-/// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `DEL` and `UNLINK` for leaderless (`active` and `passive`) keys.
-/// Commands on `raft` and `paxos` keys never reach this class: [io.murmur.server.redis.group.GroupRouter] sends them
-/// to their group, where the `engine` package executes them.
+/// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `MSETEX`, `DEL`, `UNLINK` and `DELEX` for leaderless (`active` and
+/// `passive`) keys. Commands on `raft` and `paxos` keys never reach this class:
+/// [io.murmur.server.redis.group.GroupRouter] sends them to their group, where the `engine` package executes them.
 ///
 /// A write takes three steps:
 ///
@@ -36,21 +37,6 @@ import org.jspecify.annotations.Nullable;
 /// For the whole path of a write, see "A SET without a leader" in `src/docs/architecture.md`.
 final class WriteCommands {
 
-    private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
-            "NOTSUPPORTED",
-            "SET with NX, XX, GET or IFEQ needs a key of a namespace with protocol = raft or paxos, where only one"
-                    + " client can win. Here, use KV.GET and KV.SET with CONTEXT to detect concurrent writes."
-                    + " Nothing was written.");
-    /// The options of `SET` that depend on the current value. They cannot be atomic for a leaderless key, because
-    /// several replicas may accept writes at the same time.
-    private static final NameTable<Reply> UNSUPPORTED_OPTIONS = new NameTable<>(16);
-
-    static {
-        for (String option : new String[] {"NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE"}) {
-            UNSUPPORTED_OPTIONS.put(option, CONDITIONS_UNSUPPORTED);
-        }
-    }
-
     private final DataDependencies dependencies;
 
     WriteCommands(DataDependencies dependencies) {
@@ -59,13 +45,23 @@ final class WriteCommands {
 
     /// Implements `SET key value [EX seconds | PX milliseconds | EXAT time | PXAT time | KEEPTTL]`.
     void set(Call call) {
-        Request request = call.request();
-        SetOptions options = new SetOptions(request);
-        if (options.error != null) {
-            call.answer(options.error);
+        SetOptions options = new SetOptions(call.request(), 3, true);
+        if (options.hasCondition) {
+            refuseCondition(call, 1, "SET with NX, XX, GET or IFEQ", "KV.SET");
         } else {
             write(call, 2, options.expiry);
         }
+    }
+
+    /// Refuses an option that depends on the current value. It cannot be atomic for a leaderless key, because several
+    /// replicas may accept writes at the same time.
+    private void refuseCondition(Call call, int keyIndex, String command, String alternative) {
+        Reply error = new Reply.Failure(
+                "NOTSUPPORTED",
+                command + " needs a key of a namespace with protocol = raft or paxos, where only one client can win."
+                        + " Here, use KV.GET and " + alternative + " with CONTEXT to detect concurrent writes."
+                        + " Nothing was written.");
+        call.answer(dependencies.withNamespace(error, call.request(), keyIndex));
     }
 
     /// Implements `SETEX key seconds value`.
@@ -90,27 +86,29 @@ final class WriteCommands {
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 
-    /// The parsed options of `SET`. A request may have at most one expiry option.
+    /// The parsed options of `SET` or `MSETEX`. A request may have at most one expiry option.
     private final class SetOptions {
 
         private long expiry = Lifetime.PLAIN;
-        /// The error reply if the request has an unsupported option, and null otherwise.
-        private @Nullable Reply error;
+        /// Whether an option depends on the current value.
+        private boolean hasCondition;
 
-        SetOptions(Request request) {
-            // The options follow `SET key value`.
-            int index = 3;
+        /// @param isSet whether the options that only `SET` has are allowed
+        SetOptions(Request request, int optionsIndex, boolean isSet) {
+            int index = optionsIndex;
             while (index < request.size()) {
                 ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, index);
-                Reply unsupported = UNSUPPORTED_OPTIONS.get(request.bytesAt(index));
                 boolean isKeepTtl = request.is(index, "KEEPTTL");
-                if (unsupported != null) {
-                    error = dependencies.withNamespace(unsupported, request, 1);
+                if (request.is(index, "NX") || request.is(index, "XX") || (isSet && request.is(index, "GET"))) {
+                    hasCondition = true;
                 } else if (expiry == Lifetime.PLAIN && isKeepTtl) {
                     expiry = Lifetime.KEPT;
                 } else if (expiry == Lifetime.PLAIN && unit != null && index + 1 < request.size()) {
                     index++;
                     expiry = dependencies.expiryOptions().parseForWrite(request, index, unit);
+                } else if (isSet && ValueCondition.parseOption(request, index) != null && index + 1 < request.size()) {
+                    index++;
+                    hasCondition = true;
                 } else {
                     throw Arguments.syntaxError();
                 }
@@ -127,12 +125,38 @@ final class WriteCommands {
         if (request.size() % 2 == 0) {
             throw new CommandError("wrong number of arguments for 'mset' command");
         }
-        ClientOperation[] writes = new ClientOperation[request.size() / 2];
-        for (int i = 0; i < writes.length; i++) {
-            writes[i] =
-                    newPlainWrite(dependencies.arguments().key(call, 1 + 2 * i), Arguments.value(request, 2 + 2 * i));
+        writePairs(call, 1, request.size() / 2, Lifetime.PLAIN, Replies.OK);
+    }
+
+    /// Implements `MSETEX count key value... [option...]`. Like `MSET`, it is not atomic.
+    void msetEx(Call call) {
+        int count = TextCommands.parsePairCount(call.request());
+        SetOptions options = new SetOptions(call.request(), 2 + 2 * count, false);
+        if (options.hasCondition) {
+            refuseCondition(call, 2, "MSETEX with NX or XX", "KV.SET");
+        } else {
+            writePairs(call, 2, count, options.expiry, Reply.number(1));
         }
-        submitAll(writes, new WriteCollector(call, writes.length, false));
+    }
+
+    private void writePairs(Call call, int firstKeyIndex, int count, long expiry, Reply success) {
+        ClientOperation[] writes = new ClientOperation[count];
+        for (int i = 0; i < count; i++) {
+            int index = firstKeyIndex + 2 * i;
+            Key key = dependencies.arguments().key(call, index);
+            writes[i] =
+                    dependencies.newWrite(key, new Mutation.Set(Arguments.value(call.request(), index + 1), expiry));
+        }
+        submitAll(writes, new WriteCollector(call, count, _ -> success));
+    }
+
+    /// Implements `DELEX key`, which is a `DEL` unless it has a condition.
+    void delEx(Call call) {
+        switch (call.request().size()) {
+            case 2 -> delete(call);
+            case 4 -> refuseCondition(call, 1, "DELEX with a condition", "KV.DEL");
+            default -> throw new CommandError("wrong number of arguments for 'delex' command");
+        }
     }
 
     /// Implements `DEL` and `UNLINK`. Each key is deleted by a separate operation. The reply is the number of keys
@@ -141,9 +165,10 @@ final class WriteCommands {
         Request request = call.request();
         ClientOperation[] writes = new ClientOperation[request.size() - 1];
         for (int i = 0; i < writes.length; i++) {
-            writes[i] = newPlainWrite(dependencies.arguments().key(call, i + 1), null);
+            writes[i] =
+                    dependencies.newWrite(dependencies.arguments().key(call, i + 1), Mutation.of(null, Lifetime.PLAIN));
         }
-        submitAll(writes, new WriteCollector(call, writes.length, true));
+        submitAll(writes, new WriteCollector(call, writes.length, Reply::number));
     }
 
     private static void submitAll(ClientOperation[] writes, WriteCollector collector) {
@@ -152,29 +177,24 @@ final class WriteCommands {
         }
     }
 
-    /// Creates a write without an expiry time. If `value` is null, the write deletes the key.
-    private ClientOperation newPlainWrite(Key key, @Nullable Value value) {
-        return dependencies.newWrite(key, Mutation.of(value, Lifetime.PLAIN));
-    }
-
     /// Collects the outcomes of all writes of one `MSET` or `DEL`, and replies when the last write has finished.
     ///
-    /// - If all writes succeeded, the reply is `OK` or the number of deleted keys.
+    /// - If all writes succeeded, the reply is built from the number of keys that existed.
     /// - If only some succeeded, the reply is the error `UNKNOWN`.
     /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other
     ///   error tells the client that nothing was executed.
     private static final class WriteCollector {
 
         private final Call call;
-        private final boolean repliesWithCount;
+        private final LongFunction<Reply> toSuccess;
         private int pending;
         private int succeeded;
         private long existingKeys;
         private @Nullable Outcome failed;
 
-        WriteCollector(Call call, int count, boolean repliesWithCount) {
+        WriteCollector(Call call, int count, LongFunction<Reply> toSuccess) {
             this.call = call;
-            this.repliesWithCount = repliesWithCount;
+            this.toSuccess = toSuccess;
             this.pending = count;
         }
 
@@ -193,7 +213,7 @@ final class WriteCommands {
 
         private Reply reply() {
             if (failed == null) {
-                return repliesWithCount ? Reply.number(existingKeys) : Replies.OK;
+                return toSuccess.apply(existingKeys);
             }
             return succeeded > 0 ? FailureReplies.partlyWritten() : FailureReplies.of(failed);
         }

@@ -53,6 +53,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasConditionalCommands() {
+            return true;
+        }
+
+        @Override
         public boolean hasLocalReads() {
             return true;
         }
