@@ -39,6 +39,14 @@ final class ApplicationsTest {
     }
 
     @Test
+    void noticesReleaseByFormerHolder() {
+        locks.judgeRelease(7, 7);
+        assertEquals(List.of(), locks.violations());
+        locks.judgeRelease(6, 7);
+        assertEquals(1, locks.violations().size());
+    }
+
+    @Test
     void requiresNewTokensAfterLoss() {
         locks.judgeToken(7, 0);
         locks.acceptLoss();

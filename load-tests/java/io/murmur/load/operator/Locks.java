@@ -15,7 +15,7 @@ import java.util.random.RandomGenerator;
 /// pause until their lock has expired.
 ///
 /// No token may be issued twice. A token must exceed all tokens that clients had before it was requested. No write
-/// may be accepted after a write with a higher token.
+/// may be accepted after a write with a higher token. A former holder must not release the lock of a later one.
 final class Locks implements Application {
 
     private static final String LEASE_MILLIS = "150";
@@ -59,7 +59,8 @@ final class Locks implements Application {
 
     private void lockAndWrite(Caller caller, int pauseMillis) throws IOException {
         long earlier = highestIssued();
-        String token = caller.call("KV.LOCK", kind.key("lock"), "owner-" + owners.incrementAndGet(), LEASE_MILLIS);
+        long owner = owners.incrementAndGet();
+        String token = caller.call("KV.LOCK", kind.key("lock"), "owner-" + owner, LEASE_MILLIS);
         if (token == null) {
             return;
         }
@@ -76,7 +77,13 @@ final class Locks implements Application {
             }
             countRefusal();
         }
-        caller.call("KV.UNLOCK", kind.key("lock"), token);
+        long later = highestIssued();
+        String released = owner % 2 == 0
+                ? caller.call("KV.UNLOCK", kind.key("lock"), token)
+                : caller.call("DELEX", kind.key("lock"), "IFEQ", token + ":owner-" + owner);
+        if ("1".equals(released)) {
+            judgeRelease(Long.parseLong(token), later);
+        }
     }
 
     private synchronized long highestIssued() {
@@ -113,6 +120,13 @@ final class Locks implements Application {
         highestWritten = Math.max(highestWritten, token);
         if (token < earlier) {
             violate("a write with the token " + token + " was accepted after one with " + earlier);
+        }
+    }
+
+    /// @param later the highest token that a client had before the release was sent
+    synchronized void judgeRelease(long token, long later) {
+        if (!isFenceLost && token < later) {
+            violate("the holder of " + token + " has released the lock after " + later + " was issued");
         }
     }
 

@@ -32,6 +32,7 @@ final class NearCache {
             "GET",
             "GETRANGE",
             "STRLEN",
+            "DIGEST",
             "GETBIT",
             "BITCOUNT",
             "EXISTS",

@@ -1,6 +1,7 @@
 package io.murmur.engine;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.capacity.FixedCapacity;
@@ -118,6 +119,13 @@ final class RoomCheckTest implements CommandEnvironment {
     @CsvSource(delimiter = '|', textBlock = """
         GET text                                                    | done | done
         DEL text list                                               | done | done
+        DELEX text IFEQ value                                       | done | done
+        KV.ONCE id DELIFEQ text value                               | done | done
+        KV.ONCE id XDELEX stream DELREF IDS 1 1-1                   | done | done
+        SET text longer-value IFEQ value PX 30000                   | done | OOM
+        SET text longer-value IFEQ value                            | OOM  | OOM
+        MSETEX 1 new value EX 10                                    | OOM  | OOM
+        XDELEX stream IDS 1 1-1; SET result value                   | done | OOM
         EXPIRE text 100000                                          | done | done
         HEXPIRE hash 100 FIELDS 1 f                                 | done | done
         SET text VALUE                                              | done | done
@@ -207,6 +215,25 @@ final class RoomCheckTest implements CommandEnvironment {
         assertEquals(DONE, eval("redis.call('LPOP', 'list')", ""));
         assertEquals(DONE, eval("redis.call('XDEL', 'stream', '1-1')", ""));
         assertEquals(DONE, eval("redis.call('DEL', 'b')", ""));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false", "true"})
+    void workersFinishWithoutAnyRoom(boolean isDisk) {
+        assertEquals(
+                DONE,
+                run("XGROUP CREATE s g 0 MKSTREAM; XGROUP CREATE s other 0; XADD s 1 f v; SET lock me PX 100;"
+                        + " XREADGROUP GROUP g c STREAMS s >"));
+        setRoom(isDisk, Room.NONE);
+        for (String line : List.of(
+                "SET lock me IFEQ me PX 30000",
+                "XACKDEL s g ACKED IDS 1 1",
+                "XDELEX s IDS 1 1",
+                "DELEX lock IFEQ me")) {
+            var rowsBefore = new TreeMap<>(rows);
+            assertEquals(DONE, run(line), line);
+            assertNotEquals(rowsBefore, rows, line);
+        }
     }
 
     private void setRoom(boolean isDisk, Room room) {

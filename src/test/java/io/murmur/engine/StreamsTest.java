@@ -130,6 +130,21 @@ final class StreamsTest {
     }
 
     @Test
+    void trimsAroundPendingEntriesOfALongStream() {
+        fill(5_000);
+        run("XREADGROUP GROUP g c COUNT 4000 NOACK STREAMS s >");
+        run("XCLAIM s g c 0 500 501 1499 1500 3999 FORCE");
+        assertEquals(Reply.number(1_600), run("XTRIM s MAXLEN ~ 0 LIMIT 1600 ACKED"));
+        assertEquals(run("XRANGE s 1605 1605"), run("XRANGE s (1500 + COUNT 1"));
+        assertEquals(Reply.number(2_395), run("XTRIM s MAXLEN 0 ACKED"));
+        assertEquals(run("XRANGE s 3999 3999"), run("XRANGE s (1500 4000"));
+        assertEquals(Reply.number(4), run("XTRIM s MINID 3999 DELREF"));
+        assertEquals(Reply.number(1), firstField("XINFO GROUPS s", "pending"));
+        assertEquals(Reply.number(1_001), run("XLEN s"));
+        assertEquals(List.of(), keys.pagesLeftWithoutKeys());
+    }
+
+    @Test
     void abortsBeforeLongConsumerNameExhaustsHeap() {
         fill(5_000);
         assertThrows(Aborted.class, () -> run("XREADGROUP GROUP g " + "c".repeat(1 << 20) + " STREAMS s >"));

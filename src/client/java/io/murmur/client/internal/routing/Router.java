@@ -30,7 +30,7 @@ final class Router {
 
     /// The leaderless writes that any replica can execute. The partition's first replica executes all other
     /// leaderless writes.
-    private static final Set<String> UNORDERED_WRITES = Set.of("SET", "KV.SET", "KV.DEL", "MSET");
+    private static final Set<String> UNORDERED_WRITES = Set.of("SET", "KV.SET", "KV.DEL", "MSET", "MSETEX");
 
     private final RoutingSettings settings;
     private final Monitor monitor;
