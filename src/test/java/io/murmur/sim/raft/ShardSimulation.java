@@ -109,6 +109,7 @@ final class ShardSimulation {
     private final @Nullable CommitWorkload transactions;
     private final boolean hasPaxos;
     private @Nullable RetryWorkload retries;
+    private @Nullable ConditionWorkload conditions;
     private @Nullable SessionWorkload sessions;
     private @Nullable ReadRunWorkload readRuns;
     private final Map<GroupId, PatchWorkload> patches = new TreeMap<>();
@@ -182,6 +183,15 @@ final class ShardSimulation {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, hasPaxos ? null : commit, hasPaxos);
         simulation.retries = new RetryWorkload(simulation, hasPaxos ? CommitProtocol.OFF : commit);
         return simulation.run("RetrySimulationTest");
+    }
+
+    /// Adds a [ConditionWorkload] to the clients of two-phase commit, of three-phase commit or of Paxos.
+    static RaftResult runWithConditions(long seed, Safeguards safeguards) {
+        boolean hasPaxos = seed % 4 >= 2;
+        CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, hasPaxos ? null : commit, hasPaxos);
+        simulation.conditions = new ConditionWorkload(simulation, hasPaxos ? CommitProtocol.OFF : commit);
+        return simulation.run("ConditionSimulationTest");
     }
 
     /// Adds a [SessionWorkload] to the clients of two-phase or three-phase commit.
@@ -314,6 +324,9 @@ final class ShardSimulation {
                 world.runUntil(world.nanos() + QUIET_NANOS);
                 retries.judge();
             }
+            if (conditions != null) {
+                conditions.judge();
+            }
             if (cache != null) {
                 // Leaders end the open transactions, and then evict their keys.
                 world.runUntil(world.nanos() + 2 * QUIET_NANOS);
@@ -354,6 +367,9 @@ final class ShardSimulation {
         }
         if (retries != null) {
             retries.begin();
+        }
+        if (conditions != null) {
+            conditions.begin();
         }
         if (sessions != null) {
             sessions.begin();
