@@ -22,6 +22,7 @@ spec:
 ---
 # The service for clients, which selects only ready pods. Ordinary Redis clients use port 6379, where each pod acts as
 # a single Redis server with all keys. Redis Cluster clients connect to 7379, and then choose a pod for each key.
+# Sentinel clients ask on 26379 which pod to use.
 apiVersion: v1
 kind: Service
 metadata:
@@ -37,3 +38,6 @@ spec:
     - name: single
       port: 6379
       targetPort: single
+    - name: sentinel
+      port: 26379
+      targetPort: sentinel

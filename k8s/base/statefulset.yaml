@@ -80,6 +80,8 @@ spec:
               containerPort: 7379
             - name: single
               containerPort: 7378
+            - name: sentinel
+              containerPort: 26379
             - name: http
               containerPort: 7380
             - name: peer

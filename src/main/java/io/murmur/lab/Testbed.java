@@ -58,6 +58,7 @@ public final class Testbed implements AutoCloseable {
                     new DevNode.Ports(
                             ports.reserveNext(nodes),
                             ports.reserveNext(nodes),
+                            0,
                             ports.reserveNext(nodes),
                             ports.reserveNext(nodes))));
         }

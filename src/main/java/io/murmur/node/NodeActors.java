@@ -68,6 +68,7 @@ import io.murmur.wire.LargeMessages;
 import java.io.IOException;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -442,9 +443,10 @@ final class NodeActors {
                 fatal);
         greeter.prependToHeartbeats(() -> {
             Recovery known = recoveries.known();
-            return known == null
-                    ? List.of(ownAddress, epoch.get(), plainPorts.ownAnnouncement())
-                    : List.of(known, ownAddress, epoch.get(), plainPorts.ownAnnouncement());
+            List<Message> messages = new ArrayList<>(
+                    known == null ? List.of(ownAddress, epoch.get()) : List.of(known, ownAddress, epoch.get()));
+            messages.addAll(plainPorts.ownAnnouncements());
+            return messages;
         });
         duplicates = duplicateNodes;
         return duplicateNodes;

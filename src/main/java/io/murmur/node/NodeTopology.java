@@ -31,12 +31,22 @@ final class NodeTopology implements TopologyView {
     private final NodeReport report;
     private final PlainPorts plainPorts;
 
-    NodeTopology(ClusterTracker tracker, CurrentCluster cluster, ConsensusGroups consensus, NodeReport report) {
+    /// @param sentinelPort the sentinel port of this node, or 0 if it has none
+    NodeTopology(
+            ClusterTracker tracker,
+            CurrentCluster cluster,
+            ConsensusGroups consensus,
+            NodeReport report,
+            int sentinelPort) {
         this.tracker = tracker;
         this.cluster = cluster;
         this.consensus = consensus;
         this.report = report;
-        this.plainPorts = new PlainPorts(tracker::members, report::singlePort, this::isServing);
+        this.plainPorts = new PlainPorts(
+                tracker::members,
+                report::singlePort,
+                () -> cluster.order().features().has(Feature.SENTINEL_PORTS) ? sentinelPort : 0,
+                this::isServing);
     }
 
     PlainPorts plainPorts() {
@@ -76,6 +86,11 @@ final class NodeTopology implements TopologyView {
                         node -> candidates.contains(node.id()) ? candidates.indexOf(node.id()) : candidates.size()))
                 .map(node -> memberOf(node, formed))
                 .toList();
+    }
+
+    @Override
+    public int sentinelPortOf(NodeId node) {
+        return plainPorts.sentinelPortOf(node);
     }
 
     /// Returns the group that holds all keys of the default namespace, or null if there is no such group.

@@ -432,7 +432,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 () -> otherMembers(node ->
                         features.has(Feature.SIZE_LIMITS) && tracker.isConfirmed() && tracker.isReachable(node)),
                 new Outbox(actors.routes(), settings.frames()));
-        NodeTopology topology = new NodeTopology(tracker, cluster, consensus, report);
+        NodeTopology topology = new NodeTopology(
+                tracker, cluster, consensus, report, settings.place().sentinelPort());
         RedisServer redisServer = RedisServer.bind(
                 settings.redis(),
                 new RedisServer.Services(

@@ -61,7 +61,7 @@ final class DevIT {
     }
 
     private static boolean isFree(int base) {
-        return IntStream.of(0, 100, 200, 300)
+        return IntStream.of(0, 100, 200, 300, 320)
                 .flatMap(offset -> IntStream.rangeClosed(0, 3).map(node -> base + offset + node))
                 .allMatch(port -> PortProbe.bindError(HOST, port) == null && Ports.claim(port));
     }

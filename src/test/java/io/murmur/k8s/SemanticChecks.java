@@ -90,7 +90,8 @@ final class SemanticChecks {
     }
 
     boolean portsAreThoseOfTheDesign() {
-        Map<String, Integer> ports = Map.of("redis", 7379, "single", 7378, "http", 7380, "peer", 7355);
+        Map<String, Integer> ports =
+                Map.of("redis", 7379, "single", 7378, "sentinel", 26379, "http", 7380, "peer", 7355);
         return container.getPorts().size() == ports.size()
                 && container.getPorts().stream()
                         .allMatch(port -> port.getContainerPort().equals(ports.get(port.getName())));

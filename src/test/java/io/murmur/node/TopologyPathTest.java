@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.target.Ports;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -69,6 +70,31 @@ final class TopologyPathTest {
             Thread.ofPlatform().start(stop);
             Clients.await("it names no master", () -> master(nodes, 1).equals("nil"));
             stop.get();
+        }
+    }
+
+    @Test
+    void nodesLearnEachOthersSentinelPortsAndAgreeOnOneMaster() throws Exception {
+        List<Integer> ports = Ports.free(2);
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            for (int node : List.of(1, 2)) {
+                nodes.configure(
+                        node, 2, "murmur { redis.masters = one, ports.sentinel = " + ports.get(node - 1) + " }");
+            }
+            nodes.start(1, 2);
+            nodes.awaitInTouch(1, 2);
+            try (RawClient sentinel = new RawClient(ports.get(1))) {
+                Clients.await(
+                        "n2 knows the sentinel port of n1",
+                        () -> sentinel.ask("SENTINEL", "SENTINELS", "mymaster")
+                                .contains("\"" + ports.getFirst() + "\""));
+                assertTrue(sentinel.ask("SET", "key", "value").startsWith("-ERR unknown command 'set'"));
+            }
+            Clients.await(
+                    "n1 is the master",
+                    () -> nodes.ask(1, "INFO", "replication").contains("role:master"));
+            Clients.await(
+                    "n2 follows", () -> nodes.ask(2, "INFO", "replication").contains("role:slave"));
         }
     }
 

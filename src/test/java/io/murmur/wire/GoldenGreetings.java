@@ -15,6 +15,7 @@ import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
+import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -76,6 +77,7 @@ final class GoldenGreetings {
                 "recovery",
                 new Recovery(CLUSTER, 1, 0x61, new TreeMap<>(Map.of(A, 0xA2L)), new TreeMap<>(Map.of(B, 0xB2L))));
         named.put("sighting", new ObservedAddress(A, 0xA3, "ant.example:7355", 1_700_000_000_000L, STARTS, 0xA4));
+        named.put("sentinel-port", new SentinelPortAnnouncement(26379));
         return named;
     }
 

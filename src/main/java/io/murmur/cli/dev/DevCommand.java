@@ -94,8 +94,8 @@ public final class DevCommand implements Callable<Integer> {
             paramLabel = "PORT",
             description =
                     "Node N listens at PORT + 300 + N for Redis clients, PORT + N for Redis Cluster clients, PORT +"
-                        + " 100 + N for HTTP and PORT + 200 + N for the other nodes. The dashboard is at PORT + 100."
-                        + " Default: " + DEFAULT_BASE_PORT + ".")
+                        + " 100 + N for HTTP and PORT + 200 + N for the other nodes. Its sentinel port is PORT + 320 +"
+                        + " N. The dashboard is at PORT + 100. Default: " + DEFAULT_BASE_PORT + ".")
     private int basePort = DEFAULT_BASE_PORT;
 
     @Option(
@@ -313,6 +313,7 @@ public final class DevCommand implements Callable<Integer> {
         DevNode.Ports ports = new DevNode.Ports(
                 settings.redis().port(),
                 plainPort.isRequired() ? plainPort.number() : 0,
+                settings.place().sentinelPort(),
                 settings.http().port(),
                 settings.place().internalPort());
         DevNode node = directory.node(again, ports);
@@ -342,7 +343,11 @@ public final class DevCommand implements Callable<Integer> {
                 ? ""
                 : "  connect   redis-cli -p %d, or any Redis client: %s%n"
                         .formatted(firstPorts.single(), addresses(nodes, DevNode.Ports::single));
+        String sentinelHint = firstPorts.sentinel() == 0
+                ? ""
+                : "  sentinel  any Sentinel client: %s%n".formatted(addresses(nodes, DevNode.Ports::sentinel));
         return plainPortHint
+                + sentinelHint
                 + """
                   cluster   redis-cli -c -p %d, or any Redis Cluster client: %s
                 %s  dashboard %s

@@ -154,6 +154,7 @@ public final class NodeCommand implements Callable<Integer> {
             requireFree(
                     "murmur.ports.single", place.bindHost(), place.singlePort().number());
         }
+        requireFree("murmur.ports.sentinel", place.bindHost(), place.sentinelPort());
         requireFree("murmur.ports.http", place.bindHost(), place.httpPort());
         requireFree("murmur.ports.internal", place.bindHost(), place.internalListenPort());
         requireFree("murmur.ports.links", place.bindHost(), place.linkListenPort());

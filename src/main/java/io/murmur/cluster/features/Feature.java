@@ -76,6 +76,9 @@ public enum Feature {
     /// Namespaces and databases can have size limits. Nodes exchange sizes and uses of keys, and store sizes.
     SIZE_LIMITS(13),
 
+    /// Nodes announce their sentinel ports to each other.
+    SENTINEL_PORTS(14),
+
     /// Libraries of Lua functions are stored in the groups, and leaders execute `FCALL`.
     FUNCTIONS(14),
 

@@ -27,6 +27,9 @@ public record DevDirectory(Path root) {
     /// The maximum number of nodes. With more nodes, one machine is too slow and the port numbers could collide.
     public static final int NODES_MAX = 9;
 
+    /// With this setting, valkey-glide accepts both the first node alone and the list of all nodes.
+    private static final String ONE_MASTER = "murmur.redis.masters = one\n";
+
     private static final int REPLICAS = 3;
     private static final String NETWORK_FILE = "network.json";
 
@@ -59,6 +62,8 @@ public record DevDirectory(Path root) {
         // An existing cluster keeps the namespaces that it was formed with.
         DevNamespaces namespaces =
                 nodeCount() == 0 ? DevNamespaces.forNewCluster(sharedConfig, environment) : namespaces();
+        // An existing cluster also keeps the roles that its programs have seen.
+        String masters = nodeCount() == 0 || Files.readString(configOf(1)).contains(ONE_MASTER) ? ONE_MASTER : "";
         Files.createDirectories(root);
         String include = sharedConfig == null
                 ? ""
@@ -66,7 +71,8 @@ public record DevDirectory(Path root) {
         for (DevNode node : nodes) {
             Files.writeString(
                     node.config(),
-                    namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + include
+                    namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + masters
+                            + include
                             + "# Written by murmur dev at each start. For settings of your own: --config FILE.\n"
                             + node.settings(nodes, Math.min(REPLICAS, nodes.size())));
         }

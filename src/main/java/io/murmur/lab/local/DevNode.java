@@ -19,18 +19,21 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
     ///
     /// @param redis the port for Redis Cluster clients
     /// @param single the plain port, for other Redis clients; 0 if the node's configuration does not set it
-    public record Ports(int redis, int single, int http, int internal) {
+    /// @param sentinel the sentinel port; 0 if the node has none
+    public record Ports(int redis, int single, int sentinel, int http, int internal) {
 
         private static final int HTTP_OFFSET = 100;
         private static final int INTERNAL_OFFSET = 200;
         private static final int SINGLE_OFFSET = 300;
+        private static final int SENTINEL_OFFSET = 320;
 
         /// Returns the ports of the node with this number. With a base of 7000, the first node gets 7001, 7301,
-        /// 7101 and 7201.
+        /// 7321, 7101 and 7201.
         public static Ports fromBase(int base, int number) {
             return new Ports(
                     base + number,
                     base + SINGLE_OFFSET + number,
+                    base + SENTINEL_OFFSET + number,
                     base + HTTP_OFFSET + number,
                     base + INTERNAL_OFFSET + number);
         }
@@ -40,6 +43,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
             return List.of(
                     new Port("murmur.ports.redis", redis),
                     new Port("murmur.ports.single", single),
+                    new Port("murmur.ports.sentinel", sentinel),
                     new Port("murmur.ports.http", http),
                     new Port("murmur.ports.internal", internal));
         }
@@ -68,7 +72,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
         return """
             murmur {
               node { name = "%s", host = "%s", bind = "%s", data = %s }
-              ports { redis = %d, single = %d, http = %d, internal = %d }
+              ports { redis = %d, single = %d, sentinel = %s, http = %d, internal = %d }
               cluster { nodes = [%s], replicas = %d }
             }
             """.formatted(
@@ -78,6 +82,7 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
                         ConfigUtil.quoteString(data.toString()),
                         ports.redis(),
                         ports.single(),
+                        ports.sentinel() == 0 ? "off" : Integer.toString(ports.sentinel()),
                         ports.http(),
                         ports.internal(),
                         members,

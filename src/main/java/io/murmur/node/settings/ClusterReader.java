@@ -134,7 +134,8 @@ final class ClusterReader {
         SinglePort single = ports.valueOf(SINGLE_PORT_KEY) == null
                 ? DEFAULT_SINGLE_PORT
                 : new SinglePort(ports.integer(SINGLE_PORT_KEY, 0, PORT_MAX), true);
-        checkDistinct(redis, single, http, internal, links);
+        int sentinel = ports.integerOrKeyword("off", 0, "sentinel", 1, PORT_MAX);
+        checkDistinct(redis, single, sentinel, http, internal, links);
         NodePlace.BehindProxy proxyPorts = readProxyPorts(links);
         DataLocation data = DataLocation.read(node, baseDirectory);
         boolean isBindSet = node.isSet("bind");
@@ -143,7 +144,16 @@ final class ClusterReader {
         // continues.
         if (ownAddress == null) {
             return new NodePlace(
-                    new NodeAddress("", "", internal), bind, isBindSet, redis, single, http, links, proxyPorts, data);
+                    new NodeAddress("", "", internal),
+                    bind,
+                    isBindSet,
+                    redis,
+                    single,
+                    sentinel,
+                    http,
+                    links,
+                    proxyPorts,
+                    data);
         }
         if (ownAddress.port() != internal) {
             ports.reject(
@@ -157,7 +167,7 @@ final class ClusterReader {
                     "host",
                     host + ", the host that murmur.cluster.nodes has for " + ownAddress.name() + ", or left out");
         }
-        return new NodePlace(ownAddress, bind, isBindSet, redis, single, http, links, proxyPorts, data);
+        return new NodePlace(ownAddress, bind, isBindSet, redis, single, sentinel, http, links, proxyPorts, data);
     }
 
     private NodePlace.BehindProxy readProxyPorts(int links) {
@@ -171,14 +181,16 @@ final class ClusterReader {
     }
 
     /// Checks that no port is used twice. Port 0 is exempt, because it selects any free port.
-    private void checkDistinct(int redis, SinglePort single, int http, int internal, int links) {
-        int[] fixedPorts = IntStream.of(redis, single.isRequired() ? single.number() : 0, http, internal, links)
+    private void checkDistinct(int redis, SinglePort single, int sentinel, int http, int internal, int links) {
+        int[] fixedPorts = IntStream.of(
+                        redis, single.isRequired() ? single.number() : 0, sentinel, http, internal, links)
                 .filter(port -> port != 0)
                 .toArray();
         if (IntStream.of(fixedPorts).distinct().count() < fixedPorts.length) {
             ports.problems()
                     .add("murmur.ports has redis = " + redis + ", http = " + http + ", internal = " + internal
                             + ", links = " + links + (single.isRequired() ? ", single = " + single.number() : "")
+                            + (sentinel == 0 ? "" : ", sentinel = " + sentinel)
                             + "; each must be a port of its own");
         }
     }

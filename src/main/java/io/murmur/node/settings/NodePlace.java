@@ -10,6 +10,7 @@ import java.nio.file.Path;
 /// @param isBindHostSet whether `bindHost` is set explicitly
 /// @param redisPort the port for Redis Cluster clients, or 0 for any free port
 /// @param singlePort the plain port, for clients that do not support Redis Cluster
+/// @param sentinelPort the port that acts only as a Redis Sentinel, or 0 if the node has none
 /// @param httpPort the port of the HTTP server, or 0 for any free port
 /// @param linkPort the port for links from other nodes, or 0 for any free port
 /// @param behindProxy the ports on which the node listens if a proxy has the ports that other nodes connect to
@@ -20,6 +21,7 @@ public record NodePlace(
         boolean isBindHostSet,
         int redisPort,
         RedisServerSettings.SinglePort singlePort,
+        int sentinelPort,
         int httpPort,
         int linkPort,
         BehindProxy behindProxy,

@@ -7,7 +7,10 @@ import io.murmur.pubsub.EventClasses;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.RedisServerSettings.ArgumentLimit;
 import io.murmur.server.redis.RedisServerSettings.ValueLimit;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /// Reads `murmur.redis`. Constraints between the values are checked by [RedisServerSettings].
@@ -64,7 +67,7 @@ final class RedisReader {
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
-                    readSentinelNames(redis),
+                    readSentinel(redis, place),
                     threads,
                     redis.integer("connections-max", 1, 1_000_000),
                     redis.integer("backlog", 1, 65_535),
@@ -90,6 +93,13 @@ final class RedisReader {
             }
             return null;
         }
+    }
+
+    private static SentinelSettings readSentinel(ConfigReader redis, NodePlace place) {
+        return new SentinelSettings(
+                place.sentinelPort() == 0 ? null : place.sentinelPort(),
+                readSentinelNames(redis),
+                redis.choice("masters", new TreeMap<>(Map.of("all", false, "one", true))));
     }
 
     /// Reads the master names for Sentinel clients. A name must not contain spaces, because clients split Sentinel's

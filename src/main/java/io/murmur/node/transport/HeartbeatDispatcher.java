@@ -9,6 +9,7 @@ import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
+import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
@@ -136,6 +137,9 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case ObservedAddress observed
             when duplicateNodes != null -> duplicateNodes.receive(header.sender(), observed);
             case PlainPortAnnouncement reported
+            when ports != null ->
+                ports.receive(header.sender().node(), header.sender().boot(), reported);
+            case SentinelPortAnnouncement reported
             when ports != null ->
                 ports.receive(header.sender().node(), header.sender().boot(), reported);
             case EpochFrame frame -> epochReceiver.accept(header, frame);

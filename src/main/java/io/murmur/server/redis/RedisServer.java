@@ -46,6 +46,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.InstantSource;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -54,11 +55,11 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The server that Redis clients connect to. It listens on two ports. On the *cluster port*, this node presents
-/// itself as a member of a Redis Cluster. On the *plain port*, it presents itself as a single Redis server that has
-/// all keys.
+/// The server that Redis clients connect to. On the *cluster port*, this node presents itself as a member of a Redis
+/// Cluster. On the *plain port*, it presents itself as a single Redis server that has all keys. On the optional
+/// *sentinel port*, it is only a Redis Sentinel.
 ///
-/// The node first calls [#bind], and calls [#open] when it is ready to serve. Both ports share their limits,
+/// The node first calls [#bind], and calls [#open] when it is ready to serve. All ports share their limits,
 /// statistics and list of connections. Starting and stopping block the calling thread. Everything else runs on Netty
 /// event loops.
 public final class RedisServer {
@@ -75,6 +76,8 @@ public final class RedisServer {
     private final Sentinel sentinel;
     private final Channel clusterListener;
     private final @Nullable Channel plainListener;
+    private final @Nullable Channel sentinelListener;
+    private final List<Channel> listeners = new ArrayList<>();
 
     /// The parts of the node that the server depends on.
     ///
@@ -142,7 +145,7 @@ public final class RedisServer {
                 newEventLoops("redis-subscribers", settings.pubsub().threads()),
                 wallClock);
         this.sentinel =
-                new Sentinel(settings.sentinelNames(), services.topology(), services.broker(), dependencies.sessions());
+                new Sentinel(settings.sentinel(), services.topology(), services.broker(), dependencies.sessions());
         ServerCommands commands = new ServerCommands(settings, services, dependencies, sentinel, random.nextLong());
         this.clusterCache = new ShownClusterCache(cluster, ServerMode.CLUSTER);
         CommandRegistry clusterCommands = commands.buildRegistry(clusterCache);
@@ -159,8 +162,11 @@ public final class RedisServer {
         this.gate = new ConnectionGate(settings.connectionsMax(), dependencies, encryption, eventLoops.next());
         try {
             this.clusterListener = listen(settings.port(), "murmur.ports.redis", clusterCommands);
+            // A configured port is bound before the plain port, whose default may have the same number.
+            this.sentinelListener = listenOnSentinelPort(commands, cluster);
             this.plainListener = listenOnPlainPort(plainCommands);
         } catch (IOException bindFailure) {
+            closeListeners();
             gate.closeAll(CLOSE_TIMEOUT_MILLIS);
             shutDownLoops();
             throw bindFailure;
@@ -210,7 +216,19 @@ public final class RedisServer {
                             + "): " + bindFuture.cause().getMessage(),
                     bindFuture.cause());
         }
+        listeners.add(bindFuture.channel());
         return bindFuture.channel();
+    }
+
+    /// Binds the sentinel port. Returns null if none is configured.
+    private @Nullable Channel listenOnSentinelPort(ServerCommands commands, ClusterView cluster) throws IOException {
+        Integer port = settings.sentinel().port();
+        return port == null
+                ? null
+                : listen(
+                        port,
+                        "murmur.ports.sentinel",
+                        commands.buildRegistry(new ShownClusterCache(cluster, ServerMode.SENTINEL)));
     }
 
     /// Binds the plain port. If the port is in use, startup fails only if the operator has configured it explicitly.
@@ -234,10 +252,7 @@ public final class RedisServer {
     /// Starts serving clients.
     public void open() {
         clusterCache.open();
-        clusterListener.config().setAutoRead(true);
-        if (plainListener != null) {
-            plainListener.config().setAutoRead(true);
-        }
+        listeners.forEach(listener -> listener.config().setAutoRead(true));
     }
 
     /// Returns the number of the cluster port.
@@ -250,11 +265,16 @@ public final class RedisServer {
         return plainListener == null ? 0 : portOf(plainListener);
     }
 
+    /// Returns the number of the sentinel port, or 0 if the node has none.
+    public int sentinelPort() {
+        return sentinelListener == null ? 0 : portOf(sentinelListener);
+    }
+
     private static int portOf(Channel channel) {
         return ((InetSocketAddress) channel.localAddress()).getPort();
     }
 
-    /// Returns the sentinel of the plain port. The owner of the server must call [Sentinel#tick] regularly.
+    /// Returns the sentinel of this node. The owner of the server must call [Sentinel#tick] regularly.
     public Sentinel sentinel() {
         return sentinel;
     }
@@ -277,10 +297,7 @@ public final class RedisServer {
 
     /// Registers an action that runs when the server stops listening or one of its threads ends, for any reason.
     public void onTermination(Runnable action) {
-        clusterListener.closeFuture().addListener(_ -> action.run());
-        if (plainListener != null) {
-            plainListener.closeFuture().addListener(_ -> action.run());
-        }
+        listeners.forEach(listener -> listener.closeFuture().addListener(_ -> action.run()));
         for (EventLoopGroup group : List.of(eventLoops, dependencies.subscriberLoops())) {
             group.forEach(loop -> loop.terminationFuture().addListener(_ -> action.run()));
         }
@@ -290,16 +307,17 @@ public final class RedisServer {
     /// the commands already received, and then closes all connections. A client that got no reply cannot know
     /// whether its command was executed.
     public void stop(long drainMillis) {
-        clusterListener.close().awaitUninterruptibly();
-        if (plainListener != null) {
-            plainListener.close().awaitUninterruptibly();
-        }
+        closeListeners();
         for (Session session : dependencies.sessions().all()) {
             session.link().drain();
         }
         gate.awaitAllClosed(drainMillis);
         gate.closeAll(CLOSE_TIMEOUT_MILLIS);
         shutDownLoops();
+    }
+
+    private void closeListeners() {
+        listeners.forEach(listener -> listener.close().awaitUninterruptibly());
     }
 
     private void shutDownLoops() {

@@ -3,14 +3,14 @@ package io.murmur.server.redis;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.resp.RequestLimits;
 import io.murmur.server.redis.connection.ConnectionLimits;
-import java.util.List;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 
 /// The settings of the Redis server, from `murmur.redis` in the configuration.
 ///
 /// @param bindHost the address to listen on
 /// @param port the cluster port, or 0 for any free port
 /// @param single the plain port, on which the node presents itself as a single Redis server
-/// @param sentinelNames the master names that `SENTINEL MASTERS` lists
+/// @param sentinel the settings for clients that look for a master
 /// @param threads the number of event loops that serve connections
 /// @param connectionsMax the maximum number of connections
 /// @param backlog the number of connections that the kernel queues until they are accepted
@@ -29,7 +29,7 @@ public record RedisServerSettings(
         String bindHost,
         int port,
         SinglePort single,
-        List<String> sentinelNames,
+        SentinelSettings sentinel,
         int threads,
         int connectionsMax,
         int backlog,
@@ -154,7 +154,6 @@ public record RedisServerSettings(
     private static final int INLINE_BYTES_MAX = 64 * 1024;
 
     public RedisServerSettings {
-        sentinelNames = List.copyOf(sentinelNames);
         requireInRange(port, 0, 65_535, "port");
         requireInRange(threads, 1, 256, "threads");
         requireInRange(connectionsMax, 1, 1_000_000, "connections-max");
@@ -175,7 +174,7 @@ public record RedisServerSettings(
                 "127.0.0.1",
                 0,
                 SinglePort.ANY,
-                List.of("mymaster"),
+                SentinelSettings.DEFAULT,
                 1,
                 10_000,
                 1024,
@@ -194,11 +193,20 @@ public record RedisServerSettings(
 
     /// Returns a copy with another maximum number of connections.
     public RedisServerSettings withConnectionsMax(int connections) {
+        return with(sentinel, connections);
+    }
+
+    /// Returns a copy with other settings for clients that look for a master.
+    public RedisServerSettings withSentinel(SentinelSettings other) {
+        return with(other, connectionsMax);
+    }
+
+    private RedisServerSettings with(SentinelSettings otherSentinel, int connections) {
         return new RedisServerSettings(
                 bindHost,
                 port,
                 single,
-                sentinelNames,
+                otherSentinel,
                 threads,
                 connections,
                 backlog,

@@ -31,13 +31,15 @@ import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.leaderless.data.OperationIds;
 import io.murmur.server.redis.leaderless.sortedset.SortedSetCommands;
 import io.murmur.server.redis.pubsub.PubSubCommands;
+import io.murmur.server.redis.sentinel.Roles;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.sentinel.SentinelCommands;
+import io.murmur.server.redis.sentinel.SentinelPort;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
 
-/// Builds the [CommandRegistry] of each port by registering the handlers of all commands. The two ports have mostly
-/// the same handlers, but one presents the node as a cluster member and the other as a single server.
+/// Builds the [CommandRegistry] of each port by registering the handlers of all commands. The ports have mostly the
+/// same handlers, but present the node as a cluster member, as a single server, or as a sentinel.
 final class ServerCommands {
 
     private final RedisServerSettings settings;
@@ -76,6 +78,10 @@ final class ServerCommands {
                 accessLog,
                 new ReadRecorder(capacities),
                 settings.arguments().othersMax());
+        if (mode == ServerMode.SENTINEL) {
+            registry.restrict(SentinelPort::refusalOf);
+        }
+        Roles roles = new Roles(sentinel, mode);
         new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents()).registerIn(registry);
         RedisServer.RaftServices groupServices = services.raft();
         new KeyspaceCommands(
@@ -104,6 +110,7 @@ final class ServerCommands {
                 settings.threads(),
                 cluster,
                 services.topology(),
+                roles,
                 connectionDependencies.sessions(),
                 connectionDependencies.statistics(),
                 services.statistics(),
@@ -115,7 +122,7 @@ final class ServerCommands {
         new AdminCommands(serverFacts, table, new KeyspaceLines(dataDependencies, cluster)::build).registerIn(registry);
         new UserCommands(serverFacts, services.users(), accessLog, table).registerIn(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).registerIn(registry);
-        new SentinelCommands(sentinel, cluster).registerIn(registry);
+        new SentinelCommands(sentinel, roles, cluster).registerIn(registry);
         new TrackingCommands(services.tracking(), connectionDependencies.sessions()).registerIn(registry);
         new TraceCommands(cluster, connectionDependencies.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();

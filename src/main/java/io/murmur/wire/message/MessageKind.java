@@ -13,6 +13,7 @@ import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
+import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Answer;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage.Request;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
@@ -182,6 +183,12 @@ public enum MessageKind {
             74, ANYONE, PlainPortAnnouncement.class, PlainPortAnnouncement::writeTo, PlainPortAnnouncement::readFrom),
     LEVEL_SUPPORTED(75, ANYONE, LevelSupported.class, LevelSupported::writeTo, LevelSupported::readFrom),
     LINK_PROBE(76, ANYONE, LinkProbe.class, LinkProbe::writeTo, LinkProbe::readFrom),
+    SENTINEL_PORT(
+            77,
+            ANYONE,
+            SentinelPortAnnouncement.class,
+            SentinelPortAnnouncement::writeTo,
+            SentinelPortAnnouncement::readFrom),
 
     CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom);
 
@@ -252,6 +259,7 @@ public enum MessageKind {
                     LINK_AT,
                     LINK_PROBE,
                     PLAIN_PORT,
+                    SENTINEL_PORT,
                     EPOCH -> false;
             default -> true;
         };

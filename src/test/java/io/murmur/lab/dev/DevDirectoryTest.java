@@ -14,6 +14,7 @@ import io.murmur.lab.local.DevNode;
 import io.murmur.machine.Key;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.tool.CommandFailed;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,6 +55,22 @@ final class DevDirectoryTest {
         assertEquals(
                 second.cluster(),
                 NodeSettings.load(nodes(3).getFirst().config(), Map.of()).cluster());
+    }
+
+    @Test
+    void givesOnlyANewClusterOneMaster() throws Exception {
+        Path config = nodes(1).getFirst().config();
+        for (int start = 0; start < 2; start++) {
+            folder.writeConfigs(nodes(1), null, Map.of(), false);
+            assertEquals(
+                    new SentinelSettings(7321, List.of("mymaster"), true),
+                    NodeSettings.load(config, Map.of()).redis().sentinel());
+        }
+        Files.writeString(config, Files.readString(config).replace("murmur.redis.masters = one", ""));
+        folder.writeConfigs(nodes(1), null, Map.of(), false);
+        assertEquals(
+                new SentinelSettings(7321, List.of("mymaster"), false),
+                NodeSettings.load(config, Map.of()).redis().sentinel());
     }
 
     @Test

@@ -38,6 +38,7 @@ final class NodeSettingsTest {
                         false,
                         7379,
                         new RedisServerSettings.SinglePort(7378, false),
+                        0,
                         7380,
                         0,
                         new NodePlace.BehindProxy(0, 0),

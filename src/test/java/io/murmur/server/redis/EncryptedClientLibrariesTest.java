@@ -1,14 +1,19 @@
 package io.murmur.server.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.lettuce.core.ClientOptions;
+import io.lettuce.core.RedisClient;
 import io.lettuce.core.RedisURI;
 import io.lettuce.core.SslOptions;
 import io.lettuce.core.cluster.ClusterClientOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.murmur.server.redis.fixture.InstalledTool;
+import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
 import io.murmur.tls.TestCertificates;
@@ -16,6 +21,7 @@ import io.murmur.tls.TlsFiles;
 import io.murmur.tls.TlsMode;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
@@ -45,7 +51,31 @@ final class EncryptedClientLibrariesTest {
         authorities = files.authorities();
         Certificates own = Certificates.read(files.issue("server", "127.0.0.1"));
         ServerTls tls = new ServerTls(TlsMode.REQUIRED, TlsMode.REQUIRED, own);
-        return new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory(), 3, tls);
+        return new ServerFixture(
+                RedisServerSettings.loopback().withSentinel(new SentinelSettings(0, List.of(), false)),
+                ServerFixture.memory(),
+                3,
+                tls);
+    }
+
+    @Test
+    void sentinelPortRequiresTlsLikeTheOthers() throws IOException {
+        try (ServerFixture fixture = servers();
+                RawClient unencrypted = new RawClient(fixture.server(1).sentinelPort());
+                RedisClient client = RedisClient.create(RedisURI.builder()
+                        .withSentinel("127.0.0.1", fixture.server(1).sentinelPort())
+                        .withSentinelMasterId("mymaster")
+                        .withSsl(true)
+                        .build())) {
+            SslOptions options = SslOptions.builder()
+                    .keyManager(certificate.toFile(), key.toFile(), new char[0])
+                    .trustManager(authorities.toFile())
+                    .build();
+            client.setOptions(ClientOptions.builder().sslOptions(options).build());
+            assertEquals("OK", client.connect().sync().set("key", "value"));
+            unencrypted.send("PING\r\n");
+            assertTrue(unencrypted.isClosedByTheServer());
+        }
     }
 
     @Test

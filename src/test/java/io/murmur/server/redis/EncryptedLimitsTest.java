@@ -10,6 +10,7 @@ import io.murmur.access.Users;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
 import io.murmur.tls.TestCertificates;
@@ -38,7 +39,7 @@ final class EncryptedLimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
-                List.of(),
+                SentinelSettings.DEFAULT,
                 1,
                 2,
                 16,

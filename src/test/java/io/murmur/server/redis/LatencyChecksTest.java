@@ -15,6 +15,7 @@ import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -54,7 +55,7 @@ class LatencyChecksTest {
                 usual.bindHost(),
                 usual.port(),
                 usual.single(),
-                List.of(),
+                SentinelSettings.DEFAULT,
                 usual.threads(),
                 usual.connectionsMax(),
                 usual.backlog(),

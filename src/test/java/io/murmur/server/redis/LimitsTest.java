@@ -22,6 +22,7 @@ import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.tracking.LoneHost;
@@ -51,7 +52,7 @@ class LimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
-                List.of(),
+                SentinelSettings.DEFAULT,
                 1,
                 connectionsMax,
                 16,

@@ -54,10 +54,15 @@ final class InfoCommand {
         StringBuilder text = new StringBuilder();
         appendSection(text, requestedSections, "Server", () -> serverLines(call.session()));
         appendSection(text, requestedSections, "Clients", this::clientLines);
+        if (server.cluster().mode() == ServerMode.SENTINEL) {
+            appendSection(text, requestedSections, "Sentinel", server.role()::infoLines);
+            call.answer(new Reply.Verbatim(text.toString()));
+            return;
+        }
         appendSection(text, requestedSections, "Memory", () -> memoryLines(call.session()));
         appendSection(text, requestedSections, "Persistence", () -> PERSISTENCE);
         appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
-        appendSection(text, requestedSections, "Replication", () -> "role:master\r\nconnected_slaves:0\r\n");
+        appendSection(text, requestedSections, "Replication", server.role()::infoLines);
         appendSection(text, requestedSections, "CPU", ProcessUsage::cpuLines);
         appendSection(
                 text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);

@@ -4,6 +4,7 @@ import io.murmur.access.Audit;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.cluster.RoleView;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -27,6 +28,7 @@ public record ServerFacts(
         int dataThreads,
         ShownClusterCache cluster,
         TopologyView topology,
+        RoleView role,
         SessionDirectory sessions,
         ServerStatistics statistics,
         NodeStatistics node,

@@ -5,7 +5,9 @@ public enum ServerMode {
     /// The server appears as a node of a Redis Cluster, which has part of the keys.
     CLUSTER("cluster"),
     /// The server appears as a single Redis server, which has all keys.
-    STANDALONE("standalone");
+    STANDALONE("standalone"),
+    /// The server appears as a Redis Sentinel, which has no keys.
+    SENTINEL("sentinel");
 
     private final String displayName;
 

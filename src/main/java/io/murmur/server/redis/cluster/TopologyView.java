@@ -1,5 +1,6 @@
 package io.murmur.server.redis.cluster;
 
+import io.murmur.machine.NodeId;
 import java.util.List;
 
 /// Describes the cluster for clients that choose nodes themselves, with `KV.TOPOLOGY` or `SENTINEL`. The node
@@ -11,6 +12,9 @@ public interface TopologyView {
     /// Returns all members, starting with the best one for the default namespace. Nodes that know the same leader
     /// return the same order.
     List<Topology.Member> membersByPreference();
+
+    /// Returns the sentinel port of another member, or 0 if it has none or has not announced it.
+    int sentinelPortOf(NodeId node);
 
     /// Returns whether this node reaches too few other nodes to serve the default namespace. Clients should then use
     /// another node.

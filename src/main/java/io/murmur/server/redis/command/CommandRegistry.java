@@ -19,6 +19,7 @@ import io.murmur.server.redis.session.WatchedKeys;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiFunction;
+import java.util.function.Function;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -111,6 +112,7 @@ public final class CommandRegistry {
     private final int argumentsMax;
     private final NameTable<Registration> registrations;
     private @Nullable CommandRoute route;
+    private @Nullable Function<CommandFacts, @Nullable Reply> restriction;
 
     /// @param accessLog records the commands that users were denied
     /// @param argumentsMax the maximum number of arguments for commands that the [CommandRoute] does not take
@@ -120,6 +122,13 @@ public final class CommandRegistry {
         this.table = table;
         this.accessLog = accessLog;
         this.registrations = new NameTable<>(table.all().size());
+    }
+
+    /// Restricts the port to some commands. This must precede all registrations. A restricted port has no route.
+    ///
+    /// @param refusalOf returns the error that replaces a command's handler, or null if the port serves the command
+    public void restrict(Function<CommandFacts, @Nullable Reply> refusalOf) {
+        restriction = refusalOf;
     }
 
     /// Registers the handler of a command or subcommand.
@@ -143,7 +152,10 @@ public final class CommandRegistry {
         if (facts == null || !facts.isServed()) {
             throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
         }
-        Entry entry = new Entry(facts, facts.displayName(), handler, waitsForEarlier, isQueued);
+        Reply error = restriction == null ? null : restriction.apply(facts);
+        Entry entry = error == null
+                ? new Entry(facts, facts.displayName(), handler, waitsForEarlier, isQueued)
+                : refusal(facts.displayName(), error);
         registrations.put(
                 name,
                 new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
@@ -152,7 +164,7 @@ public final class CommandRegistry {
 
     /// Sets the route that is offered each command before the registered handlers.
     public void route(CommandRoute commandRoute) {
-        route = commandRoute;
+        route = restriction == null ? commandRoute : null;
     }
 
     /// Finishes the registration. Throws if `commands.txt` lists a command as served, but the command has no handler.

@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A master that stops being eligible is replaced at once. An eligible master is replaced only by a node that has
 /// been the preferred node for a while. This keeps a leader that fails repeatedly from making clients reconnect again
-/// and again.
+/// and again. A node that is still starting follows the preferred node at once. It meets the other nodes one by one,
+/// and its first choice would otherwise contradict theirs for a while.
 final class MasterChoice {
 
     /// How long a node must have been the preferred node before it replaces an eligible master.
@@ -28,6 +29,8 @@ final class MasterChoice {
     /// A change of the master: clients of `from` should move to `to`.
     record Switch(Topology.Member from, Topology.Member to) {}
 
+    private final long settleMillis;
+
     /// The members that clients may be sent to, starting with the preferred one.
     private List<Topology.Member> eligible = List.of();
     private Topology.@Nullable Member master;
@@ -39,6 +42,11 @@ final class MasterChoice {
     private long announceAtMillis;
     private boolean isCutOff;
     private long disconnectAtMillis;
+
+    /// @param settleMillis [#SETTLE_MILLIS], or 0 if the choice must not depend on this node's history
+    MasterChoice(long settleMillis) {
+        this.settleMillis = settleMillis;
+    }
 
     /// Updates the choice with the current state of the cluster.
     ///
@@ -59,19 +67,21 @@ final class MasterChoice {
                 scheduleAnnouncement(member, nowMillis);
             }
         }
-        chooseMaster(nowMillis);
+        boolean isOutOfService =
+                members.stream().anyMatch(member -> member.node().self() && !member.isEligible());
+        chooseMaster(isOutOfService ? 0 : settleMillis, nowMillis);
         if (isCutOffNow && !isCutOff) {
             disconnectAtMillis = nowMillis + DISCONNECT_AFTER_MILLIS;
         }
         isCutOff = isCutOffNow;
     }
 
-    private void chooseMaster(long nowMillis) {
+    private void chooseMaster(long keepMillis, long nowMillis) {
         Topology.Member previousMaster = master;
         // Keep an eligible master until another node has been preferred for long enough.
         if (previousMaster != null
                 && eligible.stream().anyMatch(previousMaster::hasSameAddressAs)
-                && nowMillis - preferredSinceMillis < SETTLE_MILLIS) {
+                && nowMillis - preferredSinceMillis < keepMillis) {
             return;
         }
         Topology.Member newMaster = eligible.isEmpty() ? null : eligible.getFirst();

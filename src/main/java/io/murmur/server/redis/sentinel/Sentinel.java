@@ -1,12 +1,14 @@
 package io.murmur.server.redis.sentinel;
 
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -16,7 +18,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Makes this node act as a Redis Sentinel. It announces changes of the master, and disconnects clients while this
-/// node is cut off from the cluster. [MasterChoice] makes the decisions. Thread-safe.
+/// node is cut off from the cluster. [MasterChoice] and [MasterGuess] make the decisions. Thread-safe.
 ///
 /// It does nothing until the cluster has a Sentinel client, so it does not affect clusters whose programs use the
 /// plain port directly.
@@ -32,24 +34,40 @@ public final class Sentinel {
     /// The master and the members as this node sees them at one moment.
     ///
     /// @param master null if no node is eligible
+    /// @param guess the probable master of the majority; null unless this node is cut off
     /// @param members the members that have a plain port
-    record State(Topology.@Nullable Member master, List<Topology.Member> members) {}
+    record State(Topology.@Nullable Member master, Topology.@Nullable Member guess, List<Topology.Member> members) {
+
+        boolean isSelfEligible() {
+            return members.stream().anyMatch(member -> member.node().self() && member.isEligible());
+        }
+
+        /// Returns the host of the master, or `?` as in Redis if there is none.
+        String masterHost() {
+            return master == null ? "?" : master.node().host();
+        }
+
+        int masterPort() {
+            return master == null ? 0 : master.plainPort();
+        }
+    }
 
     private final List<String> names;
+    private final boolean hasOneMaster;
     private final TopologyView view;
     private final Broker broker;
     private final SessionDirectory sessions;
-    private final MasterChoice choice = new MasterChoice();
+    private final MasterChoice choice;
+    private final MasterGuess guess = new MasterGuess();
 
     /// The master names for which changes are announced: the configured names, and the names that clients have asked
     /// for. A client ignores announcements for names other than its own.
     private final Set<String> announcedNames;
 
-    private int guessCount;
-
-    /// @param names the master names that `SENTINEL MASTERS` lists
-    public Sentinel(List<String> names, TopologyView view, Broker broker, SessionDirectory sessions) {
-        this.names = names;
+    public Sentinel(SentinelSettings settings, TopologyView view, Broker broker, SessionDirectory sessions) {
+        this.names = settings.names();
+        this.hasOneMaster = settings.hasOneMaster();
+        this.choice = new MasterChoice(hasOneMaster ? 0 : MasterChoice.SETTLE_MILLIS);
         this.view = view;
         this.broker = broker;
         this.sessions = sessions;
@@ -58,6 +76,10 @@ public final class Sentinel {
 
     List<String> names() {
         return names;
+    }
+
+    boolean hasOneMaster() {
+        return hasOneMaster;
     }
 
     /// Records that a client uses this master name.
@@ -73,22 +95,39 @@ public final class Sentinel {
         List<Topology.Member> members = view.membersByPreference().stream()
                 .filter(member -> member.plainPort() > 0)
                 .toList();
-        choice.update(members, view.isCutOff(), nowMillis());
-        return new State(choice.master(), members);
+        if (hasOneMaster) {
+            // All nodes must agree. So the choice depends neither on the leader that this node knows, nor on the past.
+            members = members.stream()
+                    .sorted(Comparator.comparing(member -> member.node().name()))
+                    .toList();
+        }
+        boolean isCutOff = view.isCutOff();
+        long nowMillis = nowMillis();
+        choice.update(members, isCutOff, nowMillis);
+        return new State(choice.master(), guess.update(members, isCutOff, nowMillis), members);
     }
 
-    /// Returns the master. If there is none and this node is cut off, returns a guess. Returns null if there is
-    /// neither.
-    ///
-    /// The guess rotates through the nodes that were serving when this node lost contact, because the majority is
-    /// among them. If they got no address, Lettuce and node-redis would keep asking the same sentinel.
-    synchronized Topology.@Nullable Member masterOrGuess(State state) {
-        if (state.master() != null || !view.isCutOff()) {
-            return state.master();
-        }
-        List<Topology.Member> candidates =
-                state.members().stream().filter(Topology.Member::isServing).toList();
-        return candidates.isEmpty() ? null : candidates.get(Math.floorMod(guessCount++, candidates.size()));
+    /// Returns the members that a port lists as replicas. The sentinel port lists them only if they also report that
+    /// role themselves, because Predis and redis-rs check it.
+    List<Topology.Member> replicasShownOn(ServerMode mode, State state) {
+        Topology.Member master = state.master();
+        return mode == ServerMode.SENTINEL && !hasOneMaster
+                ? List.of()
+                : state.members().stream()
+                        .filter(member -> master == null || !member.hasSameAddressAs(master))
+                        .toList();
+    }
+
+    /// Returns the other members that have the same kind of port.
+    List<Topology.Member> otherSentinelsShownOn(ServerMode mode, State state) {
+        return state.members().stream()
+                .filter(member -> !member.node().self() && portOf(member, mode) > 0)
+                .toList();
+    }
+
+    /// Returns the sentinel port or the plain port of another member, or 0 if it is unknown.
+    int portOf(Topology.Member member, ServerMode mode) {
+        return mode == ServerMode.SENTINEL ? view.sentinelPortOf(member.node().id()) : member.plainPort();
     }
 
     /// Announces a change of the master, and disconnects clients while this node is cut off.

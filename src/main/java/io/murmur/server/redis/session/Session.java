@@ -53,6 +53,7 @@ public final class Session {
     private boolean isRefusedAtExec;
     private boolean hasIdentifiedItself;
     private volatile boolean isUsedForDiscovery;
+    private boolean hasAskedForMaster;
     private volatile @Nullable Subscriber subscriber;
     private volatile @Nullable Reader reader;
     private volatile @Nullable Invalidations invalidations;
@@ -269,6 +270,15 @@ public final class Session {
 
     public void markUsedForDiscovery() {
         isUsedForDiscovery = true;
+    }
+
+    /// Returns whether the client has asked for the Sentinel master on this connection.
+    public boolean hasAskedForMaster() {
+        return hasAskedForMaster;
+    }
+
+    public void markAskedForMaster() {
+        hasAskedForMaster = true;
     }
 
     public void setLibraryName(String value) {

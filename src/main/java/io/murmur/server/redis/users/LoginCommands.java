@@ -142,7 +142,7 @@ final class LoginCommands {
                 Reply.bulk("proto"), Reply.number(options.protocol().number()),
                 Reply.bulk("id"), Reply.number(call.session().id()),
                 Reply.bulk("mode"), Reply.bulk(server.cluster().mode().displayName()),
-                Reply.bulk("role"), Reply.bulk("master"),
+                Reply.bulk("role"), Reply.bulk(server.role().roleName()),
                 Reply.bulk("modules"), Replies.EMPTY_ARRAY,
                 Reply.bulk("murmur_version"), Reply.bulk(server.version())));
     }

@@ -19,7 +19,7 @@ final class MasterChoiceTest {
     private static final Topology.Member C = member(3, true, true);
     private static final long LATER = 100_000;
 
-    private final MasterChoice choice = new MasterChoice();
+    private final MasterChoice choice = new MasterChoice(MasterChoice.SETTLE_MILLIS);
 
     private static Topology.Member member(int number, boolean isReachable, boolean isServing) {
         ClusterNode node = new ClusterNode(new NodeId(number), "n" + number, "host", number, false, isReachable);
@@ -47,6 +47,24 @@ final class MasterChoiceTest {
         assertNull(choice.pollSwitch(99 + MasterChoice.ANNOUNCE_DELAY_MILLIS));
         assertEquals(new MasterChoice.Switch(A, B), choice.pollSwitch(100 + MasterChoice.ANNOUNCE_DELAY_MILLIS));
         assertNull(choice.pollSwitch(LATER));
+    }
+
+    @Test
+    void startingNodeDoesNotKeepTheFirstNodeThatItMet() {
+        var self = new Topology.Member(new ClusterNode(new NodeId(1), "n1", "host", 1, true, true), 11, "", false);
+        look(0, self, C);
+        look(100, self, B, C);
+
+        assertEquals(B, choice.master());
+    }
+
+    @Test
+    void followsThePreferredNodeAtOnceWithoutSettlingTime() {
+        MasterChoice immediate = new MasterChoice(0);
+        immediate.update(List.of(B, C), false, 0);
+        immediate.update(List.of(A, B, C), false, 1);
+
+        assertEquals(A, immediate.master());
     }
 
     @Test

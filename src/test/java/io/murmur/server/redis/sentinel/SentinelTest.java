@@ -106,10 +106,49 @@ final class SentinelTest {
         fixture.isolate(0);
 
         assertEquals(address(1), ask(0, "SENTINEL get-master-addr-by-name mymaster"));
-        assertEquals(address(2), ask(0, "SENTINEL get-master-addr-by-name mymaster"));
+        assertEquals(address(1), ask(0, "SENTINEL get-master-addr-by-name mymaster"));
         assertTrue(ask(0, "SENTINEL MASTERS").contains("flags, s_down,master,disconnected"));
         assertEquals("[slave, ?, 0, connect, -1]", ask(0, "ROLE"));
         assertEquals(address(1), ask(2, "SENTINEL get-master-addr-by-name mymaster"));
+    }
+
+    /// Redisson keeps a connection to each sentinel, and sends these commands to one of them every second. It adopts
+    /// any master that it is told, and forgets the sentinels that are shown as down.
+    @Test
+    void isolatedNodeSendsAPollingClientToTheOtherSentinels() throws IOException {
+        try (RawClient poller = new RawClient(port(2))) {
+            assertTrue(poller.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "shop").contains("" + port(0)));
+            fixture.isolate(2);
+
+            assertTrue(poller.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "shop").startsWith("-IDONTKNOW"));
+            assertEquals(
+                    List.of(entry(id(0), 0, "sentinel") + "]", entry(id(1), 1, "sentinel") + "]")
+                            .toString(),
+                    poller.ask("SENTINEL", "SENTINELS", "shop").replace("\"", ""));
+
+            fixture.reach(List.of());
+            assertTrue(poller.ask("SENTINEL", "GET-MASTER-ADDR-BY-NAME", "shop").contains("" + port(0)));
+        }
+    }
+
+    /// node-redis opens a new connection for these commands, and tries no other sentinel if the master is down.
+    @Test
+    void isolatedNodeGivesNodeRedisAGuess() throws IOException {
+        fixture.isolate(0);
+        try (RawClient client = new RawClient(port(0))) {
+            assertFalse(client.ask("SENTINEL", "SENTINELS", "shop").contains("s_down"));
+            assertTrue(
+                    client.ask("SENTINEL", "MASTER", "shop").replace("\"", "").startsWith(entry("shop", 1, "master")));
+        }
+    }
+
+    @Test
+    void everyNodeShowsItselfAsMasterByDefault() throws IOException {
+        for (int server = 0; server < 3; server++) {
+            assertTrue(ask(server, "INFO replication").contains("role:master"));
+            assertTrue(ask(server, "HELLO").contains("role, master"));
+            assertEquals(0, fixture.server(server).sentinelPort());
+        }
     }
 
     @Test
