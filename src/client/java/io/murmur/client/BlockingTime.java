@@ -21,7 +21,7 @@ final class BlockingTime {
         String name = command.name();
         boolean isStream = name.startsWith("XREAD");
         // The timeout follows BLOCK in XREAD and XREADGROUP, comes first in BLMPOP and BZMPOP, and is last otherwise.
-        int timeoutIndex = isStream ? arguments.indexOf("BLOCK") + 1 : name.endsWith("MPOP") ? 1 : arguments.size() - 1;
+        int timeoutIndex = isStream ? command.blockOptionIndex() + 1 : name.endsWith("MPOP") ? 1 : arguments.size() - 1;
         if (timeoutIndex >= arguments.size() || !arguments.get(timeoutIndex).matches("[0-9]*\\.?[0-9]+(E-?[0-9]+)?")) {
             return 0;
         }

@@ -149,4 +149,9 @@ public final class Command {
     public boolean mayBlock() {
         return !isFenced && facts.mayBlock(words);
     }
+
+    /// Returns the position of the option `BLOCK` in the words of `XREAD` or `XREADGROUP`, or -1.
+    public int blockOptionIndex() {
+        return CommandTable.Facts.indexOf("BLOCK", words);
+    }
 }

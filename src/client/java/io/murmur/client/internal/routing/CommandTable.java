@@ -80,15 +80,18 @@ final class CommandTable {
             return isBlocking && (!"streams".equals(rule) || indexOf("BLOCK", words) >= 0);
         }
 
-        /// Returns the position of an option, or -1. Skips the two arguments of `GROUP`, which could look like
-        /// options.
-        private static int indexOf(String option, List<byte[]> words) {
-            for (int index = 1;
-                    index < words.size();
-                    index += Command.toUpperCase(words.get(index)).equals("GROUP") ? 3 : 1) {
-                if (Command.toUpperCase(words.get(index)).equals(option)) {
+        /// Returns the position of an option of a stream read, or -1. The two arguments of `GROUP` and the keys after
+        /// `STREAMS` could look like options, and are skipped.
+        static int indexOf(String option, List<byte[]> words) {
+            int index = 1;
+            while (index < words.size()) {
+                String word = Command.toUpperCase(words.get(index));
+                if (word.equals(option)) {
                     return index;
+                } else if (word.equals("STREAMS")) {
+                    break;
                 }
+                index += word.equals("GROUP") ? 3 : 1;
             }
             return -1;
         }
