@@ -16,6 +16,7 @@ import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
+import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
@@ -39,6 +40,7 @@ public record ConsensusContext(
         Supplier<GroupPlan> plan,
         Broker broker,
         Tracking tracking,
+        Monitors monitors,
         CommandTable commandTable,
         WorkLimits limits,
         BooleanSupplier hasDatabases,
@@ -121,6 +123,11 @@ public record ConsensusContext(
             @Override
             public void onKeyChanged(Key key, long writer) {
                 tracking.changed(key, writer);
+            }
+
+            @Override
+            public void onScriptCommand(int database, Request command) {
+                monitors.showScriptCommand(database, command);
             }
 
             @Override

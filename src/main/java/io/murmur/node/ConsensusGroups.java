@@ -25,6 +25,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.monitor.Monitors;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.watch.ShardWatch;
 import io.murmur.pubsub.Broker;
@@ -161,6 +162,7 @@ final class ConsensusGroups implements AutoCloseable {
             BusyLinks busyLinks,
             Broker broker,
             Tracking tracking,
+            Monitors monitors,
             KeyStatistics keys,
             Capacities capacities,
             Predicate<NodeId> isReachable,
@@ -235,6 +237,7 @@ final class ConsensusGroups implements AutoCloseable {
                         () -> plan,
                         dependencies.broker(),
                         dependencies.tracking(),
+                        dependencies.monitors(),
                         table,
                         settings.commands(),
                         dependencies.hasDatabases(),

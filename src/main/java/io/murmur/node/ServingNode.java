@@ -35,6 +35,7 @@ import io.murmur.machine.dialogue.Quorums;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
+import io.murmur.monitor.Monitors;
 import io.murmur.node.access.SharedUsers;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.epochs.EpochHost;
@@ -53,6 +54,7 @@ import io.murmur.node.watch.ReadinessGate;
 import io.murmur.node.watch.SizeWatch;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Loop;
+import io.murmur.pubsub.RelayedService;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.http.status.Sizes;
@@ -80,6 +82,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -115,6 +118,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final GossipView gossip;
     private final Broker broker;
     private final Tracking tracking;
+    private final Monitors monitors;
     private final CapacityHost capacityHost;
     private final Capacities capacities;
     private final ConsensusGroups consensus;
@@ -182,6 +186,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.tracker = actors.newTracker(formed, cluster, gossip, clock);
         this.broker = openBroker();
         this.tracking = openTracking();
+        this.monitors = openMonitors();
         this.capacityHost = new CapacityHost(
                 actors.self().boot(),
                 formed.partitionMap().partitions(),
@@ -198,6 +203,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         () -> otherMembers(node -> tracker.isConfirmed() && tracker.isReachable(node))),
                 broker,
                 tracking,
+                monitors,
                 metrics.keys(),
                 capacities,
                 tracker::isReachable,
@@ -335,9 +341,22 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 new TrackingHost(broker, features, clock),
                 Safeguards.ALL);
         newTracking.updateMembers(otherMembers(_ -> true));
-        broker.setRelayReceiver(newTracking::receive);
+        broker.setRelayReceiver(RelayedService.TRACKING, newTracking::receive);
         metrics.bindTracking(newTracking::figures);
         return newTracking;
+    }
+
+    private Monitors openMonitors() {
+        Monitors newMonitors = new Monitors(actors.self().boot(), new MonitorHost(broker, features));
+        newMonitors.updateMembers(namesOfOtherMembers());
+        broker.setRelayReceiver(RelayedService.MONITOR, newMonitors::receive);
+        return newMonitors;
+    }
+
+    private Map<NodeId, String> namesOfOtherMembers() {
+        return formed.members().stream()
+                .filter(member -> !member.node().equals(actors.self().node()))
+                .collect(Collectors.toMap(FormedCluster.Member::node, FormedCluster.Member::name));
     }
 
     private OutageWatch newOutageWatch() {
@@ -444,6 +463,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         users.users(),
                         broker,
                         tracking,
+                        monitors,
                         new NodeStatistics(
                                 metrics.keys(),
                                 capacities,
@@ -566,6 +586,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         outages.updateMembers(sharedPartitions, joined);
         features.updateMembers(otherMembers(_ -> true));
         tracking.updateMembers(otherMembers(_ -> true));
+        monitors.updateMembers(namesOfOtherMembers());
         nextEpoch.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
         actors.applyEpoch(nextEpoch);
         tracker.applyEpoch(nextEpoch);

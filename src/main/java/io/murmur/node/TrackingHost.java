@@ -6,6 +6,7 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.RelayedService;
 import io.murmur.tracking.Tracking;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -16,7 +17,7 @@ record TrackingHost(Broker broker, CommonFeatures features, NodeClock clock) imp
 
     @Override
     public void send(NodeId to, byte[] message) {
-        broker.relay(to, message);
+        broker.relay(RelayedService.TRACKING, to, message);
     }
 
     @Override

@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -56,8 +57,8 @@ public final class Broker {
     private final TopicCounts localCounts = new TopicCounts();
     private final Map<Loop, FanOut> fanOuts = new LinkedHashMap<>();
     private final Map<NodeId, RemoteBroker> remotes = new TreeMap<>();
+    private final Map<RelayedService, BiConsumer<NodeId, byte[]>> relayReceivers = new ConcurrentHashMap<>();
     private volatile EventSetting eventSetting;
-    private volatile BiConsumer<NodeId, byte[]> relayReceiver = (_, _) -> {};
     private long subscriptionBytes;
     private long lastStreamNumber;
     private boolean isFlushDue;
@@ -305,29 +306,32 @@ public final class Broker {
     }
 
     /// Sends a message of another service through the stream to a node. The message is dropped if that node is
-    /// unreachable or far behind. The node must support `Feature.TRACKING`.
-    public synchronized void relay(NodeId to, byte[] message) {
+    /// unreachable or far behind. The node must support the service.
+    public synchronized void relay(RelayedService service, NodeId to, byte[] message) {
         RemoteBroker remote = remotes.get(to);
-        // Use at most half of the backlog, and leave the other half for publishers.
-        if (remote != null && remote.backlogBytes() <= BACKLOG_BYTES_SOFT / 2) {
-            remote.send(new Update.Relayed(Value.ofOwned(message)).encode());
+        if (remote != null && remote.backlogBytes() <= service.backlogBytesMax()) {
+            remote.send(new Update.Relayed(service, Value.ofOwned(message)).encode());
             flushSoon();
         }
     }
 
     /// Sets the receiver of the messages that other nodes [#relay]. It is called without the broker's lock.
-    public void setRelayReceiver(BiConsumer<NodeId, byte[]> receiver) {
-        relayReceiver = receiver;
+    public void setRelayReceiver(RelayedService service, BiConsumer<NodeId, byte[]> receiver) {
+        relayReceivers.put(service, receiver);
     }
 
     /// Handles a frame from the broker of another node.
     public void receive(NodeId from, BrokerFrame frame) {
-        List<Value> relayed = new ArrayList<>();
+        List<Update.Relayed> relayed = new ArrayList<>();
         receive(from, frame, relayed::add);
-        relayed.forEach(message -> relayReceiver.accept(from, message.bytes()));
+        for (Update.Relayed update : relayed) {
+            relayReceivers
+                    .getOrDefault(update.service(), (_, _) -> {})
+                    .accept(from, update.message().bytes());
+        }
     }
 
-    private synchronized void receive(NodeId from, BrokerFrame frame, Consumer<Value> relayed) {
+    private synchronized void receive(NodeId from, BrokerFrame frame, Consumer<Update.Relayed> relayed) {
         RemoteBroker remote = remotes.get(from);
         // Ignore a frame from a process other than the one that membership has last reported.
         if (remote == null || remote.bootId() != frame.boot()) {

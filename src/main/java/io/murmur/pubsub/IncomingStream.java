@@ -54,7 +54,7 @@ final class IncomingStream {
             Value segment,
             Consumer<Update.Published> messages,
             Consumer<EventSetting> settings,
-            Consumer<Value> relayed) {
+            Consumer<Update.Relayed> relayed) {
         if (sequence != nextSequence) {
             return;
         }
@@ -76,7 +76,7 @@ final class IncomingStream {
                 case Update.Listed() -> hasAllTopics = true;
                 case Update.Published message -> messages.accept(message);
                 case Update.EventsSet(var setting) -> settings.accept(setting);
-                case Update.Relayed(var message) -> relayed.accept(message);
+                case Update.Relayed message -> relayed.accept(message);
             }
         }
     }

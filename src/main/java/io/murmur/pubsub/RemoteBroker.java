@@ -141,7 +141,7 @@ final class RemoteBroker {
             BrokerFrame frame,
             Consumer<Update.Published> messages,
             Consumer<EventSetting> settings,
-            Consumer<Value> relayed) {
+            Consumer<Update.Relayed> relayed) {
         hasReceivedFrame = true;
         owesReceipt |= frame.wantsReceipt();
         // A frame from a mute process shows that it responds again.

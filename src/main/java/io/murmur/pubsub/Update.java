@@ -13,7 +13,8 @@ sealed interface Update {
     int LISTED = 2;
     int PUBLISHED = 3;
     int EVENTS_SET = 4;
-    int RELAYED = 5;
+    int RELAYED_TRACKING = 5;
+    int RELAYED_MONITOR = 6;
 
     /// The sender's number of subscribers of a topic has changed to `count`.
     record Subscribed(Topic topic, int count) implements Update {}
@@ -28,7 +29,7 @@ sealed interface Update {
     record EventsSet(EventSetting setting) implements Update {}
 
     /// A message of another service, see [Broker#relay].
-    record Relayed(Value message) implements Update {}
+    record Relayed(RelayedService service, Value message) implements Update {}
 
     default byte[] encode() {
         BytesWriter out = new BytesWriter(64);
@@ -39,7 +40,7 @@ sealed interface Update {
             case Published(var channel, var payload) ->
                 write(channel, out.u8(PUBLISHED)).shared(payload.bytes());
             case EventsSet(var setting) -> out.u8(EVENTS_SET).bytes(setting.encode());
-            case Relayed(var message) -> out.u8(RELAYED).bytes(message.bytes());
+            case Relayed(var service, var message) -> out.u8(tagOf(service)).shared(message.bytes());
         }
         return out.toByteArray();
     }
@@ -55,11 +56,19 @@ sealed interface Update {
             case LISTED -> new Listed();
             case PUBLISHED -> new Published(readTopic(in), Value.ofOwned(in.bytes()));
             case EVENTS_SET -> new EventsSet(EventSetting.decode(in.bytes()));
-            case RELAYED -> new Relayed(Value.ofOwned(in.bytes()));
+            case RELAYED_TRACKING -> new Relayed(RelayedService.TRACKING, Value.ofOwned(in.bytes()));
+            case RELAYED_MONITOR -> new Relayed(RelayedService.MONITOR, Value.ofOwned(in.bytes()));
             default -> throw new MalformedBytes("unknown type of broker update: " + tag);
         };
         in.expectEnd();
         return update;
+    }
+
+    private static int tagOf(RelayedService service) {
+        return switch (service) {
+            case TRACKING -> RELAYED_TRACKING;
+            case MONITOR -> RELAYED_MONITOR;
+        };
     }
 
     private static BytesWriter write(Topic topic, BytesWriter out) {

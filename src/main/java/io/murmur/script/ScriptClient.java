@@ -103,6 +103,7 @@ final class ScriptClient {
         if (isReadOnly && (facts.flags().contains("write") || facts.name().endsWith("PUBLISH"))) {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
+        workspace.environment().onScriptCommand(client.database(), request);
         long stepsBefore = workspace.steps();
         Reply reply = engine.run(request, workspace, client);
         budget.chargeSteps(workspace.steps() - stepsBefore);

@@ -65,9 +65,9 @@ class CommandTableTest {
         assertEquals(
                 new Reply.Failure(
                         "NOTSUPPORTED",
-                        "MONITOR is not supported yet: a client cannot watch the commands of other clients. For"
-                                + " statistics, see /metrics on the HTTP port. Treat it as an unknown command."),
-                Objects.requireNonNull(table.find("monitor")).refusal());
+                        "SWAPDB is not supported yet: two databases cannot be swapped atomically on all replicas."
+                                + " Make the clients SELECT the other database. Treat it as an unknown command."),
+                Objects.requireNonNull(table.find("swapdb")).refusal());
         String never = Objects.requireNonNull(table.find("migrate")).refusal().toString();
         assertTrue(never.contains("MIGRATE is not supported: "), never);
     }

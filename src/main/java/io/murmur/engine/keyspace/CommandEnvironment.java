@@ -64,6 +64,9 @@ public interface CommandEnvironment {
     /// @param writerId the [Client#writerId] that was the only cause of the change, or 0
     default void onKeyChanged(Key key, long writerId) {}
 
+    /// Reports a command that a script or function is about to execute, for `MONITOR`.
+    default void onScriptCommand(int database, Request command) {}
+
     /// Returns whether the lookups of a command count as keyspace hits and misses.
     default boolean countsLookups(Request command) {
         return false;

@@ -5,6 +5,7 @@ import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.link.LinkThread;
 import io.murmur.machine.trace.Activity;
+import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
@@ -88,6 +89,7 @@ public final class RedisServer {
     /// @param users the users that may log in, and their permissions
     /// @param broker delivers published messages to subscribers
     /// @param tracking notifies clients when keys that they have cached change
+    /// @param monitors shows commands to the clients in `MONITOR`
     /// @param statistics the counters of the rest of the node, for `INFO`
     /// @param onBackupComplete called when a client reports that a backup is complete
     /// @param tls null if connections are not encrypted
@@ -100,6 +102,7 @@ public final class RedisServer {
             Users users,
             Broker broker,
             Tracking tracking,
+            Monitors monitors,
             NodeStatistics statistics,
             Runnable onBackupComplete,
             @Nullable ServerTls tls,
@@ -142,6 +145,7 @@ public final class RedisServer {
                 new WrittenEvents(cluster.current().partitions(), services.namespaces()),
                 new KeyEvents(services.broker()),
                 services.tracking(),
+                services.monitors(),
                 newEventLoops("redis-subscribers", settings.pubsub().threads()),
                 wallClock);
         this.sentinel =

@@ -3,6 +3,7 @@ package io.murmur.server.redis;
 import io.murmur.capacity.Capacities;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
+import io.murmur.server.redis.admin.MonitorCommand;
 import io.murmur.server.redis.admin.ServerFacts;
 import io.murmur.server.redis.admin.TrackingCommands;
 import io.murmur.server.redis.backup.BackupCommands;
@@ -124,6 +125,7 @@ final class ServerCommands {
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).registerIn(registry);
         new SentinelCommands(sentinel, roles, cluster).registerIn(registry);
         new TrackingCommands(services.tracking(), connectionDependencies.sessions()).registerIn(registry);
+        new MonitorCommand(services.monitors(), connectionDependencies.sessions(), mode).registerIn(registry);
         new TraceCommands(cluster, connectionDependencies.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;

@@ -80,6 +80,7 @@ final class Modules {
         module("script", "bytes", "machine", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
         module("tracking", ANY_CORE);
+        module("monitor", "bytes", "machine", "resp");
         module(
                 "consensus",
                 "bytes",
@@ -107,6 +108,7 @@ final class Modules {
                 "server.redis",
                 "link",
                 "pubsub",
+                "monitor",
                 "tracking",
                 "resp",
                 "engine",

@@ -15,6 +15,7 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.monitor.LoneMonitors;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
 import io.murmur.server.redis.fixture.HeldOperations;
@@ -101,6 +102,7 @@ class LimitsTest {
                         TestUsers.of(List.of()),
                         MemoryHost.alone(BrokerSettings.DEFAULT),
                         LoneHost.tracking(),
+                        LoneMonitors.create(),
                         new NodeStatistics(
                                 new KeyStatistics(),
                                 Capacities.UNLIMITED,

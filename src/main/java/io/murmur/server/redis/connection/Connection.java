@@ -5,6 +5,8 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
+import io.murmur.monitor.MonitorReader;
+import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Loop;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.resp.Decoded;
@@ -68,6 +70,7 @@ final class Connection implements Subscriber.Outlet {
     private final ConnectionDependencies dependencies;
     private final CommandRegistry registry;
     private final ConnectionLimits limits;
+    private final Monitors monitors;
     private final Session session;
     private final ChannelHandlerContext context;
     private final ConnectionLoop loop;
@@ -109,6 +112,7 @@ final class Connection implements Subscriber.Outlet {
         this.dependencies = dependencies;
         this.registry = registry;
         this.limits = dependencies.limits();
+        this.monitors = dependencies.monitors();
         this.session = session;
         this.context = context;
         this.loop = new ConnectionLoop(context.channel());
@@ -283,11 +287,13 @@ final class Connection implements Subscriber.Outlet {
     /// into the input buffer instead.
     private void startCommand(Request request) {
         CommandRegistry.Entry registered = registry.entryOf(request, session);
-        CommandRegistry.Entry entry = session.transaction() == null ? registered : registered.asQueued();
-        if (entry.waitsForEarlier() && !commands.isEmpty() && !continuesPublishing(entry)) {
+        CommandRegistry.Entry ordinary = session.transaction() == null ? registered : registered.asQueued();
+        if (ordinary.waitsForEarlier() && !commands.isEmpty() && !continuesPublishing(ordinary)) {
             input.postpone(request);
             return;
         }
+        CommandRegistry.Entry entry =
+                monitors.isActive() ? MonitoredCommand.wrap(ordinary, request, session, registry, monitors) : ordinary;
         dependencies.statistics().commands().increment();
         PendingCommand command = newCommand(request);
         session.recordCommand(entry.shownName(), clock.wallMillis());
@@ -502,6 +508,7 @@ final class Connection implements Subscriber.Outlet {
             head = commands.peek();
         }
         pushes.writeInvalidations();
+        writeMonitorLines();
         if (clientHasClosed && phase == Phase.OPEN && input.isEmpty()) {
             phase = Phase.DRAINING;
         }
@@ -511,6 +518,16 @@ final class Connection implements Subscriber.Outlet {
         writer.flush(phase == Phase.CLOSING);
         pushes.scheduleNextWrite();
         reportMemory();
+    }
+
+    /// Writes lines of `MONITOR`. They wait for all pending replies, so that none precedes the reply to `MONITOR`.
+    private void writeMonitorLines() {
+        MonitorReader monitor = session.monitor();
+        if (monitor != null && monitor.hasOverflowed()) {
+            disconnect("the client reads the lines of MONITOR too slowly");
+        } else if (monitor != null && phase == Phase.OPEN && commands.isEmpty()) {
+            pushes.writeMonitorLines(monitor);
+        }
     }
 
     /// Reports the memory in use to the shared budget. The budget may react by closing this connection or another

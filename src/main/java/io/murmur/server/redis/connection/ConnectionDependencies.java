@@ -2,6 +2,7 @@ package io.murmur.server.redis.connection;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.machine.NodeId;
+import io.murmur.monitor.Monitors;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -32,5 +33,6 @@ public record ConnectionDependencies(
         WrittenEvents writtenEvents,
         KeyEvents keyEvents,
         Tracking tracking,
+        Monitors monitors,
         EventLoopGroup subscriberLoops,
         InstantSource wallClock) {}

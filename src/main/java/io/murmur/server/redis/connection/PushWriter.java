@@ -1,5 +1,6 @@
 package io.murmur.server.redis.connection;
 
+import io.murmur.monitor.MonitorReader;
 import io.murmur.pubsub.Mailbox;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.resp.Replies;
@@ -10,7 +11,7 @@ import io.murmur.tracking.Invalidations;
 import java.util.ArrayDeque;
 
 /// Writes pushes between the replies of a connection. A push is data that the client did not request: a published
-/// message, or the invalidation of a cached key. Used only on the connection's event loop.
+/// message, the invalidation of a cached key, or a line of `MONITOR`. Used only on the connection's event loop.
 ///
 /// The order follows these rules:
 ///
@@ -97,6 +98,15 @@ final class PushWriter {
         }
     }
 
+    /// Writes one portion of the lines of `MONITOR`, if the client keeps up with reading.
+    void writeMonitorLines(MonitorReader monitor) {
+        Subscriber subscriber = session.subscriber();
+        if (writer.isClientKeepingUp()
+                && (subscriber == null || !subscriber.mailbox().hasPartialPush())) {
+            monitor.take(BYTES_PER_TURN).forEach(lines -> writer.sink().put(lines, 0, lines.length));
+        }
+    }
+
     /// Writes one invalidation. As in Redis, a RESP2 connection gets invalidations only while it is subscribed.
     private void writeInvalidation(Reply keys) {
         if (protocol == RespVersion.RESP2 && session.isSubscribed()) {
@@ -178,7 +188,8 @@ final class PushWriter {
 
     long waitingBytes() {
         Subscriber subscriber = session.subscriber();
-        return subscriber == null ? 0 : subscriber.mailbox().bytes();
+        MonitorReader monitor = session.monitor();
+        return (subscriber == null ? 0 : subscriber.mailbox().bytes()) + (monitor == null ? 0 : monitor.unreadBytes());
     }
 
     void close() {

@@ -2,6 +2,8 @@ package io.murmur.server.redis.session;
 
 import io.murmur.access.rules.User;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.monitor.MonitorReader;
+import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;
@@ -57,6 +59,7 @@ public final class Session {
     private volatile @Nullable Subscriber subscriber;
     private volatile @Nullable Reader reader;
     private volatile @Nullable Invalidations invalidations;
+    private volatile @Nullable MonitorReader monitor;
     private boolean isCachingMarked;
     private boolean isDisconnecting;
     private @Nullable Runnable disconnectHook;
@@ -87,6 +90,7 @@ public final class Session {
     /// Resets all settings, for `RESET`. The connection is logged in as the default user afterwards if that user
     /// needs no password.
     public void reset(SessionDirectory directory) {
+        stopMonitor();
         switchUser(NOT_LOGGED_IN, null);
         refresh(directory);
         name = "";
@@ -155,7 +159,7 @@ public final class Session {
     }
 
     /// Applies the current definition of the user. Closes the connection if the user was deleted, or has lost access
-    /// to a channel that the connection subscribes to.
+    /// to `MONITOR` or to a channel that the connection uses.
     synchronized void refresh(SessionDirectory directory) {
         User definition = directory.users().find(user.name());
         if (definition == null) {
@@ -172,6 +176,7 @@ public final class Session {
                         link::close);
             }
         }
+        stopMonitorIfForbidden(directory);
     }
 
     /// Releases the session when its connection is closed. The connection stops counting towards its user's limit.
@@ -179,6 +184,7 @@ public final class Session {
         switchUser(NOT_LOGGED_IN, null);
         isClosed = true;
         mapReader.close();
+        stopMonitor();
         stopTracking();
         Invalidations pendingInvalidations = invalidations;
         if (pendingInvalidations != null) {
@@ -485,6 +491,35 @@ public final class Session {
         return current;
     }
 
+    /// Returns the unread lines of `MONITOR`, or null if the connection does not monitor.
+    public @Nullable MonitorReader monitor() {
+        return monitor;
+    }
+
+    /// Begins to collect the lines of `MONITOR`.
+    public synchronized void startMonitor(Monitors monitors, boolean showsAllNodes, SessionDirectory directory) {
+        if (!isClosed) {
+            monitor = monitors.add(showsAllNodes, link::wake);
+            // The user may have been changed since the permission was checked.
+            stopMonitorIfForbidden(directory);
+        }
+    }
+
+    private void stopMonitorIfForbidden(SessionDirectory directory) {
+        if (monitor != null && directory.users().refusal(user, "MONITOR") != null) {
+            stopMonitor();
+            link.drain();
+        }
+    }
+
+    private synchronized void stopMonitor() {
+        MonitorReader current = monitor;
+        monitor = null;
+        if (current != null) {
+            current.stop();
+        }
+    }
+
     /// Returns the state of `CLIENT TRACKING`, or null while tracking is off.
     public @Nullable Reader reader() {
         return reader;
@@ -612,7 +647,8 @@ public final class Session {
     /// descriptors, so `fd` is -1.
     public String describe(long nowMillis) {
         Transaction openTransaction = transaction;
-        String flags = (isSubscribed() ? "P" : "")
+        String flags = (monitor == null ? "" : "O")
+                + (isSubscribed() ? "P" : "")
                 + (openTransaction == null ? "" : "x")
                 + (isBlocked ? "b" : "")
                 + trackingFlags()
