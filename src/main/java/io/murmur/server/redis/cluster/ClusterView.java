@@ -25,9 +25,7 @@ public interface ClusterView {
 
     /// Returns whether all members have the conditional commands and stream deletions of Redis 8 and Valkey. Once
     /// true, it stays true.
-    default boolean hasConditionalCommands() {
-        return true;
-    }
+    boolean hasConditionalCommands();
 
     /// Returns whether all members support local sessions. Once true, it stays true.
     boolean hasLocalReads();
