@@ -8,6 +8,7 @@ import io.murmur.client.internal.routing.Identity;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
+import io.murmur.client.internal.routing.Sequencer;
 import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
 import java.util.concurrent.CompletableFuture;
@@ -196,6 +197,11 @@ final class Caller {
         loop.submit(createCall(request, deadlineNanos, completion));
     }
 
+    /// Sends a request of a pipeline when it is its turn. The caller must hold a permit of the [Limits].
+    void sendInOrder(Request request, Sequencer pipeline, Consumer<Outcome> completion) {
+        loop.submit(createCall(request, deadline(), completion).inPipeline(pipeline));
+    }
+
     private Call createCall(Request request, long deadlineNanos, Consumer<Outcome> completion) {
         long startNanos = System.nanoTime();
         // The near cache stores the reply only if this ticket is still valid when the reply arrives.
@@ -254,6 +260,8 @@ final class Caller {
         String code = outcome.reply().errorCode();
         if (outcome.kind() == Outcome.Kind.NOT_EXECUTED) {
             return new NotExecutedException(operation, outcome.reason(), code);
+        } else if (outcome.kind() == Outcome.Kind.FAILED) {
+            return new ScriptFailedException(operation, outcome.reason(), code);
         }
         Identity identity = outcome.retry();
         // No retry is offered in a session, whose token would miss the write, or for a lock, which would not be

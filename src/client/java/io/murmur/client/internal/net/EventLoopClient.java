@@ -110,7 +110,13 @@ public final class EventLoopClient {
         submitted.add(call);
         if (isClosed) {
             refuseSubmitted();
-        } else if (isDrainScheduled.compareAndSet(false, true)) {
+        } else {
+            drainSoon();
+        }
+    }
+
+    private void drainSoon() {
+        if (isDrainScheduled.compareAndSet(false, true)) {
             execute(this::drain);
         }
     }
@@ -162,6 +168,7 @@ public final class EventLoopClient {
             }
             dispatcher.submit(call, nowNanos);
         }
+        dispatcher.advancePipelines(nowNanos);
         sockets.flush();
         // Continue in a scheduled task, so that the event loop serves the sockets first.
         if (!submitted.isEmpty() && !isClosed && isDrainScheduled.compareAndSet(false, true)) {
@@ -273,6 +280,9 @@ public final class EventLoopClient {
             replyingConnection = connection;
             dispatcher.onReplies(attempt, replies, System.nanoTime());
             replyingConnection = null;
+            if (dispatcher.hasDuePipelines()) {
+                drainSoon();
+            }
         }
 
         /// Notifies the dispatcher in a later task, because the dispatcher itself may be closing the connection

@@ -15,9 +15,23 @@ import org.jspecify.annotations.Nullable;
 /// - Waiting or Sent -> Ended: the call has a final reply, cannot be retried, or has reached its deadline.
 public final class Call {
 
-    private final Request request;
+    private Request request;
     final long deadlineNanos;
-    final Consumer<Outcome> completion;
+    Consumer<Outcome> completion;
+
+    /// The pipeline in which this call waits for its turn, or null. The pipeline sends a call of its own for it.
+    @Nullable
+    Sequencer pipeline;
+
+    /// The pipeline that has sent this call, or null.
+    @Nullable
+    Sequencer sender;
+
+    /// Whether the request is a [Batch].
+    boolean isBatch;
+
+    /// Whether the request changes nothing, so that it needs no operation id and can always be retried.
+    boolean isRead;
 
     /// The operation id of the call, or null before the first attempt.
     @Nullable
@@ -65,6 +79,19 @@ public final class Call {
         this.request = request;
         this.deadlineNanos = deadlineNanos;
         this.completion = completion;
+        this.isRead = request.isRead();
+    }
+
+    /// Makes this call wait for the earlier calls on its keys in a pipeline, whose timeout replaces the deadline.
+    public Call inPipeline(Sequencer sequencer) {
+        pipeline = sequencer;
+        return this;
+    }
+
+    Call asBatch() {
+        isBatch = true;
+        isRead = request.hasOnlyReads();
+        return this;
     }
 
     /// Makes this call a retry of an earlier call whose outcome was unknown.
@@ -72,6 +99,12 @@ public final class Call {
         identity = earlier;
         mayHaveRun = true;
         isRetryOfEarlierCall = true;
+        Request batch = earlier.batch();
+        if (batch != null) {
+            Consumer<Outcome> ownCompletion = completion;
+            request = batch;
+            completion = outcome -> ownCompletion.accept(Batch.outcomeOf(batch, earlier.position(), outcome));
+        }
         return this;
     }
 
@@ -92,7 +125,7 @@ public final class Call {
     /// Returns whether a slow attempt can be retried on another node. This excludes commands without keys, which
     /// may be slow by nature.
     boolean canFailOver() {
-        return request.isRead()
+        return isRead
                 ? !request.keys().isEmpty() && !request.command().mayBlock()
                 : identity().kind() != Identity.Kind.NONE;
     }

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
 /// - After an unknown outcome, a write is retried only with its [Identity], so it takes effect at most once.
 /// - A call ends as not executed only if no attempt can have taken effect.
 /// - A write has one attempt in flight at a time. For a leaderless write, this includes later calls that retry it.
+/// - The calls of a pipeline take effect in order on each key; see [Sequencer].
 /// - Every call ends, as long as [#tick] is called.
 public final class Dispatcher {
 
@@ -42,6 +43,8 @@ public final class Dispatcher {
     private final long silenceNanos;
     private final OpenAttempts openAttempts = new OpenAttempts();
     private final Set<Call> calls = new LinkedHashSet<>();
+    /// The pipelines that have new calls, or whose calls have ended.
+    private final Set<Sequencer> duePipelines = new LinkedHashSet<>();
 
     /// Creates a dispatcher. The first [#tick] contacts the seeds.
     ///
@@ -80,14 +83,35 @@ public final class Dispatcher {
     }
 
     public boolean isIdle() {
-        return calls.isEmpty();
+        return calls.isEmpty() && duePipelines.isEmpty();
     }
 
+    /// Starts a call. A call of a pipeline waits at least until [#advancePipelines].
     public void submit(Call call, long nowNanos) {
+        if (call.pipeline != null) {
+            call.pipeline.add(call);
+            duePipelines.add(call.pipeline);
+            return;
+        }
         calls.add(call);
         call.nextAttemptNanos = nowNanos;
         call.timeoutNanos = call.deadlineNanos - nowNanos;
         advance(call, nowNanos);
+    }
+
+    /// Returns whether [#advancePipelines] should be called soon.
+    public boolean hasDuePipelines() {
+        return !duePipelines.isEmpty();
+    }
+
+    /// Lets the pipelines end their finished calls and send the next ones. This is a separate step, so that the calls
+    /// and replies that arrive together lead to one batch.
+    public void advancePipelines(long nowNanos) {
+        if (hasDuePipelines()) {
+            List<Sequencer> due = List.copyOf(duePipelines);
+            duePipelines.clear();
+            due.forEach(pipeline -> pipeline.advance(monitor.topology(), nowNanos, call -> submit(call, nowNanos)));
+        }
     }
 
     /// Runs health checks, retries and timeouts. While there are calls, it should be called about every 10 ms.
@@ -96,6 +120,7 @@ public final class Dispatcher {
         for (Call call : List.copyOf(calls)) {
             advance(call, nowNanos);
         }
+        advancePipelines(nowNanos);
         for (Attempt oldest : openAttempts.oldestPerConnection()) {
             long waitedNanos = nowNanos - oldest.waitingSinceNanos;
             if (waitedNanos > silenceNanos && isStuck(oldest, waitedNanos)) {
@@ -147,7 +172,8 @@ public final class Dispatcher {
             return false;
         }
         if (call.identity == null) {
-            call.identity = identities.assign(call.request(), topology, wallMillis.getAsLong());
+            call.identity =
+                    call.isRead ? Identity.NONE : identities.assign(call.request(), topology, wallMillis.getAsLong());
         }
         call.isReadModeOptional = call.request().readMode().kind() == ReadMode.Kind.LINEARIZABLE
                 && !topology.mayReadStale(call.request().command());
@@ -211,10 +237,9 @@ public final class Dispatcher {
             // The node may still be queueing commands.
             transport.close(attempt.link(), "its transaction has failed");
         }
-        boolean isScript =
-                !call.request().isTransaction() && call.request().command().effect() == Command.Effect.SCRIPT;
-        boolean scriptHasRun = isScript && Errors.isFromScript(error);
-        if (!scriptHasRun && (code.equals(Errors.UNKNOWN) || Errors.TEMPORARY_CODES.contains(code))) {
+        // The code of an error that a script has raised says nothing about the node.
+        boolean scriptHasRun = !call.request().isTransaction() && Errors.isFromScript(error);
+        if (!scriptHasRun && isTemporary(call, error)) {
             // TRYAGAIN can mean that a key is locked, which is no reason to avoid the node.
             if (!code.equals("TRYAGAIN")) {
                 avoidNode(attempt, nowNanos);
@@ -222,24 +247,38 @@ public final class Dispatcher {
             monitor.refreshTopologySoon(nowNanos);
             call.unknownReplies += code.equals(Errors.UNKNOWN) ? 1 : 0;
             retry(call, code.equals(Errors.UNKNOWN), nowNanos);
+        } else if (!call.isRead && Errors.isUndecided(error)) {
+            call.mayHaveRun = true;
+            abandon(call, "the node has an internal error");
         } else if (call.mayHaveRun
                 && (call.identity().kind() != Identity.Kind.SEQUENCED
                         || isAborted
-                        || Errors.CODES_BEFORE_RETRY_LOOKUP.contains(code))) {
+                        || (!scriptHasRun && Errors.CODES_BEFORE_RETRY_LOOKUP.contains(code)))) {
             // This error says nothing about the earlier attempt, so the outcome stays unknown.
             abandon(call, "an earlier attempt got no reply");
         } else {
-            boolean mayBePartial = scriptHasRun || (isScript && !Errors.CODES_BEFORE_SCRIPT_START.contains(code));
-            String reason = mayBePartial
-                    ? "the script has failed, and keeps the changes that it made before: " + error
-                    : error.toString();
+            boolean mayKeepChanges = !call.request().isTransaction()
+                    && Errors.mayKeepChanges(call.request().command(), error);
             // An error such as WRONGTYPE also shows data, so the session keeps its token.
             end(
                     call,
-                    mayBePartial ? Outcome.Kind.UNKNOWN : Outcome.Kind.NOT_EXECUTED,
+                    mayKeepChanges ? Outcome.Kind.FAILED : Outcome.Kind.NOT_EXECUTED,
                     new Wire.Answer(error, null, answer.session()),
-                    reason);
+                    error.toString());
         }
+    }
+
+    /// Returns whether a call should be sent again unchanged after this error.
+    private static boolean isTemporary(Call call, Reply error) {
+        String code = error.errorCode();
+        if (call.isBatch && !call.mayHaveRun && code.equals(Errors.DISK_FULL)) {
+            // Full disks accept some commands, such as pops. The pipeline finds them by splitting the batch.
+            return false;
+        }
+        // A transaction that may have run must be retried as it is, until a node looks for its stored reply.
+        return code.equals(Errors.UNKNOWN)
+                || Errors.TEMPORARY_CODES.contains(code)
+                || (call.mayHaveRun && Errors.isTemporaryAbort(error));
     }
 
     /// Makes the router prefer other nodes over the node of this attempt for a short time.
@@ -265,7 +304,7 @@ public final class Dispatcher {
     }
 
     private void retry(Call call, boolean mayHaveRun, long nowNanos) {
-        call.mayHaveRun |= mayHaveRun && !call.request().isRead();
+        call.mayHaveRun |= mayHaveRun && !call.isRead;
         Identity.Kind kind = call.identity().kind();
         if (call.isPinned()) {
             // The watches are lost. Report this like a changed key, so that the transaction runs again.
@@ -281,7 +320,7 @@ public final class Dispatcher {
 
     /// Ends a call without a final reply.
     private void abandon(Call call, String reason) {
-        call.mayHaveRun |= !call.openAttempts.isEmpty() && !call.request().isRead();
+        call.mayHaveRun |= !call.openAttempts.isEmpty() && !call.isRead;
         for (Attempt attempt : call.openAttempts) {
             if (attempt.link().isExclusive()) {
                 transport.close(attempt.link(), reason);
@@ -330,6 +369,9 @@ public final class Dispatcher {
         call.isEnded = true;
         calls.remove(call);
         call.completion.accept(outcome);
+        if (call.sender != null) {
+            duePipelines.add(call.sender);
+        }
     }
 
     /// Ends a call immediately, unless it has already ended.
@@ -341,6 +383,9 @@ public final class Dispatcher {
 
     /// Ends all calls.
     public void close() {
-        List.copyOf(calls).forEach(call -> abandon(call, "the client was closed"));
+        String reason = "the client was closed";
+        List.copyOf(calls).forEach(call -> abandon(call, reason));
+        duePipelines.forEach(pipeline -> pipeline.close(reason));
+        duePipelines.clear();
     }
 }

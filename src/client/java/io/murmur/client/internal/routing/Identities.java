@@ -14,7 +14,6 @@ import java.util.random.RandomGenerator;
 /// after the previous write with that id has definitely ended.
 final class Identities {
 
-    private static final String SEQUENCED_FEATURE = "sequenced-once";
     private static final int COUNTER_BITS = 20;
     private static final Set<String> EXPIRY_OPTIONS = Set.of("EX", "PX");
 
@@ -31,12 +30,10 @@ final class Identities {
                 + Integer.toString(random.nextInt(1 << 30), Character.MAX_RADIX) + ".";
     }
 
-    /// Returns the identity for a request, or [Identity#NONE] if the request needs none or cannot have one.
+    /// Returns the identity for a write, or [Identity#NONE] if it cannot have one.
     Identity assign(Request request, Topology topology, long wallMillis) {
         List<byte[]> keys = request.keys();
-        if (request.isRead()
-                || keys.isEmpty()
-                || (!request.isTransaction() && request.command().mayBlock())) {
+        if (keys.isEmpty() || (!request.isTransaction() && request.command().mayBlock())) {
             return Identity.NONE;
         }
         Topology.Namespace namespace = topology.namespaceOf(keys.get(0));
@@ -51,7 +48,7 @@ final class Identities {
             return !request.isTransaction() && takesOperationId(request.command())
                     ? newLeaderlessIdentity(wallMillis)
                     : Identity.NONE;
-        } else if (topology.features().contains(SEQUENCED_FEATURE)) {
+        } else if (topology.hasSequencedOnce()) {
             return new Identity(
                     Identity.Kind.SEQUENCED,
                     reusableIds.isEmpty() ? nextId() : reusableIds.pop(),

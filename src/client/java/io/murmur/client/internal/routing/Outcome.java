@@ -21,15 +21,31 @@ public record Outcome(
         @Nullable String session,
         @Nullable Identity retry) {
 
-    /// Whether a call succeeded, was not executed, or has an unknown outcome.
+    /// How a call has ended.
     public enum Kind {
         ANSWERED,
         NOT_EXECUTED,
-        UNKNOWN
+        UNKNOWN,
+
+        /// A script has run and has ended with an error. It keeps the changes that it made before.
+        FAILED
     }
 
     /// Returns the outcome of a call that was never sent.
     public static Outcome refused(String reason) {
         return new Outcome(Kind.NOT_EXECUTED, Reply.NULL, reason, null, 0, null, null, null);
+    }
+
+    /// Returns the outcome of a command that has got this final reply, for example as part of a transaction.
+    public static Outcome ofReply(Command command, Reply reply) {
+        return ofReply(command, reply, null, 0);
+    }
+
+    static Outcome ofReply(Command command, Reply reply, @Nullable Link link, int attempts) {
+        if (reply.type() != Reply.Type.ERROR) {
+            return new Outcome(Kind.ANSWERED, reply, "", link, attempts, null, null, null);
+        }
+        Kind kind = Errors.mayKeepChanges(command, reply) ? Kind.FAILED : Kind.NOT_EXECUTED;
+        return new Outcome(kind, reply, reply.toString(), link, attempts, null, null, null);
     }
 }

@@ -73,6 +73,10 @@ public record Request(
         return !isTransaction && command().effect() == Command.Effect.READS;
     }
 
+    boolean hasOnlyReads() {
+        return commands.stream().allMatch(command -> command.effect() == Command.Effect.READS);
+    }
+
     boolean isInLocalSession() {
         return readMode.kind() == ReadMode.Kind.LOCAL_SESSION;
     }

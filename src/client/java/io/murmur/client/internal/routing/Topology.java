@@ -9,6 +9,7 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The layout of the cluster, as one node reported it in its reply to `KV.TOPOLOGY`. Immutable.
 ///
@@ -25,6 +26,7 @@ public record Topology(
         Map<String, Long> linkNanos) {
 
     private static final String LOCAL_READS_FEATURE = "local-reads";
+    private static final String SEQUENCED_FEATURE = "sequenced-once";
 
     /// A member of the cluster.
     ///
@@ -140,6 +142,22 @@ public record Topology(
             }
         }
         return namespaces.get(0);
+    }
+
+    /// Returns whether all members support `KV.ONCE` with a sequence number, and at the end of a transaction.
+    boolean hasSequencedOnce() {
+        return features.contains(SEQUENCED_FEATURE);
+    }
+
+    /// Returns a name that is the same for keys that can share a transaction within one Raft group. Returns null if
+    /// the key cannot be in a transaction that is safe to retry.
+    @Nullable
+    String transactionScopeOf(byte[] key) {
+        Namespace namespace = namespaceOf(key);
+        if (!namespace.isRaft() || !hasSequencedOnce()) {
+            return null;
+        }
+        return namespace.leaders().size() == 1 ? namespace.name() : namespace.name() + ":" + Slots.of(key);
     }
 
     /// Returns whether all members support local sessions and `KV.READS`.

@@ -151,7 +151,23 @@ final class DispatcherTest {
     void scriptThatHasRaisedAnErrorMayHaveChangedKeys(String code) {
         nodes.answer(nodes.submit("EVAL", "...", 1, "key"), Reply.error(code + ModelStore.SCRIPT_ERROR));
 
-        assertEquals(Outcome.Kind.UNKNOWN, outcome().kind());
+        assertEquals(Outcome.Kind.FAILED, outcome().kind());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"SOLDOUT none left", "NOPERM no, on @user_script:1.", "ERR f, on @user_function:1."})
+    void storedErrorOfAScriptSettlesALostAttempt(String error) {
+        nodes.lose(nodes.submit("EVAL", "...", 1, "key"), true);
+        nodes.answer(nodes.sent.getLast(), Reply.error(error));
+
+        assertEquals(Outcome.Kind.FAILED, outcome().kind());
+    }
+
+    @Test
+    void errorOfAReadOnlyScriptIsNotRetried() {
+        nodes.answer(nodes.submit("EVAL_RO", "...", 1, "key"), Reply.error("TRYAGAIN" + ModelStore.SCRIPT_ERROR));
+
+        assertEquals(Outcome.Kind.NOT_EXECUTED, outcome().kind());
     }
 
     @Test

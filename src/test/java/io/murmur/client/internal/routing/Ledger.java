@@ -22,6 +22,14 @@ final class Ledger {
     private final Map<String, Outcome> outcomes = new LinkedHashMap<>();
     private final Set<String> situations = new HashSet<>();
 
+    /// The tags of each key of each pipeline, in the order of their calls.
+    private final Map<String, List<String>> submittedTags = new LinkedHashMap<>();
+
+    /// The place of each operation in the history. Effects have odd places, and reads the even ones between them.
+    private final Map<String, Long> places = new HashMap<>();
+
+    private long effectCount;
+
     void require(boolean holds, Supplier<String> violation) {
         if (!holds) {
             violations.add(violation.get());
@@ -39,6 +47,21 @@ final class Ledger {
 
     void tookEffect(String tag, Reply reply) {
         effects.computeIfAbsent(tag, _ -> new ArrayList<>()).add(reply);
+        places.putIfAbsent(tag, 2 * effectCount++ + 1);
+    }
+
+    long effectCount() {
+        return effectCount;
+    }
+
+    /// Records that a read was executed after this number of effects.
+    void sawEffects(String tag, long count) {
+        places.put(tag, 2 * count);
+    }
+
+    /// Records that an operation must follow the earlier operations of a sequence.
+    void submitted(String sequence, String tag) {
+        submittedTags.computeIfAbsent(sequence, _ -> new ArrayList<>()).add(tag);
     }
 
     void ended(String tag, Outcome outcome) {
@@ -55,6 +78,14 @@ final class Ledger {
                 all.add(tag + " " + fault + ": " + replies + ", " + outcome);
             }
         });
+        submittedTags.forEach((sequence, tags) -> {
+            List<String> executed = tags.stream().filter(places::containsKey).toList();
+            for (int i = 1; i < executed.size(); i++) {
+                if (places.get(executed.get(i)) < places.get(executed.get(i - 1))) {
+                    all.add(executed.get(i) + " has overtaken " + executed.get(i - 1) + " on " + sequence);
+                }
+            }
+        });
         return all;
     }
 
@@ -65,6 +96,10 @@ final class Ledger {
         return switch (outcome.kind()) {
             case UNKNOWN -> null;
             case NOT_EXECUTED -> effects.isEmpty() ? null : "took effect although it was not executed";
+            case FAILED ->
+                effects.equals(outcome.reply().errorCode().equals("WRONGTYPE") ? List.of() : List.of(outcome.reply()))
+                        ? null
+                        : "has an error that is not that of its execution";
             case ANSWERED ->
                 effects.equals(outcome.reply().isNull() ? List.of() : List.of(outcome.reply()))
                         ? null

@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
 /// call whose outcome is unknown.
 final class ModelClient {
 
-    private static final int USERS = 4;
+    static final int USERS = 4;
+
     private static final int TICK_MILLIS = 20;
     private static final List<String> PREFIXES = List.of("", "spread:", "paxos:", "active:");
 
@@ -30,14 +31,14 @@ final class ModelClient {
     private int operations;
     private int unknowns;
 
-    ModelClient(String name, Timeline time, Ledger ledger, ModelCluster cluster, Sabotage sabotage) {
+    ModelClient(String name, int users, Timeline time, Ledger ledger, ModelCluster cluster, Sabotage sabotage) {
         this.name = name;
         this.time = time;
         this.ledger = ledger;
         this.cluster = cluster;
         this.transport = new ModelTransport(time, ledger, cluster, sabotage);
         tick(sabotage == Sabotage.SKIP_TICKS ? 20 * TICK_MILLIS : TICK_MILLIS);
-        IntStream.range(0, USERS).forEach(user -> next(Link.EXCLUSIVE_FIRST + user));
+        IntStream.range(0, users).forEach(user -> next(Link.EXCLUSIVE_FIRST + user));
     }
 
     private void tick(int periodMillis) {
@@ -110,8 +111,12 @@ final class ModelClient {
         });
     }
 
+    int timeoutMillis() {
+        return expectsSuccess ? 10_000 : time.oneOf(List.of(10, 300, 2_000, 6_000));
+    }
+
     void call(Request request, @Nullable Identity earlier, Consumer<Outcome> then) {
-        int timeoutMillis = expectsSuccess ? 10_000 : time.oneOf(List.of(10, 300, 2_000, 6_000));
+        int timeoutMillis = timeoutMillis();
         boolean mustSucceed = expectsSuccess
                 && !Command.toUpperCase(request.keys().getFirst()).startsWith("ACTIVE:")
                 && (cluster.hasSequences || !request.isTransaction());
@@ -135,7 +140,7 @@ final class ModelClient {
 
     /// Returns whether the call was served. An error of the command itself does not count as a failure of the
     /// client.
-    private static boolean isServed(Outcome outcome) {
+    static boolean isServed(Outcome outcome) {
         return outcome.kind() == Outcome.Kind.ANSWERED
                 || outcome.reply().errorCode().equals("WRONGTYPE")
                 || outcome.reply().toString().endsWith(ModelStore.SCRIPT_ERROR);

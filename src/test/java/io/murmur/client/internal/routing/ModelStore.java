@@ -24,7 +24,7 @@ final class ModelStore {
         this.ledger = ledger;
     }
 
-    /// Executes one command, or a transaction of one command.
+    /// Executes one command, a transaction of one command, or a batch of a pipeline.
     ///
     /// @param isWatching whether the command's connection was watching keys
     /// @param sentOrder a number that shows which of two attempts the client sent first
@@ -34,13 +34,15 @@ final class ModelStore {
         boolean isSequenced = isOnce && last.get(2).equals("SEQ");
         List<String> inner = last.subList(isSequenced ? 4 : isOnce ? 2 : 0, last.size());
         List<String> command = commands.size() > 1 ? commands.get(1) : inner;
-        String key = command.get(command.getFirst().equals("EVAL") ? 3 : 1);
-        String tag = command.stream()
-                .filter(word -> word.startsWith("#"))
-                .findFirst()
-                .orElseThrow();
-        Supplier<Reply> run =
-                () -> commands.size() > 1 ? transaction(inner.getFirst(), tag, isWatching) : run(inner.getFirst(), tag);
+        String key = keyOf(command);
+        boolean isBatch = commands.size() > 3;
+        // The tag of a batch stands for all its commands, like the hash that a real node stores.
+        String tag = isBatch ? "batch " + commands.subList(1, commands.size() - 1) : tagOf(command);
+        Supplier<Reply> run = isBatch
+                ? () -> batch(commands.subList(1, commands.size() - 1))
+                : () -> commands.size() > 1
+                        ? transaction(inner.getFirst(), tag, isWatching)
+                        : run(inner.getFirst(), tag);
         if (isOnce && key.startsWith("active:")) {
             return Reply.error("NOTSUPPORTED KV.ONCE needs raft or paxos");
         } else if (isOnce) {
@@ -49,6 +51,32 @@ final class ModelStore {
             return leaderless(inner.get(inner.indexOf("ID") + 1), inner.contains("FIRST"), sentOrder, tag, run);
         }
         return run.get();
+    }
+
+    private static String keyOf(List<String> command) {
+        return command.get(command.getFirst().equals("EVAL") ? 3 : 1);
+    }
+
+    private static String tagOf(List<String> command) {
+        return command.stream().filter(word -> word.startsWith("#")).findFirst().orElseThrow();
+    }
+
+    /// Executes all commands or none. The refusal stands for a batch that exceeds a limit as a whole.
+    private Reply batch(List<List<String>> commands) {
+        String key = keyOf(commands.getFirst());
+        ledger.require(
+                !key.startsWith("active:")
+                        && !key.startsWith("paxos:")
+                        && commands.stream()
+                                .allMatch(command -> groupOf(keyOf(command)).equals(groupOf(key))),
+                () -> commands + " cannot be in one transaction");
+        if (time.chance(10)) {
+            ledger.reached("refused batch");
+            return Reply.error("OOM not executed");
+        }
+        return Reply.list(commands.stream()
+                .map(command -> run(command.getFirst(), tagOf(command)))
+                .toList());
     }
 
     private static String groupOf(String key) {
@@ -66,6 +94,7 @@ final class ModelStore {
             return Reply.error("SUPERSEDED not executed");
         } else if (row != null && row.number() == number) {
             ledger.reached(number == 0 ? "repeated without SEQ" : "repeated with SEQ");
+            ledger.reached(tag.startsWith("batch") ? "repeated batch" : "repeated command");
             return row.tag().equals(tag) ? row.reply() : Reply.error("ERR the operation id belongs to another command");
         }
         Reply reply = run.get();
@@ -104,6 +133,8 @@ final class ModelStore {
     private Reply run(String name, String tag) {
         if (name.equals("HGET")) {
             return Reply.string(tag);
+        } else if (name.equals("LLEN")) {
+            return Reply.integer(ledger.effectCount());
         } else if (time.chance(5)) {
             return Reply.error("WRONGTYPE the key holds something else");
         } else if (name.equals("EVAL") && time.chance(30)) {

@@ -72,10 +72,12 @@ final class ModelTransport implements Transport {
     }
 
     static List<List<String>> textOf(Attempt attempt) {
-        return attempt.commands().stream()
-                .map(words -> words.stream()
-                        .map(word -> new String(word, StandardCharsets.UTF_8))
-                        .toList())
+        return attempt.commands().stream().map(ModelTransport::textOf).toList();
+    }
+
+    static List<String> textOf(List<byte[]> words) {
+        return words.stream()
+                .map(word -> new String(word, StandardCharsets.UTF_8))
                 .toList();
     }
 
@@ -88,6 +90,11 @@ final class ModelTransport implements Transport {
         }
         List<List<String>> commands =
                 textOf(attempt).stream().map(sabotage::change).toList();
+        if (sabotage == Sabotage.RENUMBER_BATCH
+                && isBatch(attempt)
+                && commands.getLast().contains("SEQ")) {
+            commands.getLast().set(3, Long.toString(time.nextOrder()));
+        }
         commands.forEach(words -> observe(attempt, words));
         if (sabotage == Sabotage.SEND_TWICE) {
             observe(attempt, commands.getLast());
@@ -96,6 +103,10 @@ final class ModelTransport implements Transport {
         connection.pending.add(new Sent(attempt, commands, time.nextOrder()));
         checkRoute(attempt, connection);
         time.after(1, () -> deliver(connection));
+    }
+
+    private static boolean isBatch(Attempt attempt) {
+        return attempt.call != null && attempt.call.isBatch;
     }
 
     private void checkRoute(Attempt attempt, Connection connection) {
@@ -169,10 +180,19 @@ final class ModelTransport implements Transport {
         Attempt attempt = connection.pending.remove().attempt();
         connection.isBusy = false;
         leaderlessInFlight.remove(attempt);
-        boolean invents =
-                sabotage == Sabotage.INVENT_REPLY && replies.getFirst().type() == Reply.Type.INTEGER;
-        dispatcher.onReplies(attempt, invents ? List.of(Reply.integer(0)) : replies, time.nanos());
+        dispatcher.onReplies(attempt, falsify(attempt, replies), time.nanos());
+        dispatcher.advancePipelines(time.nanos());
         deliver(connection);
+    }
+
+    private List<Reply> falsify(Attempt attempt, List<Reply> replies) {
+        if (sabotage == Sabotage.INVENT_REPLY && replies.getFirst().type() == Reply.Type.INTEGER) {
+            return List.of(Reply.integer(0));
+        }
+        boolean isUnknown = replies.getLast().errorCode().equals("UNKNOWN");
+        return sabotage == Sabotage.SPLIT_UNKNOWN_BATCH && isBatch(attempt) && isUnknown
+                ? List.of(Reply.error("EXECABORT discarded"))
+                : replies;
     }
 
     @Override

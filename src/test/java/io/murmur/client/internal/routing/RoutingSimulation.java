@@ -3,8 +3,8 @@ package io.murmur.client.internal.routing;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Runs three [ModelClient]s and some [ModelSession]s against a [ModelCluster] with unequal links. A seed determines
-/// the whole run.
+/// Runs three [ModelClient]s, some [ModelSession]s and a [ModelPipeline] against a [ModelCluster] with unequal links. A
+/// seed determines the whole run.
 ///
 /// The first phase injects many faults at once, and calls may fail. The second phase injects one fault at a time. A
 /// majority then remains available, so all calls on `raft` and `paxos` keys must succeed. In the third phase the
@@ -34,17 +34,22 @@ final class RoutingSimulation {
     private final Timeline time;
     private final Ledger ledger = new Ledger();
     private final ModelCluster cluster;
+    private final List<ModelClient> clientsWithUsers;
     private final List<ModelClient> clients;
+    private final ModelPipeline pipeline;
 
     private RoutingSimulation(long seed, Sabotage sabotage) {
         time = new Timeline(seed);
         cluster = new ModelCluster(time, ledger);
-        clients = Stream.of("a", "b", "c")
-                .map(name -> new ModelClient(name, time, ledger, cluster, sabotage))
+        clientsWithUsers = Stream.of("a", "b", "c")
+                .map(name -> new ModelClient(name, ModelClient.USERS, time, ledger, cluster, sabotage))
                 .toList();
         for (int i = 0; i < SESSIONS; i++) {
-            var _ = new ModelSession("s" + i + "-", time, ledger, cluster.log, clients);
+            var _ = new ModelSession("s" + i + "-", time, ledger, cluster.log, clientsWithUsers);
         }
+        ModelClient pipelined = new ModelClient("p", 0, time, ledger, cluster, sabotage);
+        pipeline = new ModelPipeline(time, ledger, cluster, pipelined, sabotage);
+        clients = Stream.concat(clientsWithUsers.stream(), Stream.of(pipelined)).toList();
     }
 
     static Ledger run(long seed, Sabotage sabotage) {
@@ -72,7 +77,8 @@ final class RoutingSimulation {
         }
         clients.forEach(client -> client.isStopped = true);
         time.runFor(PAUSE_MILLIS);
-        clients.forEach(ModelClient::checkIds);
+        clientsWithUsers.forEach(ModelClient::checkIds);
+        pipeline.checkEnded();
         return ledger;
     }
 

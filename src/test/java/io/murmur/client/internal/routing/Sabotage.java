@@ -4,7 +4,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 
-/// Ways in which a [ModelTransport] deliberately breaks a rule of the client, to show that the checks detect it.
+/// Ways in which a [ModelTransport] or a [ModelPipeline] deliberately breaks a rule of the client, to show that the
+/// checks detect it.
 enum Sabotage {
     NONE(""),
     STRIP_ID("took effect twice"),
@@ -19,6 +20,10 @@ enum Sabotage {
     NEVER_CLOSE("failed although a majority was reachable"),
     DROP_TOKEN("older than its session"),
     HIDE_DISTANCE("takes a slow way"),
+    SKIP_SEQUENCER("has overtaken"),
+    FORGET_UNKNOWN("has overtaken"),
+    SPLIT_UNKNOWN_BATCH("took effect twice"),
+    RENUMBER_BATCH("took effect twice"),
     SKIP_TICKS("has not ended by its deadline");
 
     /// A part of the violation message that this sabotage must cause.

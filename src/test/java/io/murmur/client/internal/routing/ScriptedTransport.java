@@ -37,7 +37,7 @@ final class ScriptedTransport implements Transport {
     int moved = -1;
 
     private final Timeline time = new Timeline(0);
-    private final Dispatcher dispatcher;
+    final Dispatcher dispatcher;
 
     ScriptedTransport(String zone) {
         long second = TimeUnit.SECONDS.toNanos(1);
