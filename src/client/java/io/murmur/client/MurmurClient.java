@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// ```
 ///
 /// The client sends each command to the node that answers it fastest, and retries on other nodes until the timeout. A
-/// write takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException].
+/// write takes effect at most once. A failed call throws a [NotExecutedException] or an [OutcomeUnknownException], and
+/// a script that ends with an error throws a [ScriptFailedException].
 public final class MurmurClient implements Commands, AutoCloseable {
     private static final long CONNECT_POLL_MILLIS = 50;
     private static final Duration MAX_AGE_MIN = Duration.ofMillis(1);
@@ -105,9 +106,9 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Returns commands that do not wait for their replies, and that take effect in order on each key, even across
     /// retries.
     ///
-    /// Commands on different keys are sent concurrently. Commands on the same key take one round trip each. The
-    /// near cache is not used. After a write with an unknown outcome, this pipeline rejects further commands on the
-    /// keys of that write.
+    /// Commands on different keys are sent concurrently. The waiting commands of `raft` keys are sent together. In
+    /// other namespaces, commands on the same key take one round trip each. The near cache is not used. After a
+    /// write with an unknown outcome, this pipeline rejects further commands on the keys of that write.
     public AsyncCommands pipeline() {
         return new Pipeline(caller);
     }
@@ -156,6 +157,14 @@ public final class MurmurClient implements Commands, AutoCloseable {
                 lease,
                 Math.min(TimeUnit.NANOSECONDS.convert(wait), BlockingTime.FOREVER_NANOS),
                 openLocks);
+    }
+
+    /// Returns the [JobQueue] with this name. It needs no setup, and all programs that use the name share its jobs.
+    ///
+    /// @param name the name, such as `emails`. As for a key, a prefix such as `jobs:` selects the namespace
+    /// @throws IllegalArgumentException if the namespace does not have `protocol = raft`
+    public <T> JobQueue<T> queue(String name, Codec<T> codec) {
+        return JobQueue.open(caller, name, codec);
     }
 
     /// Starts a new [Session].

@@ -1,0 +1,5 @@
+/// A producer and a worker of a job queue. `src/docs/job-queue.md` shows how to run them.
+@NullMarked
+package io.murmur.examples.jobs;
+
+import org.jspecify.annotations.NullMarked;
