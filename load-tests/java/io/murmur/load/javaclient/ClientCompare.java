@@ -30,6 +30,7 @@ public final class ClientCompare implements Callable<Integer> {
     private enum Part {
         THROUGHPUT,
         CACHE,
+        PIPELINE,
         STALENESS
     }
 
@@ -39,7 +40,7 @@ public final class ClientCompare implements Callable<Integer> {
     @Option(
             names = "--parts",
             split = ",",
-            description = "The parts to run: throughput, cache or staleness (default: all).")
+            description = "The parts to run: throughput, cache, pipeline or staleness (default: all).")
     private List<Part> parts = List.of(Part.values());
 
     @Option(
@@ -102,6 +103,9 @@ public final class ClientCompare implements Callable<Integer> {
             if (parts.contains(Part.THROUGHPUT) || parts.contains(Part.CACHE)) {
                 compare(cluster, plan);
             }
+            if (parts.contains(Part.PIPELINE)) {
+                comparePipelines(cluster, plan);
+            }
             if (parts.contains(Part.STALENESS)) {
                 new Staleness(cluster, namespaces, findings).measure();
             }
@@ -124,6 +128,13 @@ public final class ClientCompare implements Callable<Integer> {
                     throughput.withCache();
                 }
             }
+        }
+    }
+
+    private void comparePipelines(Cluster cluster, Throughput.Plan plan) {
+        try (Driver.Murmur murmur = new Driver.Murmur(cluster.addresses(), 0);
+                Driver.Lettuce lettuce = new Driver.Lettuce(cluster.addresses())) {
+            new PipelineRates(murmur, lettuce, findings).measure(plan.rounds());
         }
     }
 }

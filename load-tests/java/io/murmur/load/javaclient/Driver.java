@@ -52,6 +52,10 @@ sealed interface Driver extends AutoCloseable {
             async = client.async();
         }
 
+        MurmurClient client() {
+            return client;
+        }
+
         @Override
         public String name() {
             return "Murmur";
@@ -92,6 +96,7 @@ sealed interface Driver extends AutoCloseable {
     /// one connection to each node, as its manual advises.
     final class Lettuce implements Driver {
         private final RedisClusterClient client;
+        private final StatefulRedisClusterConnection<String, String> connection;
         private final RedisAdvancedClusterCommands<String, String> sync;
         private final RedisAdvancedClusterAsyncCommands<String, String> async;
 
@@ -109,9 +114,13 @@ sealed interface Driver extends AutoCloseable {
                             .enablePeriodicRefresh(Duration.ofMillis(500))
                             .build())
                     .build());
-            StatefulRedisClusterConnection<String, String> connection = client.connect();
+            connection = client.connect();
             sync = connection.sync();
             async = connection.async();
+        }
+
+        StatefulRedisClusterConnection<String, String> connection() {
+            return connection;
         }
 
         @Override

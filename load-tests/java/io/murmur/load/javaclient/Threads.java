@@ -16,6 +16,10 @@ record Threads(List<CompletableFuture<Void>> ends) {
                 .toList());
     }
 
+    boolean hasEnded() {
+        return ends.stream().allMatch(CompletableFuture::isDone);
+    }
+
     /// Waits for all threads, and throws if one has failed.
     void join() {
         ends.forEach(CompletableFuture::join);
