@@ -39,7 +39,7 @@ public enum WriteKind {
             """);
         register(MOVE, "LMOVE BLMOVE RPOPLPUSH BRPOPLPUSH SMOVE RENAME RENAMENX XREADGROUP XCLAIM XAUTOCLAIM XGROUP");
         register(LOCK, "KV.LOCK");
-        register(SCRIPT, "EVAL EVALSHA");
+        register(SCRIPT, "EVAL EVALSHA FCALL");
     }
 
     private static void register(WriteKind kind, String names) {

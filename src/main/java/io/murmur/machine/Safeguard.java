@@ -521,6 +521,12 @@ public enum Safeguard {
     /// A Raft leader counts the databases that the stored sizes name, even if its epoch has no limit for them.
     /// Protects: exact sizes.
     COUNT_STORED_DATABASES,
+    /// A node runs no function while its libraries are older than the group's version. Protects: a call sees every
+    /// acknowledged change of the functions.
+    CALL_NEEDS_LATEST_FUNCTIONS,
+    /// A Paxos proposer reads the group's version of the functions from a majority before each call. Protects: a call
+    /// sees every acknowledged change of the functions.
+    PROPOSER_READS_FUNCTIONS_VERSION,
     /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
     WRITE_FOLLOWS_LOCAL_READS,
     /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.

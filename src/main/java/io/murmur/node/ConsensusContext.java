@@ -20,6 +20,7 @@ import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
+import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
@@ -33,6 +34,7 @@ import java.util.function.Supplier;
 /// Gives the shard access to the rest of the node while it executes commands of `raft` and `paxos` namespaces. This
 /// covers scripts, locks, subscribers, client tracking, feature levels, and the mapping of keys to groups.
 ///
+/// @param functions returns this node's copy of the function libraries
 /// @param hasDatabases whether numbered databases are switched on
 /// @param mayTurnTimeBack see [CommandEnvironment#mayTurnTimeBack]
 /// @param lookups the commands whose hits and misses are added to `keyStatistics`
@@ -43,6 +45,7 @@ public record ConsensusContext(
         Monitors monitors,
         CommandTable commandTable,
         WorkLimits limits,
+        Supplier<Catalog.Versioned> functions,
         BooleanSupplier hasDatabases,
         BooleanSupplier mayTurnTimeBack,
         CommonFeatures features,
@@ -53,8 +56,10 @@ public record ConsensusContext(
     @Override
     public Engine.Extension extension() {
         ScriptCommands scripts = new ScriptCommands(commandTable, limits);
+        Engine.Extension functionCalls = scripts.functions(functions, Safeguards.ALL);
         return (commands, engine) -> {
             scripts.addTo(commands, engine);
+            functionCalls.addTo(commands, engine);
             new LockCommands(commandTable, Safeguards.ALL).addTo(commands, engine);
         };
     }

@@ -31,6 +31,7 @@ import io.murmur.node.watch.ShardWatch;
 import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
+import io.murmur.script.Catalog;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.ClientCommands;
@@ -81,6 +82,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -115,7 +117,7 @@ final class ConsensusGroups implements AutoCloseable {
 
     /// The commands that may write although they do not have the `write` flag.
     private static final List<String> UNFLAGGED_WRITE_COMMANDS =
-            List.of("EVAL", "EVALSHA", "XGROUP", "KV.ONCE", "KV.FENCE");
+            List.of("EVAL", "EVALSHA", "FCALL", "XGROUP", "KV.ONCE", "KV.FENCE");
 
     private final BooleanSupplier isConfirmed;
     private final LinkThread thread;
@@ -165,6 +167,7 @@ final class ConsensusGroups implements AutoCloseable {
             Monitors monitors,
             KeyStatistics keys,
             Capacities capacities,
+            Supplier<Catalog.Versioned> functions,
             Predicate<NodeId> isReachable,
             ToLongFunction<NodeId> roundTripNanos,
             BooleanSupplier hasDatabases,
@@ -240,6 +243,7 @@ final class ConsensusGroups implements AutoCloseable {
                         dependencies.monitors(),
                         table,
                         settings.commands(),
+                        dependencies.functions(),
                         dependencies.hasDatabases(),
                         dependencies.mayTurnTimeBack(),
                         dependencies.features(),

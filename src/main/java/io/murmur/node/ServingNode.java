@@ -38,7 +38,9 @@ import io.murmur.metrics.NodeMetrics;
 import io.murmur.monitor.Monitors;
 import io.murmur.node.access.SharedUsers;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.epochs.EpochFunctions;
 import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.epochs.KnownFunctions;
 import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.recovery.RecoveryHandler;
@@ -121,6 +123,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final Monitors monitors;
     private final CapacityHost capacityHost;
     private final Capacities capacities;
+    private final KnownFunctions functions;
     private final ConsensusGroups consensus;
     private final LeaderlessModel leaderless;
     private final ReplicationModels models;
@@ -193,6 +196,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 settings.resources().useBytesMax(),
                 agreedSettings.namespaces());
         this.capacities = capacityHost.capacities();
+        this.functions = new KnownFunctions(formed);
         this.consensus = new ConsensusGroups(
                 ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
         var consensusDependencies = new ConsensusGroups.Dependencies(
@@ -206,6 +210,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 monitors,
                 metrics.keys(),
                 capacities,
+                functions::get,
                 tracker::isReachable,
                 node -> tracker.linkTimes().roundTripNanos(actors.self().node(), node),
                 tracker::hasDatabases,
@@ -293,15 +298,21 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     /// Returns the free space that a member has last reported, less the reserve. All members are assumed to have the
     /// reserve of this node.
     private OptionalLong spareDiskBytesOf(NodeId node) {
-        long reserveBytes = settings.storage().reserveBytes();
+        OptionalLong freeBytes = freeDiskBytesOf(node);
+        return freeBytes.isEmpty()
+                ? freeBytes
+                : OptionalLong.of(freeBytes.getAsLong() - settings.storage().reserveBytes());
+    }
+
+    private OptionalLong freeDiskBytesOf(NodeId node) {
         if (node.equals(actors.self().node())) {
             // Gossip has no report in the first second after a start.
-            return OptionalLong.of(report.disk().freeBytes() - reserveBytes);
+            return OptionalLong.of(report.disk().freeBytes());
         }
         DatedReport known = gossip.reportOf(node);
         return known == null
                 ? OptionalLong.empty()
-                : OptionalLong.of(known.report().condition().freeDiskBytes() - reserveBytes);
+                : OptionalLong.of(known.report().condition().freeDiskBytes());
     }
 
     private SizeSummary sizeSummary() {
@@ -571,6 +582,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), nextEpoch);
         Set<NodeId> joined = new TreeSet<>(nextEpoch.nodes());
         formed.nodes().forEach(joined::remove);
+        functions.applyEpoch(nextEpoch);
         capacityHost.applyEpoch(nextSettings.namespaces());
         models.prepareEpoch(nextEpoch, nextSettings);
         cluster.applyEpoch(nextEpoch, nextSettings.namespaces());
@@ -659,7 +671,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 consensus::plan,
                 consensus.commands(),
                 new MeasuredCommands(metrics.operations(), metrics.latencies()),
-                consensus.thread());
+                consensus.thread(),
+                new EpochFunctions(epochs, functions, settings.frames().frameBytesMax(), this::freeDiskBytesOf));
     }
 
     /// Logs a warning if no other node has confirmed this start. The warning explains why this node refuses even

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits an inline command into arguments. An inline command is a plain line, such as a person types into telnet or
 /// netcat. Quoting works as in Redis: `"a\r\x00"` and `'it\'s'`.
-final class InlineRequest {
+public final class InlineRequest {
 
     private static final String WHITESPACE = " \t\0\013\f\r\n";
     private static final String ESCAPE_LETTERS = "nrtba";
@@ -25,7 +25,7 @@ final class InlineRequest {
 
     /// Returns the arguments in the first `length` bytes of `line`. A blank line has no arguments. Returns null if a
     /// quote is not closed, or if a closing quote is followed by something other than whitespace.
-    static byte @Nullable [][] split(byte[] line, int length) {
+    public static byte @Nullable [][] split(byte[] line, int length) {
         return new InlineRequest(line, length).words();
     }
 

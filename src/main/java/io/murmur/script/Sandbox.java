@@ -1,12 +1,11 @@
 package io.murmur.script;
 
-import static io.murmur.script.lua.Values.NIL;
-
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -20,10 +19,10 @@ import java.lang.ref.WeakReference;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Runs scripts for [ScriptCommands], one at a time. All scripts share one interpreter, whose globals are read-only.
+/// Runs scripts and functions, one at a time. They all share one interpreter, whose globals are read-only.
 final class Sandbox {
-    /// The index of the first key in the arguments of `EVAL`.
-    static final int FIRST_KEY_INDEX = 3;
+    /// The index of the first key in the arguments of `EVAL` and `FCALL`.
+    private static final int FIRST_KEY_INDEX = 3;
     private static final int START_STEPS = 50;
 
     private final CommandTable commandTable;
@@ -60,8 +59,19 @@ final class Sandbox {
         return lua.budget();
     }
 
-    Reply run(Script script, int keyCount, boolean isReadOnly, Invocation call, Engine engine) {
-        if (isReadOnly && script.writes() == Script.Writes.DECLARED) {
+    /// Checks the number of keys that a command declares, and returns it.
+    static int checkKeyCount(long count, Request request) {
+        if (count < 0) {
+            throw new CommandError("Number of keys can't be negative");
+        }
+        if (count > request.size() - FIRST_KEY_INDEX) {
+            throw new CommandError("Number of keys can't be greater than number of args");
+        }
+        return (int) count;
+    }
+
+    Reply run(Program script, int keyCount, boolean isReadOnly, Invocation call, Engine engine) {
+        if (isReadOnly && script.writes() == Program.Writes.DECLARED) {
             return Reply.error("Can not execute a script with write flag using *_ro command.");
         }
         Budget budget = budgetFor(call.workspace());
@@ -72,30 +82,22 @@ final class Sandbox {
         // Seed `math.random` from the workspace, so that the script behaves the same on every node.
         libraries.reset(call.workspace().random().nextLong());
         ScriptClient client = new ScriptClient(
-                commandTable, engine, call, isReadOnly || script.writes() == Script.Writes.NEVER, budget);
+                commandTable, engine, call, isReadOnly || script.writes() == Program.Writes.NEVER, budget);
         try {
             runningClient = client;
-            lua.globals().define("KEYS", arguments(call.request(), FIRST_KEY_INDEX, FIRST_KEY_INDEX + keyCount));
-            lua.globals()
-                    .define(
-                            "ARGV",
-                            arguments(
-                                    call.request(),
-                                    FIRST_KEY_INDEX + keyCount,
-                                    call.request().size()));
-            Object result = lua.apply(lua.load(script.code()));
+            Request request = call.request();
+            Table keys = arguments(request, FIRST_KEY_INDEX, FIRST_KEY_INDEX + keyCount);
+            Object result = script.run(lua, keys, arguments(request, FIRST_KEY_INDEX + keyCount, request.size()));
             return conversions.toReply(result, client.isResp3());
         } catch (ScriptError error) {
             return conversions.toFailure(
-                    messageOf(error.value()), " script: " + script.digest() + ", on @" + error.position() + ".");
+                    messageOf(error.value(), budget), " script: " + script.name() + ", on @" + error.position() + ".");
         } catch (StackOverflowError _) {
             // The budget's depth limit is normally reached first. This happens only if the JVM was started with small
             // stacks.
             throw new Aborted("TOOLARGE", "a script has used up the stack of its thread; nothing was done");
         } finally {
             runningClient = null;
-            lua.globals().define("KEYS", NIL);
-            lua.globals().define("ARGV", NIL);
         }
     }
 
@@ -107,11 +109,12 @@ final class Sandbox {
         return values;
     }
 
-    private String messageOf(Object error) {
+    /// Returns the text of a Lua error, beginning with its error code.
+    static String messageOf(Object error, Budget budget) {
         if (error instanceof Table fields) {
             return fields.get("err") instanceof String message ? message : "ERR unknown error";
         }
-        String text = error instanceof Boolean flag ? flag.toString() : Values.asText(error, lua.budget());
+        String text = error instanceof Boolean flag ? flag.toString() : Values.asText(error, budget);
         return "ERR " + (text == null ? Values.typeOf(error) : text);
     }
 }

@@ -4,7 +4,9 @@ import io.murmur.resp.CommandError;
 import io.murmur.script.lua.Budget;
 import io.murmur.script.lua.Code;
 import io.murmur.script.lua.Compiler;
+import io.murmur.script.lua.Interpreter;
 import io.murmur.script.lua.ScriptError;
+import io.murmur.script.lua.Table;
 import io.murmur.script.lua.Values;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
@@ -14,21 +16,29 @@ import java.util.List;
 /// A compiled script, with the flags from its optional first line (`#!lua flags=...`).
 ///
 /// @param digest the SHA-1 of the source code, in lower-case hexadecimal
-/// @param allowsOom whether the script has the flag `allow-oom`, with which it may use the headroom above a size limit
-record Script(String digest, Code code, Writes writes, boolean allowsOom, int sourceBytes) {
+record Script(String digest, Code code, Writes writes, boolean allowsOom, int sourceBytes) implements Program {
     static final int DIGEST_LENGTH = 40;
     private static final String FLAGS_OPTION = "flags=";
-    private static final List<String> FLAGS =
+
+    /// The flags of scripts and functions, in the order in which Redis lists them.
+    static final List<String> FLAGS =
             List.of("no-writes", "allow-oom", "allow-stale", "no-cluster", "allow-cross-slot-keys");
 
-    /// Whether a script may write, according to its first line.
-    enum Writes {
-        /// The script has no `#!lua` line. It may write, unless a read-only command such as `EVAL_RO` runs it.
-        UNDECLARED,
-        /// The script has a `#!lua` line without `no-writes`. Read-only commands reject it.
-        DECLARED,
-        /// The script has the flag `no-writes`.
-        NEVER
+    @Override
+    public String name() {
+        return digest;
+    }
+
+    @Override
+    public Object run(Interpreter lua, Table keys, Table arguments) {
+        try {
+            lua.globals().define("KEYS", keys);
+            lua.globals().define("ARGV", arguments);
+            return lua.apply(lua.load(code));
+        } finally {
+            lua.globals().define("KEYS", Values.NIL);
+            lua.globals().define("ARGV", Values.NIL);
+        }
     }
 
     static String digestOf(byte[] bytes) {

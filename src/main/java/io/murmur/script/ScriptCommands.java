@@ -6,7 +6,7 @@ import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
-import io.murmur.resp.CommandError;
+import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `EVAL`, `EVALSHA`, their read-only variants, and `SCRIPT`.
@@ -39,6 +40,13 @@ public final class ScriptCommands implements Engine.Extension {
 
     public ScriptCommands(CommandTable table, WorkLimits limits) {
         this.sandbox = new Sandbox(table, limits);
+    }
+
+    /// Returns the extension that adds `FCALL`. Its functions share the interpreter and the budget with these scripts.
+    ///
+    /// @param known returns this node's copy of the libraries
+    public Engine.Extension functions(Supplier<Catalog.Versioned> known, Safeguards safeguards) {
+        return new FunctionCalls(sandbox, known, safeguards);
     }
 
     @Override
@@ -83,14 +91,7 @@ public final class ScriptCommands implements Engine.Extension {
     }
 
     private static int keyCount(Request request) {
-        long count = request.number(2);
-        if (count < 0) {
-            throw new CommandError("Number of keys can't be negative");
-        }
-        if (count > request.size() - Sandbox.FIRST_KEY_INDEX) {
-            throw new CommandError("Number of keys can't be greater than number of args");
-        }
-        return (int) count;
+        return Sandbox.checkKeyCount(request.number(2), request);
     }
 
     private static @Nullable String parseDigest(Request request, int index) {

@@ -1,4 +1,5 @@
-/// Adds Lua scripts to the engine, with the commands `EVAL`, its variants, and `SCRIPT`.
+/// Adds Lua scripts to the engine, with the commands `EVAL`, its variants, and `SCRIPT`. It also has the
+/// libraries of `FUNCTION` ([Catalog]), and runs their functions for `FCALL` ([FunctionCalls]).
 ///
 /// A script can access only its workspace, leaves no state for the next script, and must finish within a budget.
 /// Start at [ScriptCommands]. The package `lua` implements the language, and `library` implements its libraries.

@@ -323,6 +323,8 @@ class ActiveReplicationSimulationTest {
                     REFUSE_STALE_TOKEN,
                     EVICTION_SPARES_LOCKS,
                     EVICT_EXAMINED_BALLOT,
+                    CALL_NEEDS_LATEST_FUNCTIONS,
+                    PROPOSER_READS_FUNCTIONS_VERSION,
                     REFUSE_SUPERSEDED,
                     REMEMBER_WITHOUT_EFFECT,
                     NOTICE_SHRUNK_LOG,

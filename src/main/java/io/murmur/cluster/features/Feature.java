@@ -79,7 +79,7 @@ public enum Feature {
     /// Nodes announce their sentinel ports to each other.
     SENTINEL_PORTS(14),
 
-    /// Libraries of Lua functions are stored in the groups, and leaders execute `FCALL`.
+    /// An epoch can hold libraries of Lua functions. Groups store their version, and execute `FCALL`.
     FUNCTIONS(14),
 
     /// Leaders and proposers execute the conditional commands and the stream deletions of Redis 8 and Valkey.

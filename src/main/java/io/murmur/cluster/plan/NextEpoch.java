@@ -156,7 +156,8 @@ final class NextEpoch {
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
                 new Planning(draft, plan, outcome),
-                lastEpoch.placement());
+                lastEpoch.placement(),
+                lastEpoch.functions());
     }
 
     /// Chooses the stewards of the next epoch. The current stewards stay if they can. New stewards are reachable

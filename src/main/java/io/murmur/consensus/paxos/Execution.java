@@ -10,6 +10,7 @@ import io.murmur.engine.Sequenced;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Blocked;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Lookups;
@@ -19,6 +20,7 @@ import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.lock.Eviction;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
@@ -34,8 +36,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Runs Redis commands with the [Engine] on the private keyspace of one [Register]. Not thread-safe.
 ///
-/// Scripts are the only data that a command reads outside its register. Scripts from `SCRIPT LOAD` are stored in the
-/// register [HiddenKeys#KEYLESS]. Scripts from `EVAL` are kept in the memory of the node.
+/// Scripts and the version of the functions are the only data that a command reads outside its register. Scripts from
+/// `SCRIPT LOAD` are stored in the register [HiddenKeys#KEYLESS]. Scripts from `EVAL` are kept in the memory of the
+/// node. The version is stored in the register [HiddenKeys#FUNCTIONS_REGISTER].
 final class Execution {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -61,6 +64,9 @@ final class Execution {
     private final PaxosNode node;
     private final Registers registers;
     private final PaxosStep step;
+
+    /// The highest version of the functions that this replica has read from a majority.
+    private long functionsVersion;
 
     Execution(PaxosDependencies dependencies, Registers registers, PaxosStep step) {
         this.engine = dependencies.engine();
@@ -152,7 +158,9 @@ final class Execution {
     }
 
     private static boolean isStoredOutsideRegister(Key key, Key row) {
-        return HiddenKeys.isScript(row) && !key.equals(HiddenKeys.KEYLESS);
+        return HiddenKeys.isScript(row)
+                && !key.equals(HiddenKeys.KEYLESS)
+                && !key.equals(HiddenKeys.FUNCTIONS_REGISTER);
     }
 
     /// Deletes the expired rows of a register. This also deletes the pages of deleted collections, one level at a
@@ -212,7 +220,22 @@ final class Execution {
                         == null;
     }
 
+    /// Returns whether an operation calls a function, so that the group's version of the functions must be read first.
+    boolean needsFunctionsVersion(GroupOperation operation) {
+        return FunctionsVersion.isReadBy(Target.unwrappedCommandOf(operation))
+                && settings.safeguards().has(Safeguard.PROPOSER_READS_FUNCTIONS_VERSION);
+    }
+
+    /// Records the chosen value of the register [HiddenKeys#FUNCTIONS_REGISTER].
+    void recordFunctionsVersion(Proposal chosen) {
+        Item row = new Register(HiddenKeys.FUNCTIONS_REGISTER, chosen).find(HiddenKeys.FUNCTIONS_VERSION);
+        functionsVersion = Math.max(functionsVersion, Pages.decodeCounter(row));
+    }
+
     private @Nullable Item findScript(Key row) {
+        if (row.equals(HiddenKeys.FUNCTIONS_VERSION)) {
+            return Pages.encodeCounter(functionsVersion);
+        }
         Item item = node.findScript(row);
         if (item != null) {
             return item;

@@ -267,12 +267,24 @@ public final class PaxosReplica {
                     proposer.submit(target.key(), command);
                 }
             });
-        } else {
-            runInMemory(() -> {
-                acceptor.requireInMemory(target.key());
-                proposer.submit(target.key(), command);
+        } else if (execution.needsFunctionsVersion(submit.operation())) {
+            // This replica may have missed a change of the functions, and no round for the key would reveal that.
+            proposer.read(HiddenKeys.FUNCTIONS_REGISTER, chosen -> {
+                if (chosen != null) {
+                    execution.recordFunctionsVersion(chosen);
+                    propose(target.key(), command);
+                }
             });
+        } else {
+            propose(target.key(), command);
         }
+    }
+
+    private void propose(Key key, Command command) {
+        runInMemory(() -> {
+            acceptor.requireInMemory(key);
+            proposer.submit(key, command);
+        });
     }
 
     private GroupTask.Work workFor(GroupOperation operation, GroupTask task) {

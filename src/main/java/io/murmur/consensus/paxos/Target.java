@@ -3,6 +3,7 @@ package io.murmur.consensus.paxos;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
 import io.murmur.engine.keys.KeyCommands;
+import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
@@ -35,6 +36,8 @@ record Target(Key key, Use use) {
         Request command = unwrappedCommandOf(operation);
         if ((command.is(0, KeyCommands.FLUSH_KEY) || command.is(0, Sequenced.SETTLE)) && command.size() > 1) {
             return new Target(Key.inDatabase(database, command.bytesAt(1)), Use.WRITE);
+        } else if (command.is(0, FunctionsVersion.COMMAND)) {
+            return new Target(HiddenKeys.FUNCTIONS_REGISTER, Use.EITHER);
         }
         CommandFacts facts = commandTable.find(command.bytesAt(0));
         facts = facts != null && commandTable.isContainer(facts) ? commandTable.findSubcommand(command) : facts;

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.Varints;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 
 /// Builds the keys of the internal rows that a partition stores in addition to client keys. These rows are in
 /// databases that clients cannot select. They are replicated, compared and expired like all other rows.
@@ -39,6 +40,14 @@ public final class HiddenKeys {
 
     /// The Paxos register for commands without a key. It stores the scripts of `SCRIPT LOAD`.
     public static final Key KEYLESS = Key.inDatabase(REGISTERS, new byte[0]);
+
+    /// The row that stores a group's [FunctionsVersion], in the format of [#LAST_TOKEN]. It counts as a row of
+    /// [#script], so that transactions read it without a lock.
+    public static final Key FUNCTIONS_VERSION = script(Value.of("functions").bytes());
+
+    /// The Paxos register that holds the row [#FUNCTIONS_VERSION].
+    public static final Key FUNCTIONS_REGISTER =
+            Key.inDatabase(REGISTERS, Value.of("functions").bytes());
 
     /// The row that stores the sizes of a Raft group's limited databases. It exists only while there are any.
     public static final Key SIZES = numberedKey(GROUP_SIZES, 0);

@@ -188,7 +188,8 @@ public final class AddressBook {
                                 : lost)
                         .toList(),
                 formed.planning(),
-                formed.placement());
+                formed.placement(),
+                formed.functions());
     }
 
     /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, and replacements of

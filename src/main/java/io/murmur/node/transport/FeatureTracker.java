@@ -212,7 +212,9 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Returns the level that the cluster must have reached before it decided this epoch.
     private static int levelProvedBy(FormedCluster formed) {
-        if (formed.placement().changes() > 0) {
+        if (formed.functions().changes() > 0) {
+            return Feature.FUNCTIONS.level();
+        } else if (formed.placement().changes() > 0) {
             return Feature.LEADER_PLACEMENT.level();
         }
         return formed.epoch() > 1 ? Feature.EPOCHS.level() : 0;

@@ -145,6 +145,18 @@ public final class Budget {
         return ++lastIdentity;
     }
 
+    int lastIdentity() {
+        return lastIdentity;
+    }
+
+    /// Counts values that an earlier script has created, without the work of creating them.
+    ///
+    /// @param highestIdentity the highest number that [#nextIdentity] has returned for one of them
+    void adopt(long bytes, int highestIdentity) {
+        allocatedBytes += bytes;
+        lastIdentity = Math.max(lastIdentity, highestIdentity);
+    }
+
     private static Aborted limitExceeded(String limit) {
         return new Aborted("TOOLARGE", "a script has exceeded its limit of " + limit + "; nothing was done");
     }

@@ -1,5 +1,7 @@
 package io.murmur.script.lua;
 
+import org.jspecify.annotations.Nullable;
+
 /// A function written in Lua, together with the variables that it captures from enclosing functions.
 final class Closure implements Callable {
     private static final int UPVALUE_BYTES = 72;
@@ -24,6 +26,13 @@ final class Closure implements Callable {
         return (long) UPVALUE_BYTES * upvalues.length;
     }
 
+    /// Reports all later changes of the captured variables to `kept`.
+    void keepIn(KeptValues kept) {
+        for (Upvalue upvalue : upvalues) {
+            upvalue.keeper = kept;
+        }
+    }
+
     @Override
     public int identity() {
         return identity;
@@ -33,6 +42,7 @@ final class Closure implements Callable {
     static final class Upvalue {
         private Object[] registers;
         private int index;
+        private @Nullable KeptValues keeper;
 
         Upvalue(Object[] registers, int index) {
             this.registers = registers;
@@ -45,6 +55,9 @@ final class Closure implements Callable {
 
         void set(Object value) {
             registers[index] = value;
+            if (keeper != null) {
+                keeper.recordChange();
+            }
         }
 
         void close() {

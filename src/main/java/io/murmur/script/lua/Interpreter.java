@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 public final class Interpreter {
     private static final Object[] NO_ARGUMENTS = {};
     private static final List<String> PROTECTED_CALLS = List.of("pcall", "xpcall");
-    private static final int STEPS_PER_REFERENCE = 4;
+    static final int STEPS_PER_REFERENCE = 4;
     private static final int CALL_STEPS = 3;
     /// The cost of unwinding one call. The JVM takes microseconds to pass an exception through compiled methods.
     private static final int UNWIND_STEPS = 400;
@@ -49,6 +49,13 @@ public final class Interpreter {
     public Callable load(Code chunk) {
         // The only captured variable of a chunk is `_ENV`, the table of globals.
         return new Closure(chunk, new Closure.Upvalue[] {new Closure.Upvalue(Values.of(globals), 0)}, budget);
+    }
+
+    /// Runs a chunk with its own globals. Afterwards, the functions that it has created see the usual globals.
+    public void runWithGlobals(Code chunk, Table chunkGlobals) {
+        Closure.Upvalue environment = new Closure.Upvalue(Values.of(chunkGlobals), 0);
+        apply(new Closure(chunk, new Closure.Upvalue[] {environment}, budget));
+        environment.set(globals);
     }
 
     /// Calls a function and returns its first result.
@@ -117,7 +124,7 @@ public final class Interpreter {
                 return;
             }
         }
-        LiveValues live = new LiveValues();
+        LiveValues live = new LiveValues(null);
         live.add(globals);
         for (int depth = 0; depth < budget.depth(); depth++) {
             live.add(callees[depth]);

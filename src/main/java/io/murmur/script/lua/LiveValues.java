@@ -4,6 +4,7 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.IdentityHashMap;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /// Adds up the memory of the values that a script can still reach, with the same estimates as [Budget]. Use one
 /// instance per measurement.
@@ -19,8 +20,15 @@ final class LiveValues {
 
     private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
     private final ArrayDeque<Object> unvisited = new ArrayDeque<>();
+    private final @Nullable KeptValues keeper;
     private long bytes;
     private long references;
+
+    /// @param keeper if not null, all values that are found will report their changes to it. Read-only tables are
+    ///     then left out, because all scripts share them
+    LiveValues(@Nullable KeptValues keeper) {
+        this.keeper = keeper;
+    }
 
     void addAll(Object[] values) {
         for (Object value : values) {
@@ -30,6 +38,9 @@ final class LiveValues {
 
     void add(Object value) {
         references++;
+        if (keeper != null && value instanceof Table table && table.isReadOnly()) {
+            return;
+        }
         if (value instanceof String text) {
             bytes += text.length() < SHARED_LENGTH_MIN || seen.add(text) ? Budget.OBJECT_BYTES + text.length() : 0;
         } else if ((value instanceof Table || value instanceof Callable || value instanceof Code) && seen.add(value)) {
@@ -54,6 +65,9 @@ final class LiveValues {
 
     /// Adds the values that an object refers to, and returns its own size.
     private long visitReferences(Object object) {
+        if (keeper != null) {
+            keep(object, keeper);
+        }
         if (object instanceof Table table) {
             return table.addReferencesTo(this);
         } else if (object instanceof Closure closure) {
@@ -65,5 +79,16 @@ final class LiveValues {
             return CODE_BYTES + (long) INSTRUCTION_BYTES * code.prototype.code.length;
         }
         return ((Builtin) object).retainedBytes();
+    }
+
+    private static void keep(Object object, KeptValues kept) {
+        if (object instanceof Table table) {
+            table.keepIn(kept);
+        } else if (object instanceof Closure closure) {
+            closure.keepIn(kept);
+        } else if (object instanceof Builtin builtin && builtin.retainedBytes() > 0) {
+            // An iterator such as that of `gmatch` has state that cannot be watched.
+            kept.recordChange();
+        }
     }
 }

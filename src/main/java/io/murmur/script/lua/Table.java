@@ -33,6 +33,8 @@ public final class Table {
     private int entryCount;
     private @Nullable Table metatable;
     private boolean isReadOnly;
+    /// The values to which this table belongs if it outlives its script, and otherwise null.
+    private @Nullable KeptValues keeper;
 
     public Table(Budget budget) {
         this(budget, 0, 0);
@@ -316,9 +318,20 @@ public final class Table {
         }
     }
 
+    boolean isReadOnly() {
+        return isReadOnly;
+    }
+
+    /// Reports all later changes to `kept`.
+    void keepIn(KeptValues kept) {
+        keeper = kept;
+    }
+
     private void requireWritable() {
         if (isReadOnly) {
             throw ScriptError.ofOperator("Attempt to modify a readonly table");
+        } else if (keeper != null) {
+            keeper.recordChange();
         }
     }
 }

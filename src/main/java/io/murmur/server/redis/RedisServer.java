@@ -18,6 +18,7 @@ import io.murmur.server.redis.connection.LargeArguments;
 import io.murmur.server.redis.connection.MemoryBudget;
 import io.murmur.server.redis.connection.WriteGate;
 import io.murmur.server.redis.group.CommandMeter;
+import io.murmur.server.redis.group.FunctionStore;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;
@@ -113,7 +114,11 @@ public final class RedisServer {
     /// @param thread the thread of the shard, which runs all groups. If the server is configured with one thread,
     ///     this thread also serves the connections, so that commands need not be passed between threads
     public record RaftServices(
-            Supplier<GroupPlan> plan, ClientCommands commands, CommandMeter meter, LinkThread thread) {}
+            Supplier<GroupPlan> plan,
+            ClientCommands commands,
+            CommandMeter meter,
+            LinkThread thread,
+            FunctionStore functions) {}
 
     private RedisServer(RedisServerSettings settings, Services services, RandomGenerator random) throws IOException {
         this.settings = settings;

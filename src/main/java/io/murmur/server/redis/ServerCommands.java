@@ -16,6 +16,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.ReadRecorder;
 import io.murmur.server.redis.connection.ConnectionDependencies;
 import io.murmur.server.redis.group.FencedCommands;
+import io.murmur.server.redis.group.FunctionCommands;
 import io.murmur.server.redis.group.GroupRouter;
 import io.murmur.server.redis.group.GroupSender;
 import io.murmur.server.redis.group.GroupTransactions;
@@ -129,13 +130,17 @@ final class ServerCommands {
         new TraceCommands(cluster, connectionDependencies.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();
         GroupTransactions transactions = null;
+        FunctionCommands functions = null;
         if (raft != null) {
             var sender = new GroupSender(
                     raft.plan(), raft.commands(), raft.meter(), cluster, (int) settings.commandTimeoutMillis());
             transactions = new GroupTransactions(sender, dataDependencies.arguments());
             // The router sends commands on `raft` and `paxos` keys to their groups, bypassing the handlers above.
-            registry.route(new GroupRouter(sender, transactions, dataDependencies.arguments(), cluster));
+            registry.route(
+                    new GroupRouter(sender, transactions, dataDependencies.arguments(), cluster, raft.functions()));
+            functions = new FunctionCommands(sender, raft.functions(), mode, settings.commandTimeoutMillis());
         }
+        FunctionCommands.register(functions, registry);
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments())
                 .register();
         new TransactionCommands(transactions).registerIn(registry);

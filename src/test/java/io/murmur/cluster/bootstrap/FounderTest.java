@@ -12,6 +12,7 @@ import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.StoredFunctions;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.plan.Orders;
@@ -127,7 +128,8 @@ final class FounderTest {
                 map.stewards(),
                 List.of(new FormedCluster.Lost(GROWN.members().getFirst(), heir)),
                 Planning.NOTHING,
-                LeaderPlacement.NONE);
+                LeaderPlacement.NONE,
+                StoredFunctions.NONE);
     }
 
     @Test

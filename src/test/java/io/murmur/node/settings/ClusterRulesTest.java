@@ -11,6 +11,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Rules;
 import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.bootstrap.durable.StoredFunctions;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
@@ -64,7 +65,8 @@ final class ClusterRulesTest {
                 first.stewards(),
                 List.of(),
                 new Planning(List.of(), plan, ""),
-                LeaderPlacement.NONE));
+                LeaderPlacement.NONE,
+                StoredFunctions.NONE));
     }
 
     /// Returns each namespace with its W and R, as text.

@@ -77,7 +77,7 @@ final class Modules {
         module("resp", "bytes");
         module("engine", "bytes", "machine", "encoding", "capacity", "resp");
         // Scripting is separate from the engine, because the engine uses only the JDK.
-        module("script", "bytes", "machine", "access.rules", "resp", "engine");
+        module("script", "bytes", "machine", "encoding", "access.rules", "resp", "engine");
         module("pubsub", ANY_CORE, "resp");
         module("tracking", ANY_CORE);
         module("monitor", "bytes", "machine", "resp");

@@ -10,6 +10,7 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -24,9 +25,10 @@ final class ClusterFormat {
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
-    // The flags that follow the draft. Versions without placement reject an epoch that has the second one.
+    // The flags that follow the draft. A version rejects an epoch with a flag that it does not know.
     private static final int HAS_PLAN = 1;
     private static final int HAS_PLACEMENT = 2;
+    private static final int HAS_FUNCTIONS = 4;
 
     private ClusterFormat() {}
 
@@ -46,8 +48,9 @@ final class ClusterFormat {
         Planning planning = formed.planning();
         Planning.Plan plan = planning.plan();
         boolean hasPlacement = formed.placement().changes() > 0;
+        boolean hasFunctions = formed.functions().changes() > 0;
         writeAll(planning.draft(), ClusterFormat::write, out);
-        out.u8((plan == null ? 0 : HAS_PLAN) | (hasPlacement ? HAS_PLACEMENT : 0));
+        out.u8((plan == null ? 0 : HAS_PLAN) | (hasPlacement ? HAS_PLACEMENT : 0) | (hasFunctions ? HAS_FUNCTIONS : 0));
         if (plan != null) {
             write(plan, out);
         }
@@ -55,6 +58,10 @@ final class ClusterFormat {
         if (hasPlacement) {
             formed.placement().sites().writeTo(out);
             out.varint(formed.placement().changes());
+        }
+        if (hasFunctions) {
+            out.bytes(formed.functions().content().bytes())
+                    .varint(formed.functions().changes());
         }
     }
 
@@ -78,7 +85,7 @@ final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(HAS_PLAN | HAS_PLACEMENT);
+            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -88,7 +95,8 @@ final class ClusterFormat {
                     stewards,
                     lost,
                     new Planning(draft, (flags & HAS_PLAN) == 0 ? null : readPlan(in), Texts.read(in)),
-                    (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()));
+                    (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
+                    (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()));
         } catch (InvariantViolation violation) {
             throw new MalformedBytes(String.valueOf(violation.getMessage()));
         }
@@ -137,6 +145,14 @@ final class ClusterFormat {
             throw new MalformedBytes("the placement of leaders has an impossible number of changes");
         }
         return placement;
+    }
+
+    private static StoredFunctions readFunctions(BytesReader in, long epoch) {
+        StoredFunctions functions = new StoredFunctions(Value.ofOwned(in.bytes()), in.varint());
+        if (functions.changes() < 1 || functions.changes() >= epoch) {
+            throw new MalformedBytes("the functions have an impossible number of changes");
+        }
+        return functions;
     }
 
     private static void write(Planning.Plan plan, BytesWriter out) {

@@ -11,6 +11,7 @@ import io.murmur.cluster.ring.Planner;
 import io.murmur.cluster.ring.Sites;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param lost former members whose data is gone; the partition map may still list them
 /// @param planning the changes that operators have drafted or committed
 /// @param placement the measurements from which the preferred leaders follow
+/// @param functions the libraries of `FUNCTION LOAD`
 public record FormedCluster(
         ClusterId cluster,
         ClusterTerms terms,
@@ -41,7 +43,8 @@ public record FormedCluster(
         Stewards stewards,
         List<Lost> lost,
         Planning planning,
-        LeaderPlacement placement) {
+        LeaderPlacement placement,
+        StoredFunctions functions) {
 
     /// A member of the cluster.
     ///
@@ -167,7 +170,8 @@ public record FormedCluster(
                         0),
                 List.of(),
                 Planning.NOTHING,
-                LeaderPlacement.NONE);
+                LeaderPlacement.NONE,
+                StoredFunctions.NONE);
     }
 
     private static @Nullable String validationError(List<Member> members, List<Lost> lost, PartitionMap partitionMap) {
@@ -196,12 +200,22 @@ public record FormedCluster(
 
     /// Returns the same epoch with other stewards.
     public FormedCluster withStewards(Stewards newStewards) {
-        return new FormedCluster(cluster, terms, members, partitionMap, rules, newStewards, lost, planning, placement);
+        return new FormedCluster(
+                cluster, terms, members, partitionMap, rules, newStewards, lost, planning, placement, functions);
     }
 
     /// Returns the next epoch, in which only the sites differ. No partition gets a new epoch, and no address is
     /// recorded.
     public FormedCluster nextWithSites(Sites sites) {
+        return nextWith(new LeaderPlacement(sites, placement.changes() + 1), functions);
+    }
+
+    /// Returns the next epoch, in which only the function libraries differ. See also [#nextWithSites].
+    public FormedCluster nextWithFunctions(Value content) {
+        return nextWith(placement, new StoredFunctions(content, functions.changes() + 1));
+    }
+
+    private FormedCluster nextWith(LeaderPlacement nextPlacement, StoredFunctions nextFunctions) {
         return new FormedCluster(
                 cluster,
                 terms,
@@ -211,12 +225,19 @@ public record FormedCluster(
                 stewards,
                 lost,
                 planning,
-                new LeaderPlacement(sites, placement.changes() + 1));
+                nextPlacement,
+                nextFunctions);
     }
 
-    /// Returns whether nothing but the placement of leaders has changed since the cluster was formed.
+    /// Returns the version of the function libraries. It grows with each change. It also grows with each recovery,
+    /// because a group may have stored the version of a change that the recovery has lost.
+    public long functionsVersion() {
+        return (stewards.recovery() << Integer.SIZE) + functions.changes();
+    }
+
+    /// Returns whether nothing but leaders and functions have changed since the cluster was formed.
     public boolean isAsFormed() {
-        return epoch() == 1 + placement.changes();
+        return epoch() == 1 + placement.changes() + functions.changes();
     }
 
     /// Returns a function that orders the replicas of a partition, best leader first. Its argument must be in

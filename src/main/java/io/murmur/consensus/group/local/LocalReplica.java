@@ -12,6 +12,7 @@ import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
@@ -167,7 +168,8 @@ public final class LocalReplica {
 
     private ReadOutcome outcomeOf(CommittedKeys keys, Workspace workspace, Reply reply, Strictness strictness) {
         boolean hasExpired = workspace.lookups().hasExpired();
-        boolean lacksScript = reply instanceof Reply.Failure(var code, _) && code.equals("NOSCRIPT");
+        boolean lacksScript = reply instanceof Reply.Failure failure
+                && (failure.code().equals("NOSCRIPT") || failure.equals(FunctionsVersion.OUTDATED));
         boolean hasEffects = workspace.changedBytes() != 0 && !hasExpired && strictness != Strictness.CUT_OFF;
         if (keys.hasReadPrepared && safeguards.has(Safeguard.LOCAL_READ_AVOIDS_PREPARED)) {
             // The transaction's client may already know that it has committed.

@@ -59,7 +59,8 @@ public final class CommandRegistry {
     private static final Pattern NODE_LOCAL_COMMANDS =
             Pattern.compile("INFO|ROLE|LOLWUT|CONFIG GET|MODULE LIST|(COMMAND|PUBSUB|SLOWLOG|LATENCY).*"
                     + "|CLIENT (ID|INFO|LIST|GETNAME|SETNAME|SETINFO|GETREDIR|TRACKINGINFO|NO-EVICT|NO-TOUCH)"
-                    + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*");
+                    + "|ACL (CAT|DRYRUN|GENPASS|GETUSER|LIST|USERS|WHOAMI)|CLUSTER (?!.*KEYSINSLOT).*"
+                    + "|FUNCTION (LIST|DUMP|STATS|KILL)");
 
     private static final Reply NOT_LOGGED_IN = new Reply.Failure("NOAUTH", "Authentication required.");
     private static final Request EXEC = Request.of("EXEC");

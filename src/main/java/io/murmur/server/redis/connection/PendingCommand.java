@@ -51,7 +51,7 @@ final class PendingCommand implements Call {
 
     /// Commands that execute other commands.
     private static final List<String> WRAPPER_COMMANDS =
-            List.of("EXEC", "EVAL", "EVALSHA", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
+            List.of("EXEC", "EVAL", "EVALSHA", "FCALL", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
     private final Connection connection;
     private final Request request;

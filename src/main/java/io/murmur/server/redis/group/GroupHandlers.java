@@ -188,6 +188,8 @@ final class GroupHandlers {
     }
 
     private static boolean isWritingScript(CommandFacts facts) {
-        return facts.name().equals("EVAL") || facts.name().equals("EVALSHA");
+        return facts.name().equals("EVAL")
+                || facts.name().equals("EVALSHA")
+                || facts.name().equals("FCALL");
     }
 }

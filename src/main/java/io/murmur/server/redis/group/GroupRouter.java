@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.engine.ConditionalCommands;
 import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -51,6 +52,7 @@ public final class GroupRouter implements CommandRoute {
     private final Arguments arguments;
     private final CrossGroupCommands crossGroup;
     private final ShownClusterCache cluster;
+    private final FunctionStore functions;
 
     /// The commands that have been routed so far, by name. The value is empty if the command is not ordinary.
     private final Map<String, Optional<OrdinaryCommand>> ordinaryCommands = new ConcurrentHashMap<>();
@@ -60,12 +62,17 @@ public final class GroupRouter implements CommandRoute {
 
     /// @param cluster the cluster as the clients of this port see it
     public GroupRouter(
-            GroupSender sender, GroupTransactions transactions, Arguments arguments, ShownClusterCache cluster) {
+            GroupSender sender,
+            GroupTransactions transactions,
+            Arguments arguments,
+            ShownClusterCache cluster,
+            FunctionStore functions) {
         this.sender = sender;
         this.handlers = new GroupHandlers(sender, transactions);
         this.arguments = arguments;
         this.crossGroup = new CrossGroupCommands(arguments);
         this.cluster = cluster;
+        this.functions = functions;
     }
 
     @Override
@@ -252,6 +259,9 @@ public final class GroupRouter implements CommandRoute {
                 && CommandKeys.positionsOf(facts, request).stream()
                         .anyMatch(index -> plan.isReserved(arguments.key(request, index, 0)))) {
             return NamespaceErrors.reserved(plan.reservedNamespace());
+        }
+        if (FunctionsVersion.isReadBy(request) && !functions.isAvailable()) {
+            return FunctionCommands.UPGRADE_REQUIRED;
         }
         return !cluster.hasLocks() && LockCommands.NAMES.contains(facts.name()) ? LockCommands.UPGRADE_REQUIRED : null;
     }

@@ -37,7 +37,7 @@ public final class GroupSender {
     /// Commands that can access keys that are not among their arguments. The group checks the user's permissions for
     /// those keys while it executes the command.
     private static final List<String> COMMANDS_WITH_UNDECLARED_KEYS =
-            List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "SORT", "SORT_RO");
+            List.of("EVAL", "EVALSHA", "EVAL_RO", "EVALSHA_RO", "FCALL", "FCALL_RO", "SORT", "SORT_RO");
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final CommandMeter meter;

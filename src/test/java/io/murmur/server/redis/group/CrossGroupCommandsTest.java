@@ -138,8 +138,8 @@ final class CrossGroupCommandsTest {
     void errorNamesUnsupportedCommand() throws IOException {
         client.ask("MULTI");
         client.ask("GET", ONE);
-        client.ask("FCALL", "f", "1", OTHER);
-        assertReplyHas("FCALL is not supported", "EXEC");
+        client.ask("OBJECT", "FREQ", OTHER);
+        assertReplyHas("OBJECT FREQ is not supported", "EXEC");
     }
 
     /// The limit is a third of this server's limit for a command in one group.

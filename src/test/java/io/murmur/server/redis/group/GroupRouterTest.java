@@ -273,8 +273,8 @@ final class GroupRouterTest {
         assertTrue(refused.contains("-EXECABORT") && refused.contains("protocol = raft"), refused);
         String spread = transact("SET spread:a 1", "SET spread:b 1");
         assertTrue(spread.contains("-EXECABORT") && spread.contains("CROSSSLOT"), spread);
-        String unknown = transact("SET raft:a 1", "FCALL f 1 raft:h");
-        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("FCALL is not supported"), unknown);
+        String unknown = transact("SET raft:a 1", "OBJECT FREQ raft:h");
+        assertTrue(unknown.contains("-EXECABORT") && unknown.contains("OBJECT FREQ is not supported"), unknown);
         assertEquals("0", client.ask("EXISTS", "raft:a"));
         assertEquals("0", client.ask("EXISTS", "plain"));
         assertEquals("[OK, QUEUED, QUEUED, [OK, 2]]", transact("SET spread:{x}:a 1", "INCR spread:{x}:a"));
