@@ -20,7 +20,7 @@ final class CommandTable {
     /// Matches the key column: optionally the first position, the last position and the step, and then optionally a
     /// rule with its position.
     private static final Pattern KEY_SPEC =
-            Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|streams|store) (\\d+))?.*");
+            Pattern.compile("(?:(\\d+) (-?\\d+) (\\d+))? ?(?:(counted|declared|pairs|streams|store) (\\d+))?.*");
     private static final Map<String, Facts> BY_NAME = loadTable();
 
     /// The flags and key positions of one command.
@@ -57,7 +57,10 @@ final class CommandTable {
                     && Command.toUpperCase(words.get(ruleIndex)).matches("[0-9]{1,9}")) {
                 // The word at the rule's position is the number of keys that follow it.
                 int count = Integer.parseInt(Command.toUpperCase(words.get(ruleIndex)));
-                keys.addAll(words.subList(ruleIndex + 1, Math.min(words.size(), ruleIndex + 1 + count)));
+                int distance = rule.equals("pairs") ? 2 : 1;
+                for (int index = ruleIndex + 1; count > 0 && index < words.size(); count--, index += distance) {
+                    keys.add(words.get(index));
+                }
             }
             return keys;
         }
