@@ -5,7 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Checks that [Bank] and [Locks] detect wrong replies, and tolerate only those that an accepted data loss explains.
+/// Checks that [Bank], [Locks] and [Functions] detect wrong replies, and tolerate only those that an accepted data
+/// loss explains.
 final class ApplicationsTest {
 
     private final Bank bank = new Bank("two-phase");
@@ -81,5 +82,29 @@ final class ApplicationsTest {
         assertEquals(1, caches.violations().size());
         caches.judgeKept("kept:key", false);
         assertEquals(2, caches.violations().size());
+    }
+
+    @Test
+    void findsOutdatedRefusedAndMissingFunctions() {
+        Functions functions = new Functions();
+        long first = functions.beginReplacement();
+        functions.acknowledge(first);
+        functions.settle();
+        long unanswered = functions.beginReplacement();
+        long refused = functions.beginReplacement();
+        functions.refuse(refused);
+        long last = functions.beginReplacement();
+        functions.acknowledge(last);
+        functions.judge(first, first);
+        functions.judge(last, first);
+        functions.judge(unanswered, last);
+        assertEquals(List.of(), functions.violations());
+
+        functions.judge(first, last);
+        functions.judge(refused, first);
+        functions.judge(Functions.MISSING, first);
+        functions.acceptLoss();
+        functions.judge(Functions.MISSING, last);
+        assertEquals(3, functions.violations().size());
     }
 }

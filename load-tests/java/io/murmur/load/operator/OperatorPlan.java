@@ -59,6 +59,7 @@ record OperatorPlan(
         List<Application> applications = new ArrayList<>();
         LargeCollections.KINDS.forEach(kind -> applications.add(new LargeCollections(kind, elements)));
         applications.add(new Caches());
+        applications.add(new Functions());
         if (hasTransactions) {
             Bank.PROTOCOLS.forEach(protocol -> applications.add(new Bank(protocol)));
             Kind.where(Kind::hasLog).forEach(kind -> applications.add(new Locks(kind)));

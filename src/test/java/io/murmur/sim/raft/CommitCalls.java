@@ -36,7 +36,7 @@ final class CommitCalls {
     private static final long LOOK_NANOS = 100 * World.MILLI;
     private static final char GROUP_MARK = '@';
     private static final List<String> NOT_EXECUTED = List.of("TRYAGAIN", "TOOLARGE", "CROSSSLOT");
-    private static final List<String> READS = List.of("GET", "MGET", "LRANGE", "HGET", "EVAL_RO");
+    private static final List<String> READS = List.of("GET", "MGET", "LRANGE", "HGET", "EVAL_RO", "FCALL_RO");
     private static final List<String> BLOCKING = List.of("BLMOVE", "BLPOP");
 
     /// In one of this many transactions, the coordinator fails at about the time of its decision.

@@ -173,6 +173,15 @@ public record RaftSeeds(
                     Map.entry(RetryWorkload.SUPERSEDED, 180L),
                     Map.entry(CommitCalls.UNKNOWN, 100L)));
 
+    static final RaftSeeds WITH_FUNCTIONS = new RaftSeeds(
+            12,
+            seed -> ShardSimulation.runWithFunctions(seed, Safeguards.ALL),
+            50,
+            Map.ofEntries(
+                    Map.entry(FunctionWorkload.CHANGES, 28L),
+                    Map.entry(FunctionWorkload.CALLS, 550L),
+                    Map.entry(FunctionWorkload.CALLS_WHILE_OUTDATED, 230L)));
+
     /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
     public void check() {
         Long one = Long.getLong("murmur.seed");

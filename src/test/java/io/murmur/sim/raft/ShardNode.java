@@ -272,6 +272,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         disk = kept != null ? kept : blankDisk();
         incarnation++;
         hasLostData = true;
+        if (simulation.functions != null) {
+            simulation.functions.onDiskLost(place);
+        }
         simulation.verdicts.add(kept != null ? ShardSimulation.RESTORED_DISKS : ShardSimulation.BLANK_DISKS, 1);
         if (steward != null) {
             steward.loseFiles(kept != null);
@@ -341,8 +344,14 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 COMMANDS, simulation.cache != null ? Safeguards.ALL : Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME));
         return (commands, engine) -> {
             locks.addTo(commands, engine);
-            if (simulation.hasTransactions()) {
-                new ScriptCommands(COMMANDS, WorkLimits.DEFAULT).addTo(commands, engine);
+            FunctionWorkload functions = simulation.functions;
+            if (simulation.hasTransactions() || functions != null) {
+                ScriptCommands scripts = new ScriptCommands(COMMANDS, WorkLimits.DEFAULT);
+                scripts.addTo(commands, engine);
+                if (functions != null) {
+                    scripts.functions(() -> functions.knownAt(place), simulation.safeguards)
+                            .addTo(commands, engine);
+                }
             }
         };
     }

@@ -102,6 +102,10 @@ final class ShardSimulation {
     @Nullable
     EvictionWorkload cache;
 
+    /// The clients and the libraries of a run with functions, or null.
+    @Nullable
+    FunctionWorkload functions;
+
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -192,6 +196,15 @@ final class ShardSimulation {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, hasPaxos ? null : commit, hasPaxos);
         simulation.conditions = new ConditionWorkload(simulation, hasPaxos ? CommitProtocol.OFF : commit);
         return simulation.run("ConditionSimulationTest");
+    }
+
+    /// Adds a [FunctionWorkload]. Even seeds have transactions across groups, and odd seeds have Paxos.
+    static RaftResult runWithFunctions(long seed, Safeguards safeguards) {
+        boolean hasPaxos = seed % 2 == 1;
+        CommitProtocol commit = seed % 4 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, hasPaxos ? null : commit, hasPaxos);
+        simulation.functions = new FunctionWorkload(simulation, hasPaxos ? CommitProtocol.OFF : commit);
+        return simulation.run("FunctionSimulationTest");
     }
 
     /// Adds a [SessionWorkload] to the clients of two-phase or three-phase commit.
@@ -327,6 +340,11 @@ final class ShardSimulation {
             if (conditions != null) {
                 conditions.judge();
             }
+            if (functions != null) {
+                functions.finish();
+                world.runUntil(world.nanos() + QUIET_NANOS);
+                functions.judge();
+            }
             if (cache != null) {
                 // Leaders end the open transactions, and then evict their keys.
                 world.runUntil(world.nanos() + 2 * QUIET_NANOS);
@@ -370,6 +388,9 @@ final class ShardSimulation {
         }
         if (conditions != null) {
             conditions.begin();
+        }
+        if (functions != null) {
+            functions.begin();
         }
         if (sessions != null) {
             sessions.begin();

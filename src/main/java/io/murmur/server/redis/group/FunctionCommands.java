@@ -8,6 +8,7 @@ import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -82,8 +83,9 @@ public final class FunctionCommands {
 
         private void query() {
             Runnable answer = () -> call.answer(store.query(call.request()));
-            if (store.isAvailable() && !sender.plan().isEmpty()) {
-                raise(List.of(sender.plan().replicas().firstKey()), 0, () -> whenUpToDate(answer), call::answer);
+            GroupPlan plan = sender.plan();
+            if (store.isAvailable() && !plan.isEmpty()) {
+                raise(List.of(plan.replicas().firstKey()), 0, () -> whenUpToDate(answer), call::answer);
             } else {
                 // No change is possible at the moment.
                 answer.run();

@@ -1,6 +1,7 @@
 package io.murmur.cluster.bootstrap.durable;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.plan.PlannedCluster;
@@ -9,6 +10,7 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.version.Foreign;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Value;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
@@ -86,6 +88,29 @@ final class ClusterFormatTest {
                 FORMED_AS + members + hexOf(placed.partitionMap()) + "02" + "0000006401".repeat(2) + "0203773d32"
                         + stewards + "00" + "00" + "02" + "00" + sites + "01",
                 placed);
+    }
+
+    @Test
+    void appendsTheFunctions() {
+        FormedCluster loaded = FormedCluster.firstEpoch(
+                        CLUSTER, TERMS, List.of(new FormedCluster.Member("a", A), new FormedCluster.Member("b", B)))
+                .nextWithFunctions(Value.of("x"));
+        String members = "02" + "016100000000000000a1" + "016200000000000000b1";
+        String stewards = "02" + "00000000000000a1" + "00000000000000b1" + "0000000000000000" + "00";
+        assertGolden(
+                FORMED_AS + members + hexOf(loaded.partitionMap()) + "02" + "0000006401".repeat(2) + "0203773d32"
+                        + stewards + "00" + "00" + "04" + "00" + "0178" + "01",
+                loaded);
+        assertTrue(loaded.isAsFormed());
+    }
+
+    /// A group may hold the version of a change that a recovery has lost, and must run functions nevertheless.
+    @Test
+    void versionOfFunctionsAfterARecoveryExceedsLostOnes() {
+        FormedCluster first = PlannedCluster.history().getFirst();
+        FormedCluster lost = first.nextWithFunctions(Value.of("x")).nextWithFunctions(Value.of("y"));
+        FormedCluster recovered = first.withStewards(new FormedCluster.Stewards(List.of(A), 1, 1));
+        assertTrue(recovered.functionsVersion() > lost.functionsVersion());
     }
 
     private static String hexOf(PartitionMap map) {
