@@ -5,11 +5,6 @@ import time
 
 import redis
 from redis.cache import CacheConfig
-from redis.connection import CacheProxyConnection
-
-# redis-py refuses to cache unless the server calls itself Redis 7.4, although it needs nothing of that version.
-CacheProxyConnection.DEFAULT_SERVER_NAME = "murmur"
-CacheProxyConnection.MIN_ALLOWED_VERSION = "7.2.0"
 
 port, *keys = sys.argv[1:]
 db = redis.Redis("127.0.0.1", int(port), protocol=3, cache_config=CacheConfig(), decode_responses=True)

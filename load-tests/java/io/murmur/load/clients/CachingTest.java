@@ -45,6 +45,10 @@ public final class CachingTest implements Callable<Integer> {
     /// The documented bound on staleness, plus a margin for the client.
     private static final long STALE_MILLIS_MAX = 1_200;
 
+    /// With default options, Jedis can take this long to notice that its own node has died. No server can change that.
+    private static final int JEDIS_POOL_TEST_SECONDS = 30;
+
+    private static final String OWN_NODE_KILLED = "4 its node killed";
     private static final double HIT_SHARE_MIN = 0.5;
     private static final Pattern GET_CALLS = Pattern.compile("cmdstat_get:calls=(\\d+)");
 
@@ -52,7 +56,7 @@ public final class CachingTest implements Callable<Integer> {
     private static final List<String> KEYS =
             List.of("one:a", "spread:a", "spread:b", "spread:c", "spread:d", "paxos:a", "paxos:b", "active:a");
 
-    private static final String NAMESPACES = """
+    private static final String SETTINGS = """
         murmur.namespaces {
           one.protocol = raft
           spread { protocol = raft, together = off }
@@ -60,9 +64,10 @@ public final class CachingTest implements Callable<Integer> {
           active.protocol = active
         }
         murmur.cluster.partitions = 16
+        murmur.redis.server-name = redis
         """;
 
-    @Parameters(paramLabel = "NAME", description = "lettuce, node-redis and redis-py by default.")
+    @Parameters(paramLabel = "NAME", description = "jedis, jedis-checked, lettuce, node-redis and redis-py by default.")
     private List<String> names = new ArrayList<>();
 
     @Option(names = "--seconds", description = "Seconds of writing in each phase (default: ${DEFAULT-VALUE}).")
@@ -85,12 +90,12 @@ public final class CachingTest implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        List<String> chosen = names.isEmpty() ? List.of("lettuce", "node-redis", "redis-py") : names;
+        List<String> chosen =
+                names.isEmpty() ? List.of("jedis", "jedis-checked", "lettuce", "node-redis", "redis-py") : names;
         chosen.forEach(CachingTest::programOf);
         Folders.renew(data);
         boolean allPassed = true;
-        try (MurmurFleet fleet =
-                new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of(), NAMESPACES)) {
+        try (MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of(), SETTINGS)) {
             int port = Ports.free(1).getFirst();
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.configure(node, "murmur.ports.single = " + (node == READER ? port : 0) + "\n");
@@ -107,17 +112,24 @@ public final class CachingTest implements Callable<Integer> {
     private static List<String> programOf(String name) {
         String folder = "STORY=load-tests/checks/client-caching.d/";
         return switch (name) {
-            case "lettuce" ->
-                List.of(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-cp",
-                        System.getProperty("java.class.path"),
-                        LettuceReader.class.getName());
+            case "jedis" -> java(JedisReader.class, "default");
+            case "jedis-checked" -> java(JedisReader.class, "checked");
+            case "lettuce" -> java(LettuceReader.class);
             case "node-redis" ->
                 List.of("env", folder + "node-redis.mjs", "load-tests/checks/clients.d/node-redis/start");
             case "redis-py" -> List.of("env", folder + "redis_py.py", "load-tests/checks/clients.d/redis-py/start");
             default -> throw new IllegalArgumentException("there is no client " + name);
         };
+    }
+
+    private static List<String> java(Class<?> main, String... arguments) {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-cp",
+                System.getProperty("java.class.path"),
+                main.getName()));
+        command.addAll(List.of(arguments));
+        return command;
     }
 
     private boolean run(String name, int port, MurmurFleet fleet, ClientCluster stage)
@@ -138,7 +150,7 @@ public final class CachingTest implements Callable<Integer> {
                 stage.awaitAll();
                 misses += getCalls(stage);
                 fleet.kill(READER);
-                writeFor(stage, "4 its node killed");
+                writeFor(stage, OWN_NODE_KILLED);
                 fleet.start(READER);
                 stage.awaitAll();
                 writeFor(stage, "5 reconnected");
@@ -146,7 +158,7 @@ public final class CachingTest implements Callable<Integer> {
                     write(stage, key, "end", "6 end");
                 }
             }
-            if (reader.awaitEnd(END_SECONDS) != 0) {
+            if (reader.awaitEnd(END_SECONDS + blindSecondsOf(name)) != 0) {
                 System.out.println(name + ": FAILED, it has not read the last values\n" + reader.errorOutput());
                 return false;
             }
@@ -188,6 +200,15 @@ public final class CachingTest implements Callable<Integer> {
         return calls.find() ? Long.parseLong(calls.group(1)) : 0;
     }
 
+    /// Returns how long a library may keep using its cache after its own node has died.
+    private static int blindSecondsOf(String name) {
+        return name.equals("jedis") ? JEDIS_POOL_TEST_SECONDS : 0;
+    }
+
+    private static long staleMillisMaxOf(String name, String phase) {
+        return STALE_MILLIS_MAX + (phase.equals(OWN_NODE_KILLED) ? TimeUnit.SECONDS.toMillis(blindSecondsOf(name)) : 0);
+    }
+
     private boolean report(String name, List<ClientProcess.Line> lines, long misses) {
         Map<String, List<Long>> staleMillis = new TreeMap<>();
         long reads = 0;
@@ -204,7 +225,8 @@ public final class CachingTest implements Callable<Integer> {
         }
         double hitShare = 1 - (double) misses / reads;
         boolean hasPassed = hitShare >= HIT_SHARE_MIN
-                && staleMillis.values().stream().flatMap(List::stream).allMatch(millis -> millis <= STALE_MILLIS_MAX);
+                && staleMillis.entrySet().stream()
+                        .allMatch(phase -> Collections.max(phase.getValue()) <= staleMillisMaxOf(name, phase.getKey()));
         System.out.printf(
                 Locale.ROOT,
                 "%s: %s, %d reads, %.1f%% from the cache. An old value was served after the acknowledgement for:%n",

@@ -1,5 +1,6 @@
 package io.murmur.engine;
 
+import io.murmur.engine.collection.Popping;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Notice;
@@ -28,6 +29,31 @@ final class KeylessCommands {
         commands.put("SPUBLISH", call -> publish(call, true));
         commands.put("UNWATCH", _ -> Replies.OK);
         commands.put("SELECT", KeylessCommands::select);
+        commands.put("WAIT", KeylessCommands::waitForReplicas);
+        commands.put("WAITAOF", KeylessCommands::waitForDisks);
+    }
+
+    /// Executes `WAIT numreplicas timeout`. As in Redis, it does not block here. The reply is 0, because the changes
+    /// of a transaction or script are replicated only after its end.
+    private static Reply waitForReplicas(Invocation call) {
+        var _ = call.request().number(1);
+        checkTimeout(call, 2);
+        return Replies.ZERO;
+    }
+
+    /// Executes `WAITAOF numlocal numreplicas timeout`, like [#waitForReplicas].
+    private static Reply waitForDisks(Invocation call) {
+        long local = call.request().number(1);
+        if (local < 0 || local > 1) {
+            throw new CommandError("value is out of range, value must between 0 and 1");
+        }
+        var _ = call.parseCount(2);
+        checkTimeout(call, 3);
+        return Reply.array(Replies.ZERO, Replies.ZERO);
+    }
+
+    private static void checkTimeout(Invocation call, int index) {
+        var _ = Popping.checkedTimeout(call, call.request().number(index, "timeout is not an integer or out of range"));
     }
 
     /// Only validates the database number. [io.murmur.engine.keyspace.Client#afterCommand] switches the database.

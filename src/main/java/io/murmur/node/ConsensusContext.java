@@ -22,6 +22,7 @@ import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
+import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.GroupPlan;
@@ -49,6 +50,7 @@ public record ConsensusContext(
         BooleanSupplier hasDatabases,
         BooleanSupplier mayTurnTimeBack,
         CommonFeatures features,
+        ScriptInfo scriptInfo,
         LookupCommands lookups,
         KeyStatistics keyStatistics,
         Capacities capacities)
@@ -223,6 +225,11 @@ public record ConsensusContext(
             @Override
             public NamespaceCapacity capacity() {
                 return capacities.of(plan.get().namespaceOf(group).name());
+            }
+
+            @Override
+            public String describeNode(Request info, int database) {
+                return scriptInfo.describe(info, database);
             }
 
             @Override

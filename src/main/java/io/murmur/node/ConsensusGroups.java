@@ -32,6 +32,7 @@ import io.murmur.pubsub.Broker;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.script.Catalog;
+import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.LookupCommands;
 import io.murmur.shard.ClientCommands;
@@ -132,6 +133,7 @@ final class ConsensusGroups implements AutoCloseable {
             READER_THREADS,
             Thread.ofPlatform().name("murmur-row-reader-", 0).daemon(true).factory());
     private final ClientCommands commands;
+    private final ScriptInfo scriptInfo = new ScriptInfo();
     private final RaftStatistics raftStatistics = new RaftStatistics();
     private final PaxosStatistics paxosStatistics = new PaxosStatistics();
     private final Map<NodeId, String> nodeNames = new ConcurrentHashMap<>();
@@ -247,6 +249,7 @@ final class ConsensusGroups implements AutoCloseable {
                         dependencies.hasDatabases(),
                         dependencies.mayTurnTimeBack(),
                         dependencies.features(),
+                        scriptInfo,
                         new LookupCommands(table),
                         dependencies.keys(),
                         dependencies.capacities()),
@@ -516,6 +519,10 @@ final class ConsensusGroups implements AutoCloseable {
     /// Returns the groups as clients see them.
     GroupPlan plan() {
         return clientPlan;
+    }
+
+    ScriptInfo scriptInfo() {
+        return scriptInfo;
     }
 
     ClientCommands commands() {

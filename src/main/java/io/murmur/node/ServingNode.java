@@ -671,6 +671,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 consensus::plan,
                 consensus.commands(),
                 new MeasuredCommands(metrics.operations(), metrics.latencies()),
+                consensus.scriptInfo(),
                 consensus.thread(),
                 new EpochFunctions(epochs, functions, settings.frames().frameBytesMax(), this::freeDiskBytesOf));
     }

@@ -26,6 +26,12 @@ public final class CommandError extends RuntimeException {
         return new CommandError("WRONGTYPE", "Operation against a key holding the wrong kind of value");
     }
 
+    /// Returns the error for an invalid option of `SCAN` or a similar command, at argument `index`.
+    public static CommandError invalidScanOption(Request request, int index) {
+        return new CommandError(
+                request.is(index, "NOVALUES") ? "NOVALUES option can only be used in HSCAN" : "syntax error");
+    }
+
     public Reply reply() {
         return new Reply.Failure(code, String.valueOf(getMessage()));
     }

@@ -16,6 +16,9 @@ import java.util.stream.Stream;
 /// by [Workspace#spendSteps] as they are used.
 final class CommandCost {
     static final int BASE_STEPS = 100;
+    /// `INFO` reads files of the kernel, and visits every connection.
+    static final int INFO_STEPS = 100_000;
+
     private static final int COPIED_BYTES_PER_STEP = 128;
     private static final int SEARCHED_BYTES_PER_STEP = 16;
     private static final int CELLS_PER_STEP = 4;

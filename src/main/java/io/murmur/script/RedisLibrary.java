@@ -1,6 +1,7 @@
 package io.murmur.script;
 
 import io.murmur.resp.CommandFacts;
+import io.murmur.resp.RedisVersion;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Arguments;
@@ -49,8 +50,8 @@ final class RedisLibrary {
         LOG_LEVELS.forEach(name -> library.define(name, (double) LOG_LEVELS.indexOf(name)));
         REPLICATION_MODES.forEach(name -> library.define(name, (double) REPLICATION_MODES.indexOf(name)));
         library.define("REPL_SLAVE", library.get("REPL_REPLICA"));
-        library.define("REDIS_VERSION", "7.2.0");
-        library.define("REDIS_VERSION_NUM", (double) 0x07_02_00);
+        library.define("REDIS_VERSION", RedisVersion.TEXT);
+        library.define("REDIS_VERSION_NUM", (double) RedisVersion.NUMBER);
     }
 
     /// Implements `redis.call`, which throws an error reply as a Lua error, and `redis.pcall`, which returns it.
@@ -147,7 +148,7 @@ final class RedisLibrary {
     private Object[] log(Arguments args) {
         require(args.size() >= 2, "redis.log() requires two arguments or more.");
         require(Values.asNumber(args.at(0), args.budget()) != null, "First argument must be a number (log level).");
-        require(isFirstArgumentInRange(args, 0, LOG_LEVELS.size() - 1), "Invalid debug level.");
+        require(isFirstArgumentInRange(args, 0, LOG_LEVELS.size() - 1), "Invalid log level.");
         return Values.of();
     }
 

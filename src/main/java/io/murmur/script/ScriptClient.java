@@ -89,11 +89,13 @@ final class ScriptClient {
         if (!facts.isServed()) {
             return facts.refusal();
         }
+        // Only scripts send INFO to the leader. In a transaction, the client's node executes it.
+        boolean isInfo = facts.name().equals("INFO");
         // KV.ONCE and KV.FENCE wrap another command, which would bypass these checks.
         if (facts.group().equals("scripting")
                 || facts.name().equals("KV.ONCE")
                 || facts.name().equals(LockCommands.FENCE)
-                || !engine.hasCommand(request.bytesAt(0))) {
+                || !(isInfo || engine.hasCommand(request.bytesAt(0)))) {
             return Reply.error("This Redis command is not allowed from script");
         }
         Reply refusal = refusal(facts, request);
@@ -104,6 +106,10 @@ final class ScriptClient {
             return Reply.error("Write commands are not allowed from read-only scripts.");
         }
         workspace.environment().onScriptCommand(client.database(), request);
+        if (isInfo) {
+            budget.chargeSteps(CommandCost.INFO_STEPS);
+            return new Reply.Verbatim(workspace.environment().describeNode(request, client.database()));
+        }
         long stepsBefore = workspace.steps();
         Reply reply = engine.run(request, workspace, client);
         budget.chargeSteps(workspace.steps() - stepsBefore);

@@ -133,7 +133,7 @@ final class RandomCommands {
         HINCRBY hash member number
         HINCRBYFLOAT hash member float
         HRANDFIELD hash all | WITHVALUES
-        HSCAN hash cursor COUNT 100000 | MATCH m1*; COUNT 0
+        HSCAN hash cursor COUNT 100000 | MATCH m1*; COUNT 0; NOVALUES
         RENAME hash hash
         SADD set members
         SREM set members
@@ -144,7 +144,7 @@ final class RandomCommands {
         SMOVE set set member
         SPOP set all
         SRANDMEMBER set all
-        SSCAN set cursor COUNT 100000 | MATCH *2; MATCH
+        SSCAN set cursor COUNT 100000 | MATCH *2; MATCH; NOVALUES
         SUNION set | set
         SINTER set | set
         SDIFF set | set

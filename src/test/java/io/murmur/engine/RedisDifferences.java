@@ -31,7 +31,7 @@ final class RedisDifferences {
     private static final List<Difference> DIFFERENCES = List.of(
             // Murmur does not distinguish -0 from 0.
             Difference.in("B?Z", "(?<=[\",])-0(?![.\\d])", _ -> "0"),
-            // For a large set Redis 7.2 still writes the scores of ZSCAN with 17 digits.
+            // For a large set Redis writes the scores of ZSCAN with 17 digits.
             Difference.in("ZSCAN", "(?<=\")-?[0-9][0-9.e+-]*", real -> Double.toString(Double.parseDouble(real))),
             // The last digits of coordinates depend on the processor.
             Difference.in(
@@ -53,10 +53,6 @@ final class RedisDifferences {
             Difference.in("XINFO", "(?<=radix-tree-(keys|nodes)\"[,:] )\\d+", _ -> "some"),
             Difference.in("MEMORY|OBJECT|DUMP", "^[\"1-9].*", _ -> "some"));
 
-    /// The commands that only Murmur counts as changes for `WATCH`. In Murmur, a consumer group is part of its
-    /// stream's row.
-    private static final Pattern CHANGES_ONLY_HERE = Pattern.compile("XREADGROUP|XACK|XCLAIM|XAUTOCLAIM|XGROUP|XSETID");
-
     /// The commands that only Redis counts as changes for `WATCH`, although the value may stay the same. `PFCOUNT`
     /// caches a count in the string, and the operations of `BITFIELD` may undo each other.
     private static final Pattern CHANGES_ONLY_THERE = Pattern.compile("PFCOUNT|BITFIELD");
@@ -65,9 +61,7 @@ final class RedisDifferences {
 
     /// Compares two replies in their wire format.
     static void assertSameReply(List<String> command, String theirs, String ours, String context) throws IOException {
-        if (!theirs.equals(ours)
-                && !isWrongBitRange(command.getFirst(), ours, theirs)
-                && !isAboutTime(command.getFirst(), textOf(ours), textOf(theirs))) {
+        if (!theirs.equals(ours) && !isAboutTime(command.getFirst(), textOf(ours), textOf(theirs))) {
             String line = String.join(" ", command);
             assertEquals(comparable(line, textOf(theirs)), comparable(line, textOf(ours)), context);
         }
@@ -75,21 +69,15 @@ final class RedisDifferences {
 
     /// Returns whether it is acceptable that only one side treats the command as a change of a watched key.
     static boolean mayBreakWatchAlone(List<String> command, boolean isHere) {
-        return (isHere ? CHANGES_ONLY_HERE : CHANGES_ONLY_THERE)
-                .matcher(command.getFirst())
-                .matches();
+        // Redis overlooks that a BITFIELD has padded the string, if all its operations overflow with FAIL.
+        return isHere
+                ? command.getFirst().equals("BITFIELD") && command.stream().anyMatch("FAIL"::equalsIgnoreCase)
+                : CHANGES_ONLY_THERE.matcher(command.getFirst()).matches();
     }
 
     /// Redis also publishes an event for a `BITFIELD` whose operations undo each other.
     static boolean mayCauseOtherEvents(List<String> command) {
         return command.getFirst().equals("BITFIELD");
-    }
-
-    /// Redis 7.2 looks at the key before it checks the range. Murmur checks the range first, as Redis 7.4 does.
-    private static boolean isWrongBitRange(String command, String ours, String theirs) {
-        return (command.equals("BITCOUNT") || command.equals("BITPOS"))
-                && ours.startsWith("-ERR")
-                && (theirs.equals(":0\r\n") || theirs.equals(":-1\r\n") || theirs.startsWith("-WRONGTYPE"));
     }
 
     /// Returns a reply as text, in which a null array differs from a null string.

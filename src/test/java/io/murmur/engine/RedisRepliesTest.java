@@ -45,8 +45,8 @@ final class RedisRepliesTest {
     private static final Pattern KEY =
             Pattern.compile("(k|list|hash|z?set|stream|sketch|wide)\\d|bits|lex|capped|places\\d?");
 
-    /// The commands that Redis 7.2 lacks. [FieldExpiryTest] has the replies of a later Redis to these commands.
-    private static final String AFTER_REDIS_7_2 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
+    /// The commands that follow Redis 8. [FieldExpiryTest] has the replies of that version to these commands.
+    private static final String AS_IN_REDIS_8 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
 
     @Test
     void repliesMatchRedis(@TempDir Path folder) throws IOException {
@@ -82,7 +82,7 @@ final class RedisRepliesTest {
                             .filter(name -> !name.matches("KV\\..*|WATCH|EVAL.*|FCALL.*|SPUBLISH|S(UN)?SUBSCRIBE"))
                             .filter(name -> !engine.hasCommand(
                                             Request.of(name.split(" ", -1)).bytesAt(0))
-                                    || !(name.matches(AFTER_REDIS_7_2)
+                                    || !(name.matches(AS_IN_REDIS_8)
                                             || templates.stream()
                                                     .anyMatch(template -> template.startsWith(name + " "))))
                             .toList();
@@ -115,8 +115,7 @@ final class RedisRepliesTest {
             assertEquals(List.of(), keys.pagesLeftWithoutKeys());
         }
 
-        /// Compares a command, and also whether it invalidates a `WATCH`. In Murmur, a watch is invalidated
-        /// when the row of its key is written.
+        /// Compares a command, and also whether it invalidates a `WATCH`.
         private Reply compareWhileWatching(List<String> command) throws IOException {
             List<String> named = command.stream().filter(KEY.asMatchPredicate()).toList();
             String watched = named.isEmpty() ? "k0" : named.get(random.nextInt(named.size()));
@@ -126,7 +125,7 @@ final class RedisRepliesTest {
             Reply reply = compare(command.toArray(String[]::new));
             watcher.ask("MULTI");
             boolean breaksThere = watcher.ask("EXEC").startsWith("*-1");
-            boolean breaksHere = keys.last().changes().containsKey(Key.of(watched));
+            boolean breaksHere = keys.last().triggersWatch(Key.of(watched));
             if (!RedisDifferences.mayBreakWatchAlone(command, breaksHere)) {
                 assertEquals(breaksThere, breaksHere, "whether " + command + " breaks WATCH " + watched);
             }

@@ -73,7 +73,7 @@ final class StreamArguments {
                         : Math.max(0, added / 2 - random.nextInt(6)) + one("", "-0", "-1");
             case "edge" ->
                 one("-", "+", "-", "+", draw("id"), "(" + draw("id"), one("(0-0", "(" + GREATEST + "-" + GREATEST));
-            case "from" -> one("$", ">", "0", draw("id"));
+            case "from" -> one("$", ">", "0", "+", draw("id"));
             case "group" -> one("g0", "g0", "g0", "g1");
             case "consumer" -> "c" + random.nextInt(3);
             case "idle" -> one("0", "0", "0", "-1", "3600000", "x");

@@ -74,6 +74,8 @@ final class TransactionRepliesTest {
             "CONFIG GET maxmemory",
             "PUBSUB NUMPAT",
             "INFO nosuch",
+            "WAIT 1 0",
+            "WAITAOF 0 1 0",
             "SCRIPT EXISTS x");
 
     @Test
@@ -103,6 +105,7 @@ final class TransactionRepliesTest {
             HELLO 4;HELLO x;HELLO 2 x;HELLO 2 AUTH a;AUTH x;AUTH nobody x;AUTH a b c;SELECT x;SELECT 16;RESET x
             CLIENT SETINFO x y;CLIENT KILL ID x;CLIENT KILL TYPE x;CLIENT KILL SKIPME x;CLIENT LIST ID x;CLIENT x
             CLIENT REPLY x;CLIENT NO-EVICT x;CLIENT NO-TOUCH x;CLIENT TRACKING x;CLIENT HELP x
+            CLIENT KILL MAXAGE x;CLIENT KILL MAXAGE 0;CLIENT KILL MAXAGE 9999;SCAN 0 NOVALUES;SCAN 0 NOVALUES x
             ACL CAT x;ACL GENPASS 0;ACL DELUSER default;ACL LOG x;ACL DRYRUN nobody GET a;ACL DRYRUN default x
             CONFIG GET;CONFIG SET notify-keyspace-events Q;COMMAND GETKEYS x a;COMMAND GETKEYS PING
             SLOWLOG GET x;SLOWLOG GET -2;SLOWLOG GET 1 2;WAIT x 0;WAIT 0 -1;WAIT 0 x;PUBSUB CHANNELS a b
@@ -254,12 +257,9 @@ final class TransactionRepliesTest {
             if (command.contains("future") && command.contains("*")) {
                 // The id would depend on the clock after a flush.
                 return draw(isInTransaction);
-            } else if (command.contains("BLOCK")) {
-                // Redis 7.2 refuses this option in scripts.
-                return isInTransaction ? new Sent(command, command) : draw(false);
             }
             boolean wouldWait =
-                    !isInTransaction && BLOCKING.matcher(command.getFirst()).matches();
+                    !isInTransaction && (BLOCKING.matcher(command.getFirst()).matches() || command.contains("BLOCK"));
             if (!wouldWait && random.nextInt(3) > 0) {
                 return new Sent(command, command);
             }

@@ -124,11 +124,12 @@ final class ScriptCommandsTest {
 
     @Test
     void checksEachCommandAgainstTheUser() {
-        keys.client = new Client(0, false, "ann", "on ~own:* +@all -del");
+        keys.client = new Client(0, false, "ann", "on ~own:* +@all -del -info");
         assertEquals("OK", keys.eval("return redis.call('set', 'own:a', 1)"));
         assertTrue(keys.eval("redis.call('get', 'other')").startsWith("-ERR ACL failure in script: No permissions"));
         assertTrue(keys.eval("redis.call('del', 'own:a')").contains("'del' command"));
         assertTrue(keys.eval("redis.call('kv.once', 'id', 'del', 'own:a')").contains("not allowed from script"));
+        assertTrue(keys.eval("redis.call('info')").contains("'info' command"));
         assertEquals(
                 "[1, nil]", keys.eval("local may = redis.acl_check_cmd return {may('get', 'own:a'), may('get', 'b')}"));
     }

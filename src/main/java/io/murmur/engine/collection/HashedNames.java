@@ -91,7 +91,7 @@ public final class HashedNames {
             } else if (type == CollectionType.HASH && request.is(i, "NOVALUES")) {
                 hasValues = false;
             } else {
-                throw Invocation.syntaxError();
+                throw CommandError.invalidScanOption(request, i);
             }
         }
         // A cursor is twice the hash. Cursor 1 therefore also means the beginning, for clients that were told to

@@ -89,7 +89,7 @@ final class FieldExpiryCommands {
     private static Reply persist(Invocation call) {
         Hash hash = Hash.of(call.workspace(), call.key(1));
         FieldChanges changes = new FieldChanges(call, hash, Item.NEVER);
-        Reply replies = FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
+        Reply replies = FieldList.parseWithoutOptions(call.request()).replyToEach(call, name -> {
             Field field = hash.find(name);
             return field == null ? ABSENT : changes.apply(name, field) ? CHANGED : NO_EXPIRY;
         });
@@ -101,7 +101,7 @@ final class FieldExpiryCommands {
     /// nearest second.
     private static Reply replyWithExpiry(Invocation call, long originMillis, long unitMillis) {
         Hash hash = Hash.of(call.workspace(), call.key(1));
-        return FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
+        return FieldList.parseWithoutOptions(call.request()).replyToEach(call, name -> {
             Field field = hash.find(name);
             if (field == null) {
                 return ABSENT;

@@ -15,8 +15,9 @@ import java.util.function.IntUnaryOperator;
 ///
 /// @param from the index of the first field
 /// @param to the index after the last field or value
-record FieldList(int from, int to) {
+public record FieldList(int from, int to) {
     private static final int QUOTED_BYTES_MAX = 128;
+    private static final String INVALID_COUNT = "Number of fields must be a positive integer";
     private static final int COUNT_MAX = Integer.MAX_VALUE / 4;
 
     /// The syntax variants of commands that have both options and a list of fields.
@@ -40,11 +41,14 @@ record FieldList(int from, int to) {
     }
 
     /// Parses `COMMAND key FIELDS count field...`.
-    static FieldList parseWithoutOptions(Invocation call) {
-        Request request = call.request();
+    public static FieldList parseWithoutOptions(Request request) {
         if (!request.is(2, "FIELDS")) {
             throw new CommandError("Mandatory argument FIELDS is missing or not at the right position");
-        } else if (call.parseAtLeast(1, 3, "Number of fields must be a positive integer") != request.size() - 4) {
+        }
+        long count = request.number(3, INVALID_COUNT);
+        if (count < 1) {
+            throw new CommandError(INVALID_COUNT);
+        } else if (count != request.size() - 4) {
             throw new CommandError("The `numfields` parameter must match the number of arguments");
         }
         return new FieldList(4, request.size());

@@ -113,7 +113,7 @@ public final class HashCommands {
     private static Reply getAndDelete(Invocation call) {
         Hash hash = hash(call);
         long size = hash.size();
-        Reply values = FieldList.parseWithoutOptions(call).replyToEach(call, name -> {
+        Reply values = FieldList.parseWithoutOptions(call.request()).replyToEach(call, name -> {
             Reply value = CollectionReplies.bulkOrNull(hash.get(name));
             hash.remove(name);
             return value;

@@ -8,6 +8,7 @@ import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -189,7 +190,7 @@ public final class ListingCommands {
                 } else if (call.hasOption(i, "TYPE", 1)) {
                     type = request.text(i + 1);
                 } else {
-                    throw Invocation.syntaxError();
+                    throw CommandError.invalidScanOption(request, i);
                 }
             }
         }

@@ -17,7 +17,7 @@ import java.util.function.Predicate;
 
 /// Implements `OBJECT` and `MEMORY USAGE`.
 ///
-/// Murmur stores all collections in the same format. `OBJECT ENCODING` therefore reports the encoding that Redis 7.2
+/// Murmur stores all collections in the same format. `OBJECT ENCODING` therefore reports the encoding that Redis 7.4
 /// would choose if it loaded the key.
 final class ObjectCommands {
     // The thresholds at which Redis switches encodings with its default configuration.

@@ -162,6 +162,11 @@ public interface CommandEnvironment {
         return Room.FREE;
     }
 
+    /// Returns the reply of this node to an `INFO` command in a script.
+    default String describeNode(Request info, int database) {
+        return "";
+    }
+
     /// Returns the number of subscribers that would receive a message on a channel.
     default long countSubscribers(byte[] channel, boolean isSharded) {
         return 0;

@@ -683,6 +683,11 @@ public final class Elements {
         markReusable();
     }
 
+    /// Like [#save], but for a change that does not trigger `WATCH`.
+    public void saveUnwatched(String... events) {
+        workspace.writeUnwatched(key, () -> save(events));
+    }
+
     /// Marks the pages below `parent` as unchanged, and drops all leaves but the last.
     private void finishSave(Page parent) {
         for (int index = parent.changesFrom(); index < parent.changesTo(); index++) {

@@ -8,8 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -58,6 +60,9 @@ public final class Workspace {
     /// The bit mask of the databases that may be flushed; see [FlushPermit].
     private int flushableDatabases;
     private boolean mayUseHeadroom;
+
+    /// The keys whose changes all came from [#writeUnwatched], or null if there are none.
+    private @Nullable Set<Key> unwatchedChanges;
 
     private @Nullable Blocked blocked;
     private @Nullable Aborted refusal;
@@ -338,6 +343,9 @@ public final class Workspace {
 
     /// Writes or deletes a single row. Unlike [#put], this method neither frees pages nor publishes events.
     public void write(Key key, @Nullable Item item) {
+        if (unwatchedChanges != null) {
+            unwatchedChanges.remove(key);
+        }
         int count = changes.size();
         Item oldItem = changes.put(key, item);
         // The key is counted only for the first change of a row.
@@ -345,6 +353,24 @@ public final class Workspace {
                 + (item == null ? 0 : item.weight())
                 - (oldItem == null ? 0 : oldItem.weight());
         checkChangeLimit(0);
+    }
+
+    /// Runs `writer`, whose change of `key` is no change for `WATCH`. In Redis, that applies to the consumer groups of
+    /// a stream.
+    void writeUnwatched(Key key, Runnable writer) {
+        boolean wasUnchanged = !triggersWatch(key);
+        writer.run();
+        if (wasUnchanged) {
+            if (unwatchedChanges == null) {
+                unwatchedChanges = new TreeSet<>();
+            }
+            unwatchedChanges.add(key);
+        }
+    }
+
+    /// Returns whether this workspace has changed a key in a way that aborts the transactions that watch it.
+    public boolean triggersWatch(Key key) {
+        return changes.containsKey(key) && (unwatchedChanges == null || !unwatchedChanges.contains(key));
     }
 
     /// Records a keyspace event, if its class is enabled.

@@ -134,6 +134,21 @@ final class StoredStream {
                 .varint(entriesAdded)
                 .varint(lastNumber)
                 .toByteArray());
-        elements.save(events);
+        if (exists() && leavesEntriesUnchanged(events)) {
+            elements.saveUnwatched(events);
+        } else {
+            elements.save(events);
+        }
+    }
+
+    /// Returns whether a change with these events affects only consumer groups or the last id. As in Redis, `WATCH`
+    /// ignores such a change. Every change of the entries has an event of its own.
+    private static boolean leavesEntriesUnchanged(String... events) {
+        for (String event : events) {
+            if (!event.startsWith("xgroup-") && !event.equals("xsetid")) {
+                return false;
+            }
+        }
+        return true;
     }
 }

@@ -89,11 +89,12 @@ final class StreamRead {
                 .toList();
         List<Reply> found = new ArrayList<>();
         for (int i = 0; i < streamCount; i++) {
+            int keyIndex = firstKeyIndex + i;
             Reply entries = isGroupRead
-                    ? readAsConsumer(group(firstKeyIndex + i), ids.get(i))
-                    : read(StoredStream.open(call, firstKeyIndex + i), ids.get(i));
+                    ? readAsConsumer(group(keyIndex), ids.get(i))
+                    : read(StoredStream.open(call, keyIndex), ids.get(i), request.is(keyIndex + streamCount, "+"));
             if (entries != null) {
-                found.add(Reply.bulk(request.bytesAt(firstKeyIndex + i)));
+                found.add(Reply.bulk(request.bytesAt(keyIndex)));
                 found.add(entries);
             }
         }
@@ -109,12 +110,12 @@ final class StreamRead {
         return Replies.NULL_ARRAY;
     }
 
-    /// Returns the request with its ids resolved. A blocked `XREAD` must keep the id that `$` meant at first, or it
+    /// Returns the request with `$` resolved. A blocked `XREAD` must keep the id that `$` meant at first, or it
     /// would never see a new entry.
     private Request requestWithIds(List<EntryId> ids) {
         int firstIdIndex = request.size() - ids.size();
         return Request.ofBytes(IntStream.range(0, request.size())
-                .mapToObj(index -> index < firstIdIndex
+                .mapToObj(index -> index < firstIdIndex || !request.is(index, "$")
                         ? request.bytesAt(index)
                         : Value.of(ids.get(index - firstIdIndex).text()).bytes())
                 .toArray(byte[][]::new));
@@ -126,21 +127,26 @@ final class StreamRead {
 
     private EntryId parseId(int keyIndex, int idIndex) {
         StoredStream stream = isGroupRead ? group(keyIndex).stream : StoredStream.open(call, keyIndex);
-        if (isGroupRead && request.is(idIndex, "$")) {
-            throw new CommandError("The $ ID is meaningless in the context of XREADGROUP: you want to read the"
+        boolean isAtEnd = request.is(idIndex, "$") || request.is(idIndex, "+");
+        if (isGroupRead && isAtEnd) {
+            String id = request.text(idIndex);
+            throw new CommandError("The " + id + " ID is meaningless in the context of XREADGROUP: you want to read the"
                     + " history of this consumer by specifying a proper ID, or use the > ID to get new messages."
-                    + " The $ ID would just return an empty result set.");
+                    + " The " + id + " ID would just return an empty result set.");
         } else if (!isGroupRead && request.is(idIndex, ">")) {
             throw new CommandError("The > ID can be specified only when calling XREADGROUP using the GROUP"
                     + " <group> <consumer> option.");
         }
-        return request.is(idIndex, "$")
+        return isAtEnd
                 ? stream.lastId
                 : request.is(idIndex, ">") ? UNDELIVERED : EntryId.parseArgument(request, idIndex);
     }
 
-    private @Nullable Reply read(StoredStream stream, EntryId afterId) {
-        List<Element> found = stream.entries.first(count, stream.entries.after(afterId));
+    /// @param wantsLast whether the id was `+`, which asks for the last entry instead of those after `afterId`
+    private @Nullable Reply read(StoredStream stream, EntryId afterId, boolean wantsLast) {
+        Section entries = stream.entries;
+        List<Element> found =
+                wantsLast ? entries.last(1, entries.ranks()) : entries.first(count, entries.after(afterId));
         return found.isEmpty() ? null : stream.toReply(found);
     }
 

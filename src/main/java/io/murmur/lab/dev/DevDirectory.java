@@ -31,6 +31,9 @@ public record DevDirectory(Path root) {
     private static final String ONE_MASTER = "murmur.redis.masters = one\n";
 
     private static final int REPLICAS = 3;
+    /// Lets the client-side caches of Jedis and redis-py work. It precedes the user's settings, which may override it.
+    private static final String SERVER_NAME = "murmur.redis.server-name = redis\n";
+
     private static final String NETWORK_FILE = "network.json";
 
     public DevDirectory {
@@ -72,7 +75,7 @@ public record DevDirectory(Path root) {
             Files.writeString(
                     node.config(),
                     namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + masters
-                            + include
+                            + SERVER_NAME + include
                             + "# Written by murmur dev at each start. For settings of your own: --config FILE.\n"
                             + node.settings(nodes, Math.min(REPLICAS, nodes.size())));
         }

@@ -67,6 +67,7 @@ final class RedisReader {
                     place.bindHost(),
                     place.redisPort(),
                     place.singlePort(),
+                    redis.choice("server-name", new TreeMap<>(Map.of("murmur", "murmur", "redis", "redis"))),
                     readSentinel(redis, place),
                     threads,
                     redis.integer("connections-max", 1, 1_000_000),

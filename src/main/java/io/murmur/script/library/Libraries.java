@@ -8,6 +8,8 @@ import java.util.function.Consumer;
 /// Installs the standard libraries in an interpreter. It then makes the globals read-only, because all scripts share
 /// them.
 public final class Libraries {
+    private static final double NANOS_PER_SECOND = 1e9;
+
     private final Interpreter lua;
     private final MathLibrary math = new MathLibrary();
     private final JsonLibrary json = new JsonLibrary();
@@ -22,6 +24,9 @@ public final class Libraries {
         add("cjson", json::addTo);
         add("cmsgpack", MessagePackLibrary::addTo);
         add("struct", StructLibrary::addTo);
+        // Scripts use only the difference between two readings, so elapsed time can stand in for CPU time.
+        long startNanos = System.nanoTime();
+        add("os", os -> os.function("clock", _ -> (System.nanoTime() - startNanos) / NANOS_PER_SECOND));
         // This lets scripts call string functions as methods, such as `text:upper()`.
         lua.stringMetatable().define("__index", lua.globals().get("string"));
         lua.stringMetatable().freeze();

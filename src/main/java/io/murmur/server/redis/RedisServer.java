@@ -7,6 +7,7 @@ import io.murmur.link.LinkThread;
 import io.murmur.machine.trace.Activity;
 import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -117,6 +118,7 @@ public final class RedisServer {
             Supplier<GroupPlan> plan,
             ClientCommands commands,
             CommandMeter meter,
+            ScriptInfo scriptInfo,
             LinkThread thread,
             FunctionStore functions) {}
 

@@ -10,6 +10,7 @@ import io.murmur.server.redis.sentinel.SentinelSettings;
 /// @param bindHost the address to listen on
 /// @param port the cluster port, or 0 for any free port
 /// @param single the plain port, on which the node presents itself as a single Redis server
+/// @param serverName the name of the server in the reply to `HELLO`
 /// @param sentinel the settings for clients that look for a master
 /// @param threads the number of event loops that serve connections
 /// @param connectionsMax the maximum number of connections
@@ -29,6 +30,7 @@ public record RedisServerSettings(
         String bindHost,
         int port,
         SinglePort single,
+        String serverName,
         SentinelSettings sentinel,
         int threads,
         int connectionsMax,
@@ -174,6 +176,7 @@ public record RedisServerSettings(
                 "127.0.0.1",
                 0,
                 SinglePort.ANY,
+                "murmur",
                 SentinelSettings.DEFAULT,
                 1,
                 10_000,
@@ -206,6 +209,7 @@ public record RedisServerSettings(
                 bindHost,
                 port,
                 single,
+                serverName,
                 otherSentinel,
                 threads,
                 connections,

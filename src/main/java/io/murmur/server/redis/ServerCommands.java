@@ -105,6 +105,7 @@ final class ServerCommands {
         new CollectionCommands(dataDependencies).registerIn(registry);
         new SortedSetCommands(dataDependencies).registerIn(registry);
         ServerFacts serverFacts = new ServerFacts(
+                settings.serverName(),
                 version(),
                 connectionDependencies.wallClock().millis(),
                 settings.connectionsMax(),
@@ -121,7 +122,11 @@ final class ServerCommands {
                 services.broker(),
                 services.tracking(),
                 connectionDependencies.wallClock());
-        new AdminCommands(serverFacts, table, new KeyspaceLines(dataDependencies, cluster)::build).registerIn(registry);
+        var admin = new AdminCommands(serverFacts, table, new KeyspaceLines(dataDependencies, cluster)::build);
+        admin.registerIn(registry);
+        if (groupServices != null && mode == ServerMode.STANDALONE) {
+            admin.serveScripts(groupServices.scriptInfo());
+        }
         new UserCommands(serverFacts, services.users(), accessLog, table).registerIn(registry);
         new PubSubCommands(services.broker(), mode, settings.keyBytesMax()).registerIn(registry);
         new SentinelCommands(sentinel, roles, cluster).registerIn(registry);

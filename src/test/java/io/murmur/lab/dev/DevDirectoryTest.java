@@ -49,6 +49,7 @@ final class DevDirectoryTest {
         NodeSettings second = NodeSettings.load(nodes(3).get(1).config(), Map.of());
         assertEquals("murmur-2=127.0.0.1:7202", second.place().address().toString());
         assertEquals(7002, second.redis().port());
+        assertEquals("redis", second.redis().serverName());
         assertEquals(7102, second.http().port());
         assertEquals(folder.root().resolve("murmur-2"), second.place().data());
         assertEquals(3, second.cluster().terms().replicas());
@@ -91,9 +92,12 @@ final class DevDirectoryTest {
 
     @Test
     void appliesSharedSettingsToAllNodes() throws Exception {
-        Path shared = Files.writeString(temporary.resolve("shared.conf"), "murmur.storage.lanes = 2");
+        Path shared = Files.writeString(
+                temporary.resolve("shared.conf"), "murmur { storage.lanes = 2, redis.server-name = murmur }");
         folder.writeConfigs(nodes(2), shared, Map.of(), false);
-        assertEquals(2, NodeSettings.load(nodes(2).getLast().config(), Map.of()).lanes());
+        NodeSettings last = NodeSettings.load(nodes(2).getLast().config(), Map.of());
+        assertEquals(2, last.lanes());
+        assertEquals("murmur", last.redis().serverName());
     }
 
     @Test

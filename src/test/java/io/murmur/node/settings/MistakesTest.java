@@ -48,6 +48,7 @@ final class MistakesTest {
                 Mistake.of("murmur.redis.command-timeout = -1 s", "-1 s", "a duration from 1 ms"),
                 Mistake.of("murmur.http.browser-hosts = [\"db:7380\"]", "browser-hosts is", "without scheme, port"),
                 Mistake.of("murmur.redis.sentinel-names = [\"my master\"]", "sentinel-names is", "without spaces"),
+                Mistake.of("murmur.redis.server-name = valkey", "server-name is", "murmur"),
                 Mistake.of("murmur.storage.cache = 5 s", "murmur.storage.cache is \"5 s\"", "a size from 8 MiB"),
                 Mistake.of("murmur.storage.lanes = 0", "murmur.storage.lanes is 0", "from 1 to 64"),
                 Mistake.of("murmur.node.cores = 0.5", "murmur.node.cores is 0.5", "a whole number from 0 to 4096"),

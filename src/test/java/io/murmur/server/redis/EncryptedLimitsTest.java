@@ -39,6 +39,7 @@ final class EncryptedLimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
+                "murmur",
                 SentinelSettings.DEFAULT,
                 1,
                 2,

@@ -55,6 +55,7 @@ class LatencyChecksTest {
                 usual.bindHost(),
                 usual.port(),
                 usual.single(),
+                "murmur",
                 SentinelSettings.DEFAULT,
                 usual.threads(),
                 usual.connectionsMax(),

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -53,6 +54,7 @@ class LimitsTest {
                 "127.0.0.1",
                 0,
                 RedisServerSettings.SinglePort.ANY,
+                "murmur",
                 SentinelSettings.DEFAULT,
                 1,
                 connectionsMax,
@@ -407,6 +409,21 @@ class LimitsTest {
             assertEquals("1", one.ask("CLIENT", "KILL", "ID", id));
             assertTrue(two.isClosedByTheServer());
             assertEquals("0", one.ask("CLIENT", "KILL", "ADDR", "127.0.0.1:1"));
+        }
+    }
+
+    @Test
+    void clientsCanBeKilledByAge() throws IOException {
+        try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), ServerFixture.memory());
+                RawClient one = fixture.connect();
+                RawClient two = fixture.connect()) {
+            two.ask("PING");
+            assertEquals("0", one.ask("CLIENT", "KILL", "MAXAGE", "3600"));
+            ServerFixture.await(
+                    () -> assertDoesNotThrow(() -> one.ask("CLIENT", "KILL", "MAXAGE", "1"))
+                            .equals("1"),
+                    "the other connection is a second old");
+            assertTrue(two.isClosedByTheServer());
         }
     }
 

@@ -2,6 +2,8 @@ package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
@@ -13,6 +15,7 @@ import java.util.List;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// Detects whether keys have changed, for `WATCH` and for transactions across groups. Each [LeaderTerm] has one
 /// instance. Not thread-safe.
@@ -28,6 +31,7 @@ final class KeyVersions {
     private final RaftReplica raft;
     private final ToLongFunction<Key> rowIndexOf;
     private final DeletedKeys deletedKeys;
+    private final WatchedStreams watchedStreams = new WatchedStreams();
     private final Safeguards safeguards;
 
     /// Creates the instance for a term that is just starting.
@@ -45,6 +49,11 @@ final class KeyVersions {
         deletedKeys.add(key, index, writeIndex);
     }
 
+    /// See [WatchedStreams#recordChanges].
+    void recordChanges(Workspace workspace) {
+        watchedStreams.recordChanges(workspace);
+    }
+
     /// Returns the lowest log index from which this class should be asked about later changes. The index is usually
     /// committed already.
     long baseIndex() {
@@ -60,13 +69,21 @@ final class KeyVersions {
                 .mapToObj(position -> Key.inDatabase(database, command.bytesAt(position)))
                 .toList();
         // The lookups delete expired keys now, so that their deletion does not count as a change after the WATCH.
-        watched.forEach(workspace::has);
+        for (Key key : watched) {
+            if (isStream(workspace.find(key))) {
+                watchedStreams.add(key, rowIndexOf.applyAsLong(key));
+            }
+        }
         // With the safeguard, this is the committed index. Tests without it use an index that may be uncommitted.
         long index = Math.max(
                 committedIndex.getAsLong(), safeguards.has(Safeguard.WATCH_COMMITTED_INDEX) ? 0 : raft.lastIndex());
         return new Reply.Array(watched.stream()
                 .map(key -> Reply.number(versionOf(key, workspace, -1 - index)))
                 .toList());
+    }
+
+    private static boolean isStream(@Nullable Item item) {
+        return item != null && item.content() instanceof Content.Head head && head.type() == CollectionType.STREAM;
     }
 
     private long versionOf(Key key, Workspace workspace, long versionIfAbsent) {
@@ -84,7 +101,10 @@ final class KeyVersions {
     boolean hasChanged(GroupMessage.Watched watched, Workspace workspace) {
         Key key = watched.key();
         if (watched.version() >= 0) {
-            return versionOf(key, workspace, NO_ROW) != watched.version();
+            long version = versionOf(key, workspace, NO_ROW);
+            boolean hasOnlyGroupChanges =
+                    version > watched.version() && watchedStreams.isUnchangedSince(watched.version(), key);
+            return version != watched.version() && !hasOnlyGroupChanges;
         }
         // The key was absent. If it has a row now, it was created, even if the lookup finds it expired.
         return workspace.has(key) || !isUnwrittenSince(-1 - watched.version(), key);

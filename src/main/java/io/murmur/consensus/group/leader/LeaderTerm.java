@@ -755,6 +755,7 @@ public final class LeaderTerm {
             batchIndex = index;
         }
         sizes.add(workspace, this::readNewestItem);
+        versions.recordChanges(workspace);
         workspace.changes().forEach((key, item) -> addChange(key, item, index, writer, writeIndex));
         batchNotices.addAll(workspace.notices());
         workspace.lookups().report();

@@ -21,13 +21,13 @@ public final class AdminCommands {
 
     private final ServerFacts server;
     private final CommandTable table;
-    private final BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines;
+    private final InfoCommand info;
 
     /// @param keyspaceLines computes the lines of `INFO keyspace` and passes them to the consumer, or passes null if
     ///     the keys cannot be counted
     public AdminCommands(
             ServerFacts server, CommandTable table, BiConsumer<Call, Consumer<@Nullable String>> keyspaceLines) {
-        this.keyspaceLines = keyspaceLines;
+        this.info = new InfoCommand(server, keyspaceLines);
         this.server = server;
         this.table = table;
     }
@@ -51,13 +51,18 @@ public final class AdminCommands {
                 .serve("KV.TOPOLOGY", this::topology)
                 .serve("TIME", commands::time)
                 .serve("LOLWUT", commands::version)
-                .serveExclusively("INFO", new InfoCommand(server, keyspaceLines)::info);
+                .serveExclusively("INFO", info::info);
         if (server.cluster().mode() == ServerMode.CLUSTER) {
             registerClusterCommands(registry);
         } else {
             registerClusterErrors(registry);
         }
         new SessionCommands(server.cluster()).registerIn(registry);
+    }
+
+    /// Lets scripts see the node as the clients of this port see it.
+    public void serveScripts(ScriptInfo scripts) {
+        scripts.connect(info);
     }
 
     private void topology(Call call) {

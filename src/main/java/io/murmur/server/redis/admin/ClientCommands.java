@@ -112,7 +112,7 @@ final class ClientCommands {
     /// Removes the sessions that do not match the filter at argument `index`.
     ///
     /// @return false if the filter is invalid
-    private static boolean applyFilter(List<Session> sessions, Request request, int index) {
+    private boolean applyFilter(List<Session> sessions, Request request, int index) {
         String filterValue = request.text(index + 1);
         if (request.is(index, "TYPE")) {
             filterByType(sessions, request, index + 1);
@@ -121,6 +121,12 @@ final class ClientCommands {
         } else if (request.is(index, "ID")) {
             long id = request.number(index + 1, "client-id should be greater than 0");
             sessions.removeIf(session -> session.id() != id);
+        } else if (request.is(index, "MAXAGE")) {
+            long seconds = request.number(index + 1, "maxage is not an integer or out of range");
+            if (seconds <= 0) {
+                throw new CommandError("maxage should be greater than 0");
+            }
+            sessions.removeIf(session -> session.ageSeconds(nowMillis()) < seconds);
         } else if (request.is(index, "ADDR")) {
             sessions.removeIf(session -> !session.remoteAddress().equals(filterValue));
         } else if (request.is(index, "LADDR")) {

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.resp.RedisVersion;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -46,32 +47,11 @@ final class InfoCommand {
     }
 
     void info(Call call) {
-        Request request = call.request();
-        List<String> requestedSections = new ArrayList<>();
-        for (int i = 1; i < request.size(); i++) {
-            requestedSections.add(request.text(i).toLowerCase(Locale.ROOT));
-        }
-        StringBuilder text = new StringBuilder();
-        appendSection(text, requestedSections, "Server", () -> serverLines(call.session()));
-        appendSection(text, requestedSections, "Clients", this::clientLines);
-        if (server.cluster().mode() == ServerMode.SENTINEL) {
-            appendSection(text, requestedSections, "Sentinel", server.role()::infoLines);
-            call.answer(new Reply.Verbatim(text.toString()));
-            return;
-        }
-        appendSection(text, requestedSections, "Memory", () -> memoryLines(call.session()));
-        appendSection(text, requestedSections, "Persistence", () -> PERSISTENCE);
-        appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
-        appendSection(text, requestedSections, "Replication", server.role()::infoLines);
-        appendSection(text, requestedSections, "CPU", ProcessUsage::cpuLines);
-        appendSection(
-                text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);
-        appendSection(text, requestedSections, "Errorstats", server.statistics().byError()::lines);
-        appendSection(
-                text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
-        appendSection(text, requestedSections, "Cluster", this::clusterLines);
-        appendSection(text, requestedSections, "Sizes", () -> SizesSection.lines(server.sizes()));
-        if (!isRequested(requestedSections, KEYSPACE)) {
+        List<String> requestedSections = sectionsOf(call.request());
+        Session session = call.session();
+        StringBuilder text =
+                describeNode(requestedSections, session.database(), session.localPort(), server.role()::infoLines);
+        if (server.cluster().mode() == ServerMode.SENTINEL || !isRequested(requestedSections, KEYSPACE)) {
             call.answer(new Reply.Verbatim(text.toString()));
             return;
         }
@@ -82,6 +62,46 @@ final class InfoCommand {
             }
             call.answer(new Reply.Verbatim(text.toString()));
         });
+    }
+
+    /// Returns the reply for a script. It has no `Keyspace` section, because a script cannot wait for other nodes. Its
+    /// `tcp_port` is 0, because a script has no connection. Its role is `master`, because a script can write.
+    String describeForScript(Request request, int database) {
+        return describeNode(sectionsOf(request), database, "0", () -> "role:master\r\nconnected_slaves:0\r\n")
+                .toString();
+    }
+
+    private static List<String> sectionsOf(Request request) {
+        List<String> requestedSections = new ArrayList<>();
+        for (int i = 1; i < request.size(); i++) {
+            requestedSections.add(request.text(i).toLowerCase(Locale.ROOT));
+        }
+        return requestedSections;
+    }
+
+    /// Returns the requested sections, except `Keyspace`.
+    private StringBuilder describeNode(
+            List<String> requestedSections, int database, String port, Supplier<String> roleLines) {
+        StringBuilder text = new StringBuilder();
+        appendSection(text, requestedSections, "Server", () -> serverLines(port));
+        appendSection(text, requestedSections, "Clients", this::clientLines);
+        if (server.cluster().mode() == ServerMode.SENTINEL) {
+            appendSection(text, requestedSections, "Sentinel", roleLines);
+            return text;
+        }
+        appendSection(text, requestedSections, "Memory", () -> memoryLines(database));
+        appendSection(text, requestedSections, "Persistence", () -> PERSISTENCE);
+        appendSection(text, requestedSections, "Stats", () -> StatsSection.lines(server));
+        appendSection(text, requestedSections, "Replication", roleLines);
+        appendSection(text, requestedSections, "CPU", ProcessUsage::cpuLines);
+        appendSection(
+                text, requestedSections, "Commandstats", server.statistics().byCommand()::callLines);
+        appendSection(text, requestedSections, "Errorstats", server.statistics().byError()::lines);
+        appendSection(
+                text, requestedSections, "Latencystats", server.statistics().byCommand()::latencyLines);
+        appendSection(text, requestedSections, "Cluster", this::clusterLines);
+        appendSection(text, requestedSections, "Sizes", () -> SizesSection.lines(server.sizes()));
+        return text;
     }
 
     private static boolean isRequested(List<String> requestedSections, String name) {
@@ -99,14 +119,14 @@ final class InfoCommand {
         }
     }
 
-    private String serverLines(Session session) {
+    private String serverLines(String port) {
         long uptimeSeconds = (server.wallClock().millis() - server.startedMillis()) / 1000;
-        return "redis_version:" + ServerFacts.REDIS_VERSION + "\r\nmurmur_version:" + server.version()
+        return "redis_version:" + RedisVersion.TEXT + "\r\nmurmur_version:" + server.version()
                 + "\r\nserver_name:murmur\r\nredis_mode:"
                 + server.cluster().mode().displayName() + "\r\nos:" + System.getProperty("os.name", "")
                 + "\r\narch_bits:64\r\nprocess_id:" + ProcessHandle.current().pid() + "\r\nrun_id:"
                 + server.cluster().current().self().redisNodeId() + "\r\ntcp_port:"
-                + session.localPort() + "\r\nuptime_in_seconds:" + uptimeSeconds
+                + port + "\r\nuptime_in_seconds:" + uptimeSeconds
                 + "\r\nuptime_in_days:" + uptimeSeconds / 86_400 + "\r\nio_threads_active:" + server.dataThreads()
                 + "\r\n";
     }
@@ -128,8 +148,8 @@ final class InfoCommand {
     /// Returns the `Memory` section. Tools compare `used_memory` with `maxmemory`, so with a limit it is the size of
     /// the limited data. It must come first, because `redis-cli --stat` takes the first field whose name contains
     /// that text.
-    private String memoryLines(Session session) {
-        MaxMemory limit = MaxMemory.of(server, session.database());
+    private String memoryLines(int database) {
+        MaxMemory limit = MaxMemory.of(server, database);
         return (limit.bytesMax() > 0
                         ? ProcessUsage.sizeLines("used_memory", limit.usedBytes())
                         : ProcessUsage.residentLines("used_memory"))

@@ -15,12 +15,14 @@ import java.time.InstantSource;
 
 /// The settings and components of this node that `INFO` and similar commands report on.
 ///
+/// @param name the name of the server in the reply to `HELLO`
 /// @param version the version of Murmur
 /// @param startedMillis the wall-clock time at which the server started
 /// @param connectionsMax the maximum number of client connections
 /// @param argumentBytesMax the maximum length of an argument
 /// @param dataThreads the number of event loops
 public record ServerFacts(
+        String name,
         String version,
         long startedMillis,
         int connectionsMax,
@@ -37,10 +39,6 @@ public record ServerFacts(
         Broker broker,
         Tracking tracking,
         InstantSource wallClock) {
-
-    /// The version of Redis that this server is compatible with. Clients use it to decide which features are
-    /// available.
-    public static final String REDIS_VERSION = "7.2.0";
 
     SizeSummary sizes() {
         return SizeSummary.of(namespaces.current(), node.capacities());

@@ -6,6 +6,7 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
@@ -56,9 +57,6 @@ final class Scan implements KeyWalk.Visitor {
         Request request = call.request();
         ScanCursor startCursor = positionOf(ScanCursor.parse(request.text(1)), cluster);
         this.walk = new KeyWalk(call, cluster, this, startCursor);
-        if (request.size() % 2 != 0) {
-            throw Arguments.syntaxError();
-        }
         for (int i = 2; i < request.size(); i += 2) {
             readOption(request, i);
         }
@@ -81,14 +79,16 @@ final class Scan implements KeyWalk.Visitor {
     }
 
     private void readOption(Request request, int index) {
-        if (request.is(index, "MATCH")) {
+        if (index + 1 == request.size()) {
+            throw CommandError.invalidScanOption(request, index);
+        } else if (request.is(index, "MATCH")) {
             pattern = new GlobPattern(request.bytesAt(index + 1));
         } else if (request.is(index, "COUNT")) {
             count = Math.min(COUNT_MAX, Arguments.pageSize(request, index + 1));
         } else if (request.is(index, "TYPE")) {
             type = request.text(index + 1).toLowerCase(Locale.ROOT);
         } else {
-            throw Arguments.syntaxError();
+            throw CommandError.invalidScanOption(request, index);
         }
     }
 

@@ -654,7 +654,7 @@ public final class Session {
                 + trackingFlags()
                 + (isNoTouch ? "T" : "");
         return "id=" + id + " addr=" + remoteAddress + " laddr=" + localAddress + " fd=-1 name=" + name + " age="
-                + (nowMillis - createdMillis) / 1000 + " idle=" + (nowMillis - lastCommandMillis) / 1000
+                + ageSeconds(nowMillis) + " idle=" + (nowMillis - lastCommandMillis) / 1000
                 + " flags=" + (flags.isEmpty() ? "N" : flags) + " db=" + database + " sub="
                 + subscriptions(Topic.Kind.CHANNEL) + " psub=" + subscriptions(Topic.Kind.PATTERN) + " ssub="
                 + subscriptions(Topic.Kind.SHARD_CHANNEL) + " multi="
@@ -663,6 +663,11 @@ public final class Session {
                 + " user=" + user.name() + " redir=" + redirectTargetId() + " resp=" + protocol.number() + " lib-name="
                 + libraryName
                 + " lib-ver=" + libraryVersion;
+    }
+
+    /// Returns the whole seconds since the connection was opened.
+    public long ageSeconds(long nowMillis) {
+        return (nowMillis - createdMillis) / 1000;
     }
 
     /// Checks the name of a connection or client library. Returns the error message, or null if the name is valid. An

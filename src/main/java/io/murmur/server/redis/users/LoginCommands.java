@@ -3,6 +3,7 @@ package io.murmur.server.redis.users;
 import io.murmur.access.Audit;
 import io.murmur.access.Users;
 import io.murmur.access.rules.User;
+import io.murmur.resp.RedisVersion;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -137,8 +138,8 @@ final class LoginCommands {
         call.session().setName(options.name());
         call.session().setProtocol(options.protocol());
         call.answer(Reply.map(
-                Reply.bulk("server"), Reply.bulk("murmur"),
-                Reply.bulk("version"), Reply.bulk(ServerFacts.REDIS_VERSION),
+                Reply.bulk("server"), Reply.bulk(server.name()),
+                Reply.bulk("version"), Reply.bulk(RedisVersion.TEXT),
                 Reply.bulk("proto"), Reply.number(options.protocol().number()),
                 Reply.bulk("id"), Reply.number(call.session().id()),
                 Reply.bulk("mode"), Reply.bulk(server.cluster().mode().displayName()),

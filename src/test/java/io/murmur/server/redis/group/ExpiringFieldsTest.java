@@ -143,7 +143,7 @@ final class ExpiringFieldsTest {
     void refusesLeaderlessKeys() throws IOException {
         ask("HSET plain a 1");
         for (String command :
-                List.of("HEXPIRE plain 9 FIELDS 1 a", "HTTL plain FIELDS 1 a", "HSETEX plain FIELDS 1 a 2")) {
+                List.of("HEXPIRE plain 9 FIELDS 1 a", "HGETEX plain FIELDS 1 a", "HSETEX plain FIELDS 1 a 2")) {
             String reply = ask(command);
             assertTrue(reply.startsWith("-NOTSUPPORTED") && reply.contains("protocol = raft"), reply);
         }

@@ -189,13 +189,38 @@ final class GroupRouterTest {
         assertEquals("1", other.ask("DBSIZE"));
     }
 
-    /// Redis 7.2 also executes the blocked command again. Redis 7.0 used the key that was filled first.
+    /// Redis 7.2 and later also execute the blocked command again. Redis 7.0 used the key that was filled first.
     @Test
     void servesBlockedClientFromTheFirstKeyThatItNamed() throws IOException {
         client.send("BLPOP raft:a raft:b 0\r\n");
         transactAt(other, "RPUSH raft:b 1", "RPUSH raft:a 2");
 
         assertEquals("[\"raft:a\", \"2\"]", client.read());
+    }
+
+    @Test
+    void blockedReadOfTheLastEntryGetsTheNewestOne() throws IOException {
+        client.send("XREAD BLOCK 0 STREAMS raft:s +\r\n");
+        transactAt(other, "XADD raft:s 1-1 f old", "XADD raft:s 2-1 f new");
+
+        assertEquals("[[\"raft:s\", [[\"2-1\", [\"f\", \"new\"]]]]]", client.read());
+    }
+
+    @Test
+    void scriptsReadInfoOfTheNode() throws IOException {
+        String field = "return redis.call('info', ARGV[1]):match(ARGV[2] .. ':([^\\r]+)')";
+
+        assertEquals("\"7.4.0\"", client.ask("EVAL", field, "0", "server", "redis_version"));
+        assertEquals("\"noeviction\"", client.ask("EVAL_RO", field, "0", "default", "maxmemory_policy"));
+        assertEquals("nil", client.ask("EVAL", field, "0", "server", "maxmemory_policy"));
+        other.ask("PING");
+        assertEquals("\"2\"", client.ask("EVAL", field, "0", "clients", "connected_clients"));
+    }
+
+    @Test
+    void waitDoesNotBlockInTransaction() throws IOException {
+        assertEquals(
+                "[OK, QUEUED, QUEUED, QUEUED, [1, 0, [0, 0]]]", transact("INCR raft:a", "WAIT 5 0", "WAITAOF 1 5 0"));
     }
 
     @Test

@@ -78,13 +78,13 @@ final class KeyRightsTest {
         }
     }
 
-    /// Returns a Redis 7.2 command that needs the same permissions as `line`. This is needed for Murmur's own
+    /// Returns a Redis 7.4 command that needs the same permissions as `line`. This is needed for Murmur's own
     /// commands and for commands of later Redis versions.
     private static String equivalentOf(String line) {
         String[] words = line.split(" ", -1);
         String name = switch (words[0]) {
-            case "KV.GET", "HTTL", "HPTTL", "HEXPIRETIME", "HPEXPIRETIME" -> "GET";
-            case "KV.SET", "KV.DEL", "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT", "HPERSIST", "HSETEX" -> "DEL";
+            case "KV.GET" -> "GET";
+            case "KV.SET", "KV.DEL", "HSETEX" -> "DEL";
             case "KV.LOCK", "KV.RENEW", "KV.UNLOCK", "KV.UNFENCE", "HGETEX", "HGETDEL" -> "GETDEL";
             default -> throw new AssertionError("name an equivalent of " + words[0]);
         };

@@ -2,6 +2,7 @@ package io.murmur.server.redis.leaderless.collection;
 
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.MatchLimit;
 import io.murmur.resp.Reply;
@@ -52,7 +53,7 @@ public final class ElementScan {
             omitsValues = true;
             return 1;
         } else {
-            throw Arguments.syntaxError();
+            throw CommandError.invalidScanOption(request, index);
         }
         return 2;
     }

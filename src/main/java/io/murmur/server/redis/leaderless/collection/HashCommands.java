@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.collection;
 
+import io.murmur.engine.hash.FieldList;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Value;
@@ -62,6 +63,15 @@ final class HashCommands {
 
     void getMany(Call call) {
         hashes.read(call, elements -> elements.replyPerName(call.request(), ElementReplies::valueOf));
+    }
+
+    /// Implements `HTTL`, its variants and `HPERSIST`. Leaderless fields never expire, so the reply is -1 for a field
+    /// that exists, and -2 for any other. Some libraries send these commands on their own to every Redis 7.4.
+    void reportNoExpiry(Call call) {
+        Request request = call.request();
+        List<Value> fields = ElementAccess.namesFrom(
+                request, FieldList.parseWithoutOptions(request).from());
+        hashes.read(call, elements -> elements.replyPerName(fields, field -> Reply.number(field == null ? -2 : -1)));
     }
 
     void getAll(Call call) {

@@ -37,7 +37,10 @@ public record VisibleElements(StoredObject object, KeyType type, long wallMillis
     /// Returns a list with one reply for each element that is named from argument 2 on. The function receives null
     /// for an element that does not exist.
     public Reply replyPerName(Request request, Function<@Nullable Sibling, Reply> replyPerName) {
-        List<Value> names = ElementAccess.namesFrom(request, 2);
+        return replyPerName(ElementAccess.namesFrom(request, 2), replyPerName);
+    }
+
+    Reply replyPerName(List<Value> names, Function<@Nullable Sibling, Reply> replyPerName) {
         SortedMap<Value, Sibling> all = names.size() > SINGLE_LOOKUPS_MAX ? all() : null;
         List<Reply> replies = new ArrayList<>(names.size());
         for (Value name : names) {
