@@ -11,9 +11,12 @@ import io.murmur.client.internal.routing.Request;
 import io.murmur.client.internal.routing.Sequencer;
 import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
@@ -30,11 +33,16 @@ final class Caller {
     /// which covers this time plus the longest timeout of both the first call and the retry.
     private static final long RETRY_WINDOW_NANOS = TimeUnit.MINUTES.toNanos(30);
 
+    /// How long [#close] waits for blocking commands and for callbacks, which might otherwise never end.
+    private static final long SHORT_GRACE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final EventLoopClient loop;
     private final NearCache cache;
     private final Meters meters;
     private final long timeoutNanos;
     private final Limits limits;
+    /// The blocking commands in flight, by the id of their exclusive connection.
+    private final Map<Integer, Call> blockingCalls = new ConcurrentHashMap<>();
     /// The pool that runs the application's callbacks. It is never shut down, because failing calls may still add
     /// tasks. Its threads are daemons, and exit when they are idle.
     private final ForkJoinPool callbackPool = new ForkJoinPool(
@@ -139,7 +147,7 @@ final class Caller {
         return awaitEnd(start(request, deadlineNanos, retriedIdentity, outcome::complete), outcome);
     }
 
-    /// Executes a request for which the caller already holds a permit of the [Limits].
+    /// Executes a request for which the caller already holds a permit or an exclusive connection of the [Limits].
     Outcome awaitAdmitted(Request request, long deadlineNanos) {
         CompletableFuture<Outcome> outcome = new CompletableFuture<>();
         Call call = createCall(request, deadlineNanos, outcome::complete);
@@ -174,6 +182,7 @@ final class Caller {
                 deadlineNanos + (isBlocking ? BlockingTime.nanosOf(request.command()) : 0),
                 outcome -> {
                     if (isAdmitted && needsExclusive) {
+                        blockingCalls.remove(connectionId);
                         limits.releaseConnection(connectionId);
                     } else if (isAdmitted) {
                         limits.releasePermit();
@@ -184,10 +193,13 @@ final class Caller {
         if (retriedIdentity != null) {
             call.asRetryOf(retriedIdentity);
         }
+        if (isAdmitted && needsExclusive && isBlocking) {
+            blockingCalls.put(connectionId, call);
+        }
         if (isAdmitted) {
             loop.submit(call);
         } else {
-            call.refuse(Limits.rejectionReason());
+            call.refuse(limits.rejectionReason());
         }
         return call;
     }
@@ -250,7 +262,7 @@ final class Caller {
         callbackPool.execute(task);
     }
 
-    private MurmurException toException(Request request, Outcome outcome) {
+    MurmurException toException(Request request, Outcome outcome) {
         return toException(request, outcome, System.nanoTime() + RETRY_WINDOW_NANOS);
     }
 
@@ -281,8 +293,24 @@ final class Caller {
         });
     }
 
-    void close() {
+    /// Refuses new calls, gives the calls under way time to finish, and then closes all connections.
+    void close(long graceNanos) {
+        loop.schedule(
+                () -> blockingCalls.values().forEach(call -> loop.cancel(call, "the client was closed")),
+                SHORT_GRACE_NANOS);
+        limits.drain(System.nanoTime() + graceNanos);
         loop.close();
         cache.clear();
+        awaitCallbacks();
+    }
+
+    /// Waits until the futures of the ended calls are complete, because the program may exit next. A callback that
+    /// closes the client would only wait for itself.
+    private void awaitCallbacks() {
+        long deadlineNanos = System.nanoTime() + SHORT_GRACE_NANOS;
+        boolean mayWait = !callbackPool.equals(ForkJoinTask.getPool());
+        for (int round = 0; mayWait && !callbackPool.isQuiescent(); round++) {
+            mayWait = backOff(round, deadlineNanos);
+        }
     }
 }

@@ -17,6 +17,17 @@ public interface Codec<T> {
     /// @throws IllegalArgumentException if the bytes do not encode a value of this type
     T decode(byte[] bytes);
 
+    /// Returns a codec that stores strings in UTF-8.
+    static Codec<String> text() {
+        return PlainCodecs.TEXT;
+    }
+
+    /// Returns a codec that stores bytes unchanged. Arrays are equal only to themselves, so iterate over a set of
+    /// them instead of calling `contains`.
+    static Codec<byte[]> bytes() {
+        return PlainCodecs.BYTES;
+    }
+
     /// Returns a codec that stores values as JSON, using Jackson. Unknown properties are an error, because an
     /// update would silently drop them.
     static <T> Codec<T> json(Class<T> type) {

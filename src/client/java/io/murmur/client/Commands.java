@@ -1,19 +1,34 @@
 package io.murmur.client;
 
+import io.murmur.client.commands.DataCommands;
+import io.murmur.client.commands.ScriptCommands;
+import io.murmur.client.commands.TypedCommands;
+import io.murmur.client.data.Script;
+import io.murmur.client.internal.typed.Words;
 import io.murmur.client.reply.Reply;
 import java.time.Duration;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Commands that wait for their reply. Each method throws a [MurmurException] if its command fails.
 ///
 /// If the calling thread is interrupted, the call throws such an exception and the thread stays interrupted.
-public interface Commands {
-    /// Executes any command, such as `call("ZRANGE", "scores", 0, 9)`.
+///
+/// Most methods are inherited from [DataCommands] and [ScriptCommands]. Their values are strings in UTF-8. For bytes
+/// and other types, use [#withCodec].
+public interface Commands extends DataCommands<String>, ScriptCommands {
+    /// Executes any command, such as `call("OBJECT", "ENCODING", "scores")`.
     ///
     /// @param words the command's name and arguments, each a string, a byte array or a number
     /// @throws IllegalArgumentException if the command would change the state of a connection, as `MULTI` and
     ///     `SELECT` do
+    @Override
     Reply call(Object... words);
+
+    /// Returns the same commands for values of another type, such as `withCodec(Codec.bytes())`.
+    default <V> TypedCommands<V> withCodec(Codec<V> codec) {
+        return new CodecView.Blocking<>(this, codec);
+    }
 
     /// Returns the value of a key decoded as UTF-8, or null if the key does not exist.
     default @Nullable String get(String key) {
@@ -32,7 +47,7 @@ public interface Commands {
 
     /// Sets a key that expires after the given time.
     default void set(String key, Object value, Duration timeToLive) {
-        call("SET", key, value, "PX", timeToLive.toMillis());
+        call("SET", key, value, "PX", Words.millis(timeToLive));
     }
 
     /// Sets a key only if it does not exist, and returns whether the key was set. Requires a `raft` or `paxos`
@@ -41,24 +56,10 @@ public interface Commands {
         return call("SETNX", key, value).asLong() > 0;
     }
 
-    /// Deletes a key, if it exists.
-    default void delete(String key) {
-        call("KV.DEL", key);
-    }
-
-    /// Returns whether a key exists.
-    default boolean exists(String key) {
-        return call("EXISTS", key).asLong() > 0;
-    }
-
-    /// Sets a key to expire after the given time, and returns whether the key exists.
-    default boolean expire(String key, Duration timeToLive) {
-        return call("PEXPIRE", key, timeToLive.toMillis()).asLong() > 0;
-    }
-
-    /// Adds to a counter, and returns its new value.
-    default long increment(String key, long by) {
-        return call("INCRBY", key, by).asLong();
+    /// Sets a key with an expiry time only if it does not exist, and returns whether the key was set. Requires a
+    /// `raft` or `paxos` namespace.
+    default boolean setIfAbsent(String key, Object value, Duration timeToLive) {
+        return !call("SET", key, value, "NX", "PX", Words.millis(timeToLive)).isNull();
     }
 
     /// Returns a field of a hash, or null if the field does not exist.
@@ -74,5 +75,25 @@ public interface Commands {
     /// Publishes a message, and returns the number of its receivers.
     default long publish(String channel, Object message) {
         return call("PUBLISH", channel, message).asLong();
+    }
+
+    @Override
+    default Reply eval(Script script, List<String> keys, List<?> arguments) {
+        return Scripts.run(this, "", script, keys, arguments);
+    }
+
+    @Override
+    default Reply evalReadonly(Script script, List<String> keys, List<?> arguments) {
+        return Scripts.run(this, "_RO", script, keys, arguments);
+    }
+
+    @Override
+    default byte[] encodeValue(String value) {
+        return Codec.text().encode(value);
+    }
+
+    @Override
+    default String decodeValue(byte[] bytes) {
+        return Codec.text().decode(bytes);
     }
 }

@@ -4,8 +4,11 @@ import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.Request;
 import io.murmur.client.internal.routing.Topology;
+import io.murmur.client.internal.typed.Words;
 import io.murmur.client.reply.Reply;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.function.BinaryOperator;
 import java.util.function.Function;
@@ -55,6 +58,24 @@ public final class Keys<T> {
         call("SET", keyOf(id), codec.encode(value));
     }
 
+    /// Replaces the value unconditionally with one that expires after the given time.
+    public void put(String id, T value, Duration timeToLive) {
+        call("SET", keyOf(id), codec.encode(value), "PX", Words.millis(timeToLive));
+    }
+
+    /// Stores the value only if none exists, and returns whether it was stored. Requires a `raft` or `paxos`
+    /// namespace.
+    public boolean putIfAbsent(String id, T value) {
+        return !call("SET", keyOf(id), codec.encode(value), "NX").isNull();
+    }
+
+    /// Stores a value that expires after the given time, only if none exists. Returns whether it was stored. Requires
+    /// a `raft` or `paxos` namespace.
+    public boolean putIfAbsent(String id, T value, Duration timeToLive) {
+        return !call("SET", keyOf(id), codec.encode(value), "NX", "PX", Words.millis(timeToLive))
+                .isNull();
+    }
+
     /// Deletes the value.
     public void delete(String id) {
         call("KV.DEL", keyOf(id));
@@ -68,6 +89,15 @@ public final class Keys<T> {
     ///
     /// @param change receives null if the value does not exist, and returns null to delete the value
     public @Nullable T update(String id, Function<@Nullable T, @Nullable T> change) {
+        return updateWithOptions(id, List.of(), change);
+    }
+
+    /// Changes the value like [#update(String, Function)]. The new value expires after the given time.
+    public @Nullable T update(String id, Duration timeToLive, Function<@Nullable T, @Nullable T> change) {
+        return updateWithOptions(id, List.of("PX", Words.millis(timeToLive)), change);
+    }
+
+    private @Nullable T updateWithOptions(String id, List<Object> options, Function<@Nullable T, @Nullable T> change) {
         String key = keyOf(id);
         // Called for its check: it throws if a merge function is missing.
         hasSiblings(key);
@@ -81,7 +111,7 @@ public final class Keys<T> {
             Request write = Request.of(
                     newValue == null
                             ? Command.of("KV.DEL", key, "CONTEXT", context)
-                            : Command.of("KV.SET", key, codec.encode(newValue), "CONTEXT", context));
+                            : Command.of(Words.of("KV.SET", key, codec.encode(newValue), options, "CONTEXT", context)));
             Outcome outcome = caller.await(write, deadlineNanos);
             boolean isConflict = outcome.kind() == Outcome.Kind.NOT_EXECUTED
                     && outcome.reply().errorCode().equals("CONFLICT");

@@ -9,30 +9,38 @@ import java.util.concurrent.TimeUnit;
 
 /// Limits the number of calls in flight, and allocates the ids of exclusive connections. A transaction or a blocking
 /// command needs a connection that no other call uses. Thread-safe.
+///
+/// Every call of the application holds a permit or a connection until it ends. So [#drain] can wait for all of them.
 final class Limits {
     /// The maximum number of exclusive connection ids in use. There is a limit because each id needs its own
     /// socket.
     private static final int EXCLUSIVE_CONNECTIONS_MAX = 256;
 
+    private final int callsMax;
     private final Semaphore callPermits;
     private final Semaphore exclusivePermits = new Semaphore(EXCLUSIVE_CONNECTIONS_MAX);
     private final BitSet exclusiveInUse = new BitSet();
+    private volatile boolean isClosing;
 
     Limits(int callsMax) {
+        this.callsMax = callsMax;
         this.callPermits = new Semaphore(callsMax);
     }
 
     /// Returns the reason why the current thread could not get a permit or an exclusive connection.
-    static String rejectionReason() {
+    String rejectionReason() {
+        if (isClosing) {
+            return "the client is closed";
+        }
         return Thread.currentThread().isInterrupted()
                 ? "the thread was interrupted"
                 : "the client has too many calls in flight";
     }
 
     /// Waits for a permit for one call, which must be given back with [#releasePermit]. Returns false if the deadline
-    /// passes or the thread is interrupted.
+    /// passes, the thread is interrupted or the client is closing.
     boolean acquirePermit(long deadlineNanos) {
-        return acquire(callPermits, deadlineNanos);
+        return !isClosing && acquire(callPermits, 1, deadlineNanos);
     }
 
     void releasePermit() {
@@ -40,9 +48,9 @@ final class Limits {
     }
 
     /// Waits for a free exclusive connection id. It takes the lowest one, whose sockets are most likely to be open
-    /// already. Returns [Request#ANY_CONNECTION] if the deadline passes or the thread is interrupted.
+    /// already. Returns [Request#ANY_CONNECTION] where [#acquirePermit] returns false.
     int acquireConnection(long deadlineNanos) {
-        if (!acquire(exclusivePermits, deadlineNanos)) {
+        if (isClosing || !acquire(exclusivePermits, 1, deadlineNanos)) {
             return Request.ANY_CONNECTION;
         }
         synchronized (exclusiveInUse) {
@@ -59,8 +67,22 @@ final class Limits {
         exclusivePermits.release();
     }
 
-    private static boolean acquire(Semaphore semaphore, long deadlineNanos) {
-        if (semaphore.tryAcquire()) {
+    /// Refuses new calls, and waits until the calls under way have ended. Gives up at the deadline, or if the thread is
+    /// interrupted.
+    void drain(long deadlineNanos) {
+        isClosing = true;
+        awaitAll(exclusivePermits, EXCLUSIVE_CONNECTIONS_MAX, deadlineNanos);
+        awaitAll(callPermits, callsMax, deadlineNanos);
+    }
+
+    private static void awaitAll(Semaphore semaphore, int count, long deadlineNanos) {
+        if (acquire(semaphore, count, deadlineNanos)) {
+            semaphore.release(count);
+        }
+    }
+
+    private static boolean acquire(Semaphore semaphore, int count, long deadlineNanos) {
+        if (semaphore.tryAcquire(count)) {
             return true;
         }
         var waiter = new ForkJoinPool.ManagedBlocker() {
@@ -68,7 +90,7 @@ final class Limits {
 
             @Override
             public boolean block() throws InterruptedException {
-                hasAcquired = semaphore.tryAcquire(deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+                hasAcquired = semaphore.tryAcquire(count, deadlineNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
                 return true;
             }
 

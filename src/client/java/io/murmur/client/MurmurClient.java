@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// try (MurmurClient db = MurmurClient.connect("murmur://db1,db2,db3")) {
 ///     db.set("session:1", "ann", Duration.ofMinutes(30));
 ///     long paid = db.increment("orders:paid", 100);
+///     db.hset("user:1", Map.of("name", "Ann", "city", "Oslo"));
 /// }
 /// ```
 ///
@@ -244,11 +245,21 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return new Keys<>(caller, prefix, codec, Objects.requireNonNull(merge));
     }
 
-    /// Closes all connections. Calls in flight fail, and open locks are lost and expire with their leases.
+    /// Refuses new calls, waits until the calls under way have finished, and closes all connections. Open locks are
+    /// lost, and expire with their leases.
+    ///
+    /// It waits at most for the client's timeout, and one second for blocking commands such as `BLPOP`. Calls that
+    /// are still under way then fail. If the thread is interrupted, it stops waiting and stays interrupted.
     @Override
     public void close() {
+        closeWithin(Duration.ofNanos(caller.timeoutNanos()));
+    }
+
+    /// Closes the client like [#close], but waits at most `grace` for the calls under way. With zero, they fail at
+    /// once.
+    public void closeWithin(Duration grace) {
         subscriptions.close();
-        caller.close();
+        caller.close(Math.max(0, Math.min(TimeUnit.NANOSECONDS.convert(grace), BlockingTime.FOREVER_NANOS)));
         openLocks.forEach(Lock::abandon);
     }
 

@@ -28,7 +28,7 @@ final class Pipeline implements AsyncCommands {
         Request request = caller.requestAvoidingStaleness(command);
         CompletableFuture<Reply> result = new CompletableFuture<>();
         if (!caller.limits().acquirePermit(caller.deadline())) {
-            caller.deliver(request, Outcome.refused(Limits.rejectionReason()), result);
+            caller.deliver(request, Outcome.refused(caller.limits().rejectionReason()), result);
             return result;
         }
         caller.sendInOrder(request, sequencer, outcome -> {

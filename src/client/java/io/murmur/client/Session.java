@@ -43,7 +43,8 @@ public final class Session implements Commands {
         // A blocking command needs a connection instead of a permit.
         boolean needsPermit = !command.mayBlock();
         if (needsPermit && !caller.limits().acquirePermit(caller.deadline())) {
-            return caller.replyOrThrow(requestOf(command), Outcome.refused(Limits.rejectionReason()));
+            return caller.replyOrThrow(
+                    requestOf(command), Outcome.refused(caller.limits().rejectionReason()));
         }
         CompletableFuture<Boolean> turn = new CompletableFuture<>();
         try {
@@ -76,7 +77,7 @@ public final class Session implements Commands {
         }
         CompletableFuture<Reply> result = new CompletableFuture<>();
         if (!caller.limits().acquirePermit(caller.deadline())) {
-            caller.deliver(requestOf(command), Outcome.refused(Limits.rejectionReason()), result);
+            caller.deliver(requestOf(command), Outcome.refused(caller.limits().rejectionReason()), result);
             return result;
         }
         CompletableFuture<Boolean> turn = new CompletableFuture<>();

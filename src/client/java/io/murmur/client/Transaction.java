@@ -9,6 +9,7 @@ import io.murmur.client.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// One run of the body of a [transaction][MurmurClient#transaction]. Not thread-safe.
 ///
 /// Reads are executed at once. Writes are collected, and executed together after the body has returned. So a read does
-/// not see the writes of its own transaction.
+/// not see the writes of its own transaction. [#reads] and [#writes] have the methods for all data types.
 public final class Transaction {
     private final Caller caller;
+    /// The exclusive connection. Holding it admits all requests of this run, even while the client is closing.
     private final int connectionId;
     private final long deadlineNanos;
     private final List<Command> writes = new ArrayList<>();
+    private final QueuedReplies queuedReplies = new QueuedReplies();
     /// The connection on which the keys that were read are watched, or null if no keys are watched.
     private @Nullable Link watchLink;
     private byte @Nullable [] watchedKey;
@@ -40,7 +43,8 @@ public final class Transaction {
         do {
             int connectionId = caller.limits().acquireConnection(deadlineNanos);
             if (connectionId == Request.ANY_CONNECTION) {
-                throw new NotExecutedException("the transaction", Limits.rejectionReason(), "");
+                throw new NotExecutedException(
+                        "the transaction", caller.limits().rejectionReason(), "");
             }
             Transaction transaction = new Transaction(caller, connectionId, deadlineNanos);
             try {
@@ -52,10 +56,30 @@ public final class Transaction {
                 }
             } finally {
                 transaction.finish();
+                transaction.queuedReplies.complete(caller, transaction.writes);
             }
         } while (caller.backOffBeforeWrite(round++, deadlineNanos));
         throw new NotExecutedException(
                 "the transaction", "the keys that it reads have changed in each of " + round + " runs", "CONFLICT");
+    }
+
+    /// Returns commands that are executed at once, like [#read]. They refuse writes, and commands without keys.
+    public Commands reads() {
+        return this::read;
+    }
+
+    /// Returns commands that are executed at the commit, like [#add]. A read among them sees the earlier writes, and a
+    /// blocking command does not wait.
+    ///
+    /// Their futures complete on the calling thread before the transaction returns, so the body cannot wait for
+    /// them. If the body runs again, the futures of its earlier run fail with a [NotExecutedException].
+    public AsyncCommands writes() {
+        return this::queue;
+    }
+
+    private CompletableFuture<Reply> queue(Object... words) {
+        add(words);
+        return queuedReplies.futureOf(writes.size() - 1);
     }
 
     /// Returns the value of a key, or null if the key does not exist. The transaction commits only if the key stays
@@ -73,14 +97,14 @@ public final class Transaction {
         Command watch = Command.of(Stream.<Object>concat(Stream.of("WATCH"), command.keys().stream())
                 .toArray());
         Request watchRequest = new Request(List.of(watch), false, connectionId, watchLink, null, false);
-        Outcome outcome = caller.await(watchRequest, deadlineNanos);
+        Outcome outcome = caller.awaitAdmitted(watchRequest, deadlineNanos);
         // A null reply means that the connection with the earlier watches was lost.
         hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
         watchLink = outcome.link();
         watchedKey = command.keys().get(0);
         // A stale read could miss a write from before the WATCH, which the commit would then overwrite.
         Request readRequest = caller.requestOf(command, ReadMode.LINEARIZABLE);
-        return caller.replyOrThrow(readRequest, caller.await(readRequest, deadlineNanos));
+        return caller.replyOrThrow(readRequest, caller.awaitAdmitted(readRequest, deadlineNanos));
     }
 
     /// Adds any command to the commands that are executed at the commit.
@@ -122,12 +146,12 @@ public final class Transaction {
             return hasLostWatches ? Reply.NULL : Reply.list(List.of());
         }
         Request request = new Request(commands, true, connectionId, watchLink, null, false);
-        Outcome outcome = caller.await(request, deadlineNanos);
+        Outcome outcome = caller.awaitAdmitted(request, deadlineNanos);
         // A successful EXEC has cleared the watches on its connection.
         boolean areWatchesCleared =
                 outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchLink);
         watchLink = areWatchesCleared ? null : watchLink;
-        return caller.replyOrThrow(request, outcome);
+        return queuedReplies.recordCommit(() -> caller.replyOrThrow(request, outcome));
     }
 
     private void finish() {

@@ -21,15 +21,18 @@ import io.murmur.client.NotExecutedException;
 import io.murmur.client.Session;
 import io.murmur.client.Subscriber;
 import io.murmur.client.Subscription;
+import io.murmur.client.data.ScanOptions;
 import io.murmur.client.reply.Reply;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -332,7 +335,7 @@ final class JavaClientPathTest {
     }
 
     @Test
-    void countsOnceAndKeepsSubscriptionsWhileEachNodeRestartsAtANewPort() throws Exception {
+    void countsOnceAndKeepsSubscriptionsAndScansWhileEachNodeRestartsAtANewPort() throws Exception {
         BlockingQueue<String> heard = new LinkedBlockingQueue<>();
         AtomicInteger gaps = new AtomicInteger();
         Subscriber subscriber = new Subscriber() {
@@ -347,6 +350,9 @@ final class JavaClientPathTest {
             }
         };
         List<String> keys = List.of("count", "spread:count", "paxos:count");
+        Set<String> unscanned = writeKeysToScan();
+        Iterator<String> scan =
+                db.scanAll(ScanOptions.ALL.match("*scanned-*").count(5)).iterator();
         AtomicBoolean isOver = new AtomicBoolean();
         try (Subscription _ = db.subscribePattern("news.*", subscriber)) {
             db.publish("news.first", "hello");
@@ -358,12 +364,15 @@ final class JavaClientPathTest {
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
                 keys.forEach(key -> db.set(key + "-meanwhile", 1));
+                IntStream.range(0, 15).forEach(_ -> unscanned.remove(scan.next()));
                 nodes.start(node);
                 nodes.awaitInTouch(1, 2, 3);
                 awaitClientKnows(node);
             }
             isOver.set(true);
             session.get();
+            scan.forEachRemaining(unscanned::remove);
+            assertEquals(Set.of(), unscanned);
             for (int i = 0; i < keys.size(); i++) {
                 assertEquals(counts.get(i).get(), db.increment(keys.get(i), 0));
             }
@@ -374,6 +383,16 @@ final class JavaClientPathTest {
             isOver.set(true);
         }
         Clients.await("it is unsubscribed", () -> db.publish("news.none", "x") == 0);
+    }
+
+    /// Writes keys into each namespace whose writes reach a majority, and returns their names.
+    private Set<String> writeKeysToScan() {
+        Set<String> keys = new TreeSet<>();
+        for (String prefix : List.of("", "spread:", "paxos:", "active:")) {
+            IntStream.range(0, 15).forEach(i -> keys.add(prefix + "scanned-" + i));
+        }
+        keys.stream().map(key -> db.async().set(key, 1)).toList().forEach(CompletableFuture::join);
+        return keys;
     }
 
     private static void readOwnWrites(Session session, AtomicBoolean isOver) {

@@ -130,14 +130,25 @@ public final class Reply {
         return elements;
     }
 
-    /// Returns the entries of a map, in the order of the reply.
+    /// Returns the entries of a map, in the order of the reply. Also converts a list of alternating names and values,
+    /// and a list of pairs, such as the reply to `ZRANGE` with `WITHSCORES`.
     public Map<String, Reply> asMap() {
-        require(type == Type.MAP || type == Type.NULL || (type == Type.LIST && elements.size() % 2 == 0), "map");
+        require(type == Type.MAP || type == Type.NULL || type == Type.LIST, "map");
+        List<Reply> namesAndValues = type == Type.LIST && elements.stream().allMatch(Reply::isPair)
+                ? elements.stream().flatMap(pair -> pair.elements.stream()).toList()
+                : elements;
+        require(namesAndValues.size() % 2 == 0, "map");
         Map<String, Reply> map = new LinkedHashMap<>();
-        for (int i = 0; i + 1 < elements.size(); i += 2) {
-            map.put(elements.get(i).toString(), elements.get(i + 1));
+        for (int i = 0; i < namesAndValues.size(); i += 2) {
+            Reply name = namesAndValues.get(i);
+            require(type == Type.MAP || (name.type != Type.LIST && name.type != Type.MAP), "map");
+            map.put(name.toString(), namesAndValues.get(i + 1));
         }
         return map;
+    }
+
+    private boolean isPair() {
+        return type == Type.LIST && elements.size() == 2;
     }
 
     /// Returns the value for a name in a map, or the null reply if the map has no such name.

@@ -1,0 +1,16 @@
+package io.murmur.client.data;
+
+/// A unit of distance.
+public enum GeoUnit {
+    /// Metres.
+    M,
+
+    /// Kilometres.
+    KM,
+
+    /// Miles.
+    MI,
+
+    /// Feet.
+    FT
+}
