@@ -60,13 +60,13 @@ public final class CacheBenchmark implements Callable<Integer> {
             names = "--warm-up",
             description = "Seconds of each of a protocol's four kinds of writes before the rounds (default:"
                     + " ${DEFAULT-VALUE}).")
-    private double warmUpSeconds = 8;
+    private double warmUpSeconds = 15;
 
     @Option(names = "--seconds", description = "Seconds of one turn (default: ${DEFAULT-VALUE}).")
     private double turnSeconds = 5;
 
     @Option(names = "--rounds", description = "Turns of each kind (default: ${DEFAULT-VALUE}).")
-    private int rounds = 2;
+    private int rounds = 4;
 
     @Mixin
     private DrillOptions options = new DrillOptions("target/cache-data", "load-tests/results/cache.txt");
