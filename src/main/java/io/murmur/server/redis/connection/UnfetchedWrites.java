@@ -8,7 +8,9 @@ import java.util.ArrayDeque;
 final class UnfetchedWrites {
 
     /// Older writes no longer count. So replicas that fetch nothing slow the writes down, but do not stop them.
-    static final long COUNTED_NANOS = 1_000_000_000;
+    /// It is shorter than the longest wait of a write. With one second, a small cache on busy machines takes writes
+    /// faster than its replicas fetch them, and their lag grows until writes fail.
+    static final long COUNTED_NANOS = 5_000_000_000L;
 
     /// Replicas that lag by more than this are not just busy, and writes ignore them.
     static final long LAG_NANOS_MAX = 30_000_000_000L;

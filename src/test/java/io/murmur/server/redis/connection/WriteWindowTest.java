@@ -108,6 +108,16 @@ final class WriteWindowTest {
     }
 
     @Test
+    void passiveWritesWaitForAPullThatTakesSeconds() {
+        writeWithoutFetch();
+        waiting("first", 1);
+        nanos += 4 * NANOS_PER_SECOND;
+        timers.remove().run();
+
+        assertEquals(List.of(), turns);
+    }
+
+    @Test
     void replicasThatFetchNothingDoNotStopPassiveWrites() {
         writeWithoutFetch();
         WriteWindow.Ticket first = waiting("first", WriteWindow.BYTES_MIN);
