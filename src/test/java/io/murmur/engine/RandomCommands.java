@@ -346,7 +346,14 @@ final class RandomCommands {
             GeoArguments.TEMPLATES.lines().toList(),
             StreamArguments.TEMPLATES.lines().toList());
 
+    /// The templates that only Redis 8 understands.
+    static final List<List<String>> FAMILIES_OF_REDIS_8 = List.of(
+            ConditionalArguments.OF_STRINGS.lines().toList(),
+            ConditionalArguments.OF_STREAMS.lines().toList());
+
     private final Random random;
+    private final List<List<String>> families;
+    private final ConditionalArguments conditions;
     private final Set<Long> spans = new HashSet<>();
     private final StreamArguments streams;
     private final GeoArguments places;
@@ -355,15 +362,21 @@ final class RandomCommands {
             new ArrayDeque<>(List.of("SET bits begin", "XADD future 99999999999999-18446744073709551613 f v"));
 
     RandomCommands(Random random) {
+        this(random, FAMILIES);
+    }
+
+    RandomCommands(Random random, List<List<String>> families) {
         this.random = random;
+        this.families = families;
+        this.conditions = new ConditionalArguments(random);
         this.places = new GeoArguments(random);
         this.streams = new StreamArguments(random);
         // Most commands of a sequence come from one family, so that they build on each other.
-        this.favourite = FAMILIES.get(random.nextInt(FAMILIES.size()));
+        this.favourite = families.get(random.nextInt(families.size()));
     }
 
     List<String> next() {
-        List<String> family = random.nextInt(4) == 0 ? FAMILIES.get(random.nextInt(FAMILIES.size())) : favourite;
+        List<String> family = random.nextInt(4) == 0 ? families.get(random.nextInt(families.size())) : favourite;
         String template = opening.isEmpty() ? family.get(random.nextInt(family.size())) : opening.remove();
         String[] parts = template.split(" \\| ", -1);
         List<String> command = new ArrayList<>();
@@ -443,7 +456,7 @@ final class RandomCommands {
             case "ttl" -> one("0", "0", "-1", "x", argument("millis"));
             case "payload" -> one(PAYLOAD, PAYLOAD, PAYLOAD, "", "x" + PAYLOAD);
             case "database" -> one("0", "1", "2", "-1", "x");
-            default -> places.draw(streams.draw(kind));
+            default -> places.draw(streams.draw(conditions.draw(kind)));
         };
     }
 

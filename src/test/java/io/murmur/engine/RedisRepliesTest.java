@@ -26,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Random;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -48,18 +49,32 @@ final class RedisRepliesTest {
     /// The commands that follow Redis 8. [FieldExpiryTest] has the replies of that version to these commands.
     private static final String AS_IN_REDIS_8 = "HP?(EXPIRE.*|TTL)|HPERSIST|H[GS]ETEX|HGETDEL";
 
+    /// The command that only Valkey has. `ConditionalWritesTest` has its replies.
+    private static final String OF_VALKEY = "DELIFEQ";
+
     @Test
     void repliesMatchRedis(@TempDir Path folder) throws IOException {
+        compare(folder, RealRedis.Release.REDIS_7_4, RandomCommands.FAMILIES, COMMANDS);
+    }
+
+    @Test
+    void laterCommandsMatchRedis8(@TempDir Path folder) throws IOException {
+        compare(folder, RealRedis.Release.REDIS_8, RandomCommands.FAMILIES_OF_REDIS_8, COMMANDS / 4);
+    }
+
+    private static void compare(Path folder, RealRedis.Release release, List<List<String>> families, int count)
+            throws IOException {
         Integer only = Integer.getInteger("murmur.seed");
-        int to = only == null ? COMMANDS / COMMANDS_PER_SEED : only + 1;
+        int to = only == null ? count / COMMANDS_PER_SEED : only + 1;
         List<String> failures = new ArrayList<>();
-        try (RealRedis server = new RealRedis(folder)) {
+        try (RealRedis server = new RealRedis(folder, release)) {
             for (int seed = only == null ? 0 : only; seed < to; seed++) {
                 try (ExactClient redis = new ExactClient(new RawClient(server.port()));
                         ExactClient watcher = new ExactClient(new RawClient(server.port()));
                         EventCollector events = new EventCollector(new RawClient(server.port()))) {
                     RespVersion protocol = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
-                    new Comparison(redis, watcher, events, new MemoryKeys(), protocol, new Random(seed)).run(seed);
+                    new Comparison(redis, watcher, events, new MemoryKeys(), protocol, new Random(seed))
+                            .run(new RandomCommands(new Random(seed), families));
                 } catch (AssertionFailedError | CommandDefect failure) {
                     failures.add("seed " + seed + ": " + failure.getMessage());
                 }
@@ -71,8 +86,10 @@ final class RedisRepliesTest {
     @Test
     void engineAndGeneratorCoverEveryCommandWithKeys() throws IOException {
         Engine engine = new Engine(1);
-        List<String> templates =
-                RandomCommands.FAMILIES.stream().flatMap(List::stream).toList();
+        List<String> templates = Stream.concat(
+                        RandomCommands.FAMILIES.stream(), RandomCommands.FAMILIES_OF_REDIS_8.stream())
+                .flatMap(List::stream)
+                .toList();
         try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(CommandTable.RESOURCE))) {
             List<String> missing =
                     CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).all().stream()
@@ -83,6 +100,7 @@ final class RedisRepliesTest {
                             .filter(name -> !engine.hasCommand(
                                             Request.of(name.split(" ", -1)).bytesAt(0))
                                     || !(name.matches(AS_IN_REDIS_8)
+                                            || name.equals(OF_VALKEY)
                                             || templates.stream()
                                                     .anyMatch(template -> template.startsWith(name + " "))))
                             .toList();
@@ -98,10 +116,9 @@ final class RedisRepliesTest {
             RespVersion protocol,
             Random random) {
 
-        void run(int seed) throws IOException {
+        void run(RandomCommands commands) throws IOException {
             redis.ask("FLUSHALL");
             redis.ask("HELLO", Integer.toString(protocol.number()));
-            RandomCommands commands = new RandomCommands(new Random(seed));
             for (int count = 0; count < COMMANDS_PER_SEED; count++) {
                 List<String> command = commands.next();
                 if (compareWhileWatching(command) instanceof Reply.Bulk payload

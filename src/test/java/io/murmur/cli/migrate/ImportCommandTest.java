@@ -326,6 +326,38 @@ final class ImportCommandTest {
         assertEquals("50", Resp.text(murmur.call("GET", "active:count")));
     }
 
+    @Test
+    void followsTheConditionalCommandsOfRedis8() throws IOException {
+        try (RealRedis source = new RealRedis(Files.createDirectory(folder.resolve("8")), RealRedis.Release.REDIS_8);
+                RedisConnection client = connect(source.port())) {
+            send(client, "CONFIG SET repl-diskless-sync-delay 0\nSET a 1\nSET gone 1");
+            for (String stream : List.of("replayed", "copied")) {
+                for (int id = 1; id <= 9; id++) {
+                    send(client, "XADD " + stream + " " + id + " f v");
+                }
+                send(client, "XGROUP CREATE " + stream + " g 0\nXREADGROUP GROUP g c STREAMS " + stream + " >");
+            }
+            murmurImport()
+                    .at("Loaded", () -> send(client, """
+                        SET a 2 IFEQ 1
+                        SET b 1 IFNE 1 EX 9999
+                        DELEX gone IFEQ 1
+                        MSETEX 2 c 1 d 2 NX EX 9999
+                        MULTI
+                        MSETEX 1 renewed 1 PX 50
+                        PERSIST renewed
+                        EXEC
+                        XACKDEL replayed g IDS 1 2
+                        XDELEX replayed DELREF IDS 1 3
+                        XACK replayed g 4 5
+                        XADD replayed MAXLEN ~ 7 ACKED 10 f v
+                        XTRIM copied MINID ~ 5 DELREF\
+                        """))
+                    .run("redis://127.0.0.1:" + source.port(), "--cut-over")
+                    .assertEnds(0, "7 keys with equal values");
+        }
+    }
+
     /// The key's original expiry time has already passed when the importer applies it.
     @Test
     void keepsAKeyWhoseRenewalArrivesLate() throws IOException {

@@ -80,6 +80,8 @@ final class FullNamespaceTest {
         assertEquals("0", ask("EXISTS " + prefix + "new"));
         assertEquals("1", ask("EXPIRE " + prefix + "old 100"));
         assertEquals("1", ask("DEL " + prefix + "old"));
+        assertRefused("MSETEX 1 " + prefix + "new value EX 10");
+        assertEquals("0", ask("DELEX " + prefix + "old"));
         assertEquals("OK", ask("SET other value"));
         assertEquals("OK", ask("SELECT 1"));
         assertEquals("OK", ask("SET " + prefix + "new value"));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -33,6 +34,7 @@ final class KeyRightsTest {
         SET k k, SET k GET, SET k k GET, SET k k nx get, SET k k GET EX 1, SET k k XX, SET k k KEEPTTL,
         BITFIELD k, BITFIELD k GET u8 0, BITFIELD k get u8 0 overflow sat GET u8 8, BITFIELD k SET u8 0 1,
         BITFIELD k GET u8 0 INCRBY u8 0 1, BITFIELD k OVERFLOW SAT SET u8 0 1, BITFIELD k GET u8, BITFIELD k k,
+        MSETEX 2 k k k k, MSETEX 1 k k NX, DELEX k, DELEX k IFEQ k, DELEX k IFDNE k, SET k k IFEQ k,
         GETEX k, GETEX k PERSIST, ZADD k 1 k, ZADD k INCR 1 k, COPY k k, COPY k k DB 1 REPLACE,
         SORT k, SORT k LIMIT 0 1 STORE k, SORT k BY STORE ALPHA, SORT k GET STORE STORE k,
         GEORADIUS k 0 0 1 m, GEORADIUS k 0 0 1 m STORE k, GEORADIUS k 0 0 1 m COUNT 1 STOREDIST k,
@@ -46,9 +48,21 @@ final class KeyRightsTest {
         EVAL k 0 k, EVAL k 2 k k k, EVALSHA k 2 k k k, EVAL_RO k 2 k k k, EVALSHA_RO k 2 k k k\
         """.split(",\\s", -1));
 
+    private static final List<String> OF_REDIS_8 = List.of("DELEX", "DIGEST", "MSETEX", "XDELEX", "XACKDEL");
+
     @Test
     void everyCommandNeedsSamePermissionsAsInRedis(@TempDir Path directory) throws IOException {
-        try (RealRedis real = new RealRedis(directory);
+        compareAll(directory, RealRedis.Release.REDIS_7_4, name -> !OF_REDIS_8.contains(name));
+    }
+
+    @Test
+    void laterCommandsNeedSamePermissionsAsInRedis8(@TempDir Path directory) throws IOException {
+        compareAll(directory, RealRedis.Release.REDIS_8, name -> OF_REDIS_8.contains(name) || name.equals("SET"));
+    }
+
+    private static void compareAll(Path directory, RealRedis.Release release, Predicate<String> names)
+            throws IOException {
+        try (RealRedis real = new RealRedis(directory, release);
                 RaftServer server = new RaftServer(directory.resolve("node"));
                 RawClient redis = new RawClient(real.port());
                 RawClient murmur = server.connect()) {
@@ -56,7 +70,7 @@ final class KeyRightsTest {
             assertEquals("OK", ask(murmur, USER));
             List<String> differences = new ArrayList<>();
             for (CommandFacts facts : CommandTables.ALL.all()) {
-                if (facts.isServed() && !CommandTables.ALL.isContainer(facts)) {
+                if (facts.isServed() && !CommandTables.ALL.isContainer(facts) && names.test(facts.name())) {
                     compare(facts, redis, murmur, differences);
                 }
             }
@@ -84,7 +98,7 @@ final class KeyRightsTest {
         String[] words = line.split(" ", -1);
         String name = switch (words[0]) {
             case "KV.GET" -> "GET";
-            case "KV.SET", "KV.DEL", "HSETEX" -> "DEL";
+            case "KV.SET", "KV.DEL", "HSETEX", "DELIFEQ" -> "DEL";
             case "KV.LOCK", "KV.RENEW", "KV.UNLOCK", "KV.UNFENCE", "HGETEX", "HGETDEL" -> "GETDEL";
             default -> throw new AssertionError("name an equivalent of " + words[0]);
         };

@@ -25,6 +25,7 @@ public final class DataCommands {
         registry.serve("GET", readCommands::get)
                 .serve("MGET", readCommands::mget)
                 .serve("STRLEN", readCommands::strlen)
+                .serve("DIGEST", readCommands::digest)
                 .serve("GETRANGE", readCommands::getRange)
                 .serve("SUBSTR", readCommands::getRange)
                 .serve("TYPE", readCommands::type)
@@ -35,6 +36,8 @@ public final class DataCommands {
                 .serve("SETEX", writeCommands::setEx)
                 .serve("PSETEX", writeCommands::psetEx)
                 .serve("MSET", writeCommands::mset)
+                .serve("MSETEX", writeCommands::msetEx)
+                .serve("DELEX", writeCommands::delEx)
                 .serve("DEL", writeCommands::delete)
                 .serve("UNLINK", writeCommands::delete);
         var counterCommands = new CounterCommands(dependencies);
