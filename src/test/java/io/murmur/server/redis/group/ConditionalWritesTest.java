@@ -92,6 +92,18 @@ final class ConditionalWritesTest {
         }
     }
 
+    /// The digest is that of Redis 8.8.
+    @Test
+    void comparesAStringThatIsTooLongToRead() throws IOException {
+        play("raft:k", """
+            SETRANGE $ 40000000 x -> 40000001
+            GET $ -> -TOOLARGE
+            DIGEST $ -> "c9992451b0eea4c3"
+            DELEX $ IFEQ x -> 0
+            SET $ short IFDEQ c9992451b0eea4c3 -> OK
+            """);
+    }
+
     @Test
     void deletesEntriesInEveryOrderedNamespace() throws IOException {
         for (String key : ORDERED_KEYS) {
