@@ -1,7 +1,8 @@
 """Imports a Redis that is being written, moves the writer to Murmur, and checks that no write is lost.
 
-Exit code 0 if the import succeeds, every acknowledged write is in Murmur once, and the writer paused for less than a
-second. With --file, exit code 0 if Redis finds the same data in the exported file as in the imported one.
+Exit code 0 if the import succeeds, every acknowledged write is in Murmur once, Murmur runs the last version of a
+function, and the writer paused for less than a second. With --file, exit code 0 if Redis finds the same data and
+function in the exported file as in the imported one.
 """
 
 import argparse
@@ -187,6 +188,13 @@ def fill(redis, keys):
         checked(redis.pipeline([command for n in numbers for command in creation(n)]))
 
 
+def load_function(ports, version):
+    """Loads a function that returns its version."""
+    source = f"#!lua name=drill\nredis.register_function('version', function() return {version} end)"
+    for port in ports:
+        Client(port).ask("FUNCTION", "LOAD", "REPLACE", source)
+
+
 def change(draw, keys):
     """Returns commands whose effect the import's own comparison checks."""
     n = draw.randrange(keys)
@@ -249,6 +257,7 @@ def take_over(stack, work, options):
     ports = start_redis(stack, work, 3 if options.cluster else 1)
     murmur = Murmur(stack, work)
     fill(Servers(ports), options.keys)
+    load_function(ports, 1)
     writer = Writer(ports, murmur, options)
     writer.start()
     importer = subprocess.Popen(
@@ -263,6 +272,7 @@ def take_over(stack, work, options):
         if options.kill and ("keys to import" in line or "has caught up" in line):
             murmur.kill_each()
         if "has caught up" in line:
+            load_function(ports, 2)
             threading.Timer(3, lambda: open(f"{work}/now", "w").close()).start()
         elif "Point the clients at Murmur" in line:
             writer.cut_over.set()
@@ -273,7 +283,9 @@ def take_over(stack, work, options):
     wrong = [key for key, count in writer.counts.items() if client.ask("GET", key) != str(count)]
     print(f"{sum(writer.counts.values())} acknowledged increments; counters that are wrong: {wrong}")
     print("The writer never moved." if writer.pause is None else f"The writer paused for {writer.pause:.3f} s.")
-    return importer.wait() == 0 and not wrong and writer.pause is not None and writer.pause < 1
+    version = client.ask("FCALL", "version", 0)
+    print(f"The function has version {version} of 2.")
+    return importer.wait() == 0 and not wrong and version == 2 and writer.pause is not None and writer.pause < 1
 
 
 def details(redis, numbers):
@@ -290,6 +302,7 @@ def round_trip(stack, work, options):
 
     original = redis_with("original.rdb")
     fill(original, options.keys)
+    load_function([original.socket.getpeername()[1]], 1)
     original.ask("SAVE")
     murmur = Murmur(stack, work)
     for command, file in (("import", "original.rdb"), ("export", "exported.rdb")):
@@ -300,16 +313,18 @@ def round_trip(stack, work, options):
     digests = [redis.ask("DEBUG", "DIGEST") for redis in (original, copy)]
     wrong = sum(details(original, numbers) != details(copy, numbers) for numbers in batches(options.keys))
     print(f"Digests: {digests}. Batches of keys with other expiry times or streams: {wrong}")
-    return digests[0] == digests[1] and wrong == 0
+    has_function = copy.pipeline([("FCALL", "version", 0)]) == [1]
+    print(f"The exported function works: {has_function}")
+    return digests[0] == digests[1] and wrong == 0 and has_function
 
 
 def main():
     parser = argparse.ArgumentParser(prog="load-tests/run redis-import", description=__doc__)
     parser.add_argument("--keys", type=int, default=1_000_000, help="default: a million")
     parser.add_argument("--rate", type=int, default=2_000, help="writes per second; default: 2,000")
-    parser.add_argument("--cluster", action="store_true", help="three primaries of Redis Cluster 7 or later")
+    parser.add_argument("--cluster", action="store_true", help="three primaries of Redis Cluster")
     parser.add_argument("--kill", action="store_true", help="kills each node while keys load, and again afterwards")
-    parser.add_argument("--file", action="store_true", help="imports and exports an RDB file instead; Redis 7 or later")
+    parser.add_argument("--file", action="store_true", help="imports and exports an RDB file instead")
     options = parser.parse_args()
     if options.file and (options.cluster or options.kill):
         parser.error("--file excludes --cluster and --kill")

@@ -7,6 +7,7 @@ import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.export.KeySink;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.time.Instant;
@@ -35,9 +36,10 @@ public final class OnlineBackup implements KeySink {
             throws IOException, CommandFailed, InterruptedException {
         try (BackupWriter writer = archive.beginBackup(cluster.layout().clusterId())) {
             Instant startedAt = Instant.now();
-            // Users and scripts are quick to read. Reading them first reveals a missing permission at once.
+            // Users, scripts and libraries are quick to read. Reading them first reveals a missing permission at once.
             List<String> users = cluster.users();
             List<String> scripts = cluster.scripts();
+            List<Value> libraries = cluster.libraries();
             // The first sink receives the keys, and the second receives the fences.
             cluster.read(new OnlineBackup(writer, false), new OnlineBackup(writer, true));
             List<ClusterState.Namespace> namespaces = cluster.layout().namespaces().stream()
@@ -51,8 +53,8 @@ public final class OnlineBackup implements KeySink {
                                     .toList(),
                             cluster.isSkipped(namespace)))
                     .toList();
-            Manifest backup =
-                    writer.commit(new ClusterState(startedAt, namespaces, users, scripts, cluster.fencingTokens()));
+            Manifest backup = writer.commit(
+                    new ClusterState(startedAt, namespaces, users, scripts, cluster.fencingTokens(), libraries));
             cluster.reportBackup();
             return backup;
         }

@@ -157,9 +157,7 @@ public final class BackupWriter implements AutoCloseable {
             archive.awaitPrunes(lease);
         }
         checkChunksExist(draft);
-        if (draft.fences() > 0) {
-            Descriptor.allowFences(files.store(), files.key());
-        }
+        Descriptor.allow(draft, files.store(), files.key());
         // The uploaded bytes include the manifest itself. The draft is sealed only to measure that size.
         Manifest manifest =
                 manifest(name, state, uploads.uploadedBytes() + files.seal(file, ManifestFormat.encode(draft)).length);

@@ -1,5 +1,6 @@
 package io.murmur.backup.archive;
 
+import io.murmur.machine.Value;
 import java.time.Instant;
 import java.util.Collections;
 import java.util.List;
@@ -12,12 +13,14 @@ import java.util.TreeMap;
 /// @param users one line for each user, in the format of `ACL LIST`
 /// @param scripts the sources of Lua scripts, with one character for each byte (ISO 8859-1)
 /// @param fencingTokens the highest token that each namespace has issued, by namespace name
+/// @param libraries the sources of the libraries of functions
 public record ClusterState(
         Instant startedAt,
         List<Namespace> namespaces,
         List<String> users,
         List<String> scripts,
-        Map<String, Long> fencingTokens) {
+        Map<String, Long> fencingTokens,
+        List<Value> libraries) {
 
     /// A namespace of the cluster that was backed up.
     ///
@@ -34,11 +37,26 @@ public record ClusterState(
         }
     }
 
+    /// Creates a state without libraries.
+    public ClusterState(
+            Instant startedAt,
+            List<Namespace> namespaces,
+            List<String> users,
+            List<String> scripts,
+            Map<String, Long> fencingTokens) {
+        this(startedAt, namespaces, users, scripts, fencingTokens, List.of());
+    }
+
     public ClusterState {
+        libraries = List.copyOf(libraries);
         namespaces = List.copyOf(namespaces);
         users = List.copyOf(users);
         scripts = List.copyOf(scripts);
         fencingTokens = Collections.unmodifiableMap(new TreeMap<>(fencingTokens));
+    }
+
+    ClusterState withLibraries(List<Value> sources) {
+        return new ClusterState(startedAt, namespaces, users, scripts, fencingTokens, sources);
     }
 
     /// Returns the names of the namespaces that were left out of the backup.

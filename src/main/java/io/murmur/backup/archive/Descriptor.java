@@ -6,6 +6,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the descriptor: a short text file that marks a target as an archive. The file states the format
@@ -29,17 +30,30 @@ final class Descriptor {
     /// fences.
     private static final int FORMAT_WITH_FENCES = 2;
 
+    /// The format version of an archive in which a backup has libraries of functions. Earlier releases would take its
+    /// manifest for a damaged one.
+    private static final int FORMAT_WITH_LIBRARIES = 3;
+
     private Descriptor() {}
 
     static void create(Store store, @Nullable ArchiveKey key) throws IOException {
         store.write(FILE_NAME, contentOf(key, SealedFiles.FORMAT_VERSION));
     }
 
-    /// Raises the format version to [#FORMAT_WITH_FENCES]. Must be called before the manifest of a backup with fences
-    /// is written.
-    static void allowFences(Store store, @Nullable ArchiveKey key) throws IOException {
-        if (!Arrays.equals(store.read(FILE_NAME), contentOf(key, FORMAT_WITH_FENCES))) {
-            store.write(FILE_NAME, contentOf(key, FORMAT_WITH_FENCES));
+    /// Raises the format version to what a backup needs. Must be called before its manifest is written.
+    static void allow(Manifest manifest, Store store, @Nullable ArchiveKey key) throws IOException {
+        if (!manifest.state().libraries().isEmpty()) {
+            raise(FORMAT_WITH_LIBRARIES, store, key);
+        } else if (manifest.fences() > 0) {
+            raise(FORMAT_WITH_FENCES, store, key);
+        }
+    }
+
+    private static void raise(int format, Store store, @Nullable ArchiveKey key) throws IOException {
+        byte[] stored = store.read(FILE_NAME);
+        if (IntStream.rangeClosed(format, FORMAT_WITH_LIBRARIES)
+                .noneMatch(sufficient -> Arrays.equals(stored, contentOf(key, sufficient)))) {
+            store.write(FILE_NAME, contentOf(key, format));
         }
     }
 
@@ -61,10 +75,10 @@ final class Descriptor {
             throw new DamagedFile(store.locate(FILE_NAME), "is not a file of a Murmur backup");
         }
         int format = Integer.parseInt(text.group(1));
-        if (format != SealedFiles.FORMAT_VERSION && format != FORMAT_WITH_FENCES) {
+        if (format < SealedFiles.FORMAT_VERSION || format > FORMAT_WITH_LIBRARIES) {
             throw new IOException(
                     store.locate("") + " has backup format " + format + ", but this version reads only formats up to "
-                            + FORMAT_WITH_FENCES + "; use a newer version of Murmur");
+                            + FORMAT_WITH_LIBRARIES + "; use a newer version of Murmur");
         }
         String storedEncryptionLine = text.group(2);
         if (storedEncryptionLine.equals(encryptionLine(key))) {

@@ -3,6 +3,7 @@ package io.murmur.backup.archive;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.Value;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
@@ -36,6 +37,10 @@ final class ManifestFormat {
         out.varint(manifest.sequence()).i64(manifest.uploadedBytes());
         state(out, manifest.state());
         list(out, manifest.parts(), part -> part(out, part));
+        // Without libraries, earlier releases can read the manifest.
+        if (!manifest.state().libraries().isEmpty()) {
+            list(out, manifest.state().libraries(), source -> out.bytes(source.bytes()));
+        }
         return out.toByteArray();
     }
 
@@ -46,11 +51,11 @@ final class ManifestFormat {
             String clusterId = text(in);
             long sequence = in.varint();
             long uploadedBytes = in.i64();
-            // Java evaluates arguments from left to right, so each call reads the next field.
-            Manifest manifest = new Manifest(
-                    backupName, clusterId, sequence, state(in), uploadedBytes, list(in, ManifestFormat::part));
+            ClusterState state = state(in);
+            List<Manifest.Part> parts = list(in, ManifestFormat::part);
+            List<Value> libraries = in.isAtEnd() ? List.of() : list(in, _ -> Value.ofOwned(in.bytes()));
             in.expectEnd();
-            return manifest;
+            return new Manifest(backupName, clusterId, sequence, state.withLibraries(libraries), uploadedBytes, parts);
         } catch (MalformedBytes | IllegalArgumentException malformed) {
             throw files.damaged(name, "is not a valid manifest: " + malformed.getMessage());
         }

@@ -1,8 +1,10 @@
 package io.murmur.backup.export;
 
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.consensus.group.message.CutStep;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -23,7 +25,18 @@ record BackupCalls(TargetSession session) {
     ///
     /// @throws CutLost if a leader no longer has the cut that the subcommand refers to
     Reply send(Object... arguments) throws CommandFailed, InterruptedException {
-        Reply reply = session.send(buildCommand(arguments));
+        return throwIfError(session.send(buildCommand(arguments)));
+    }
+
+    /// Lists the libraries of functions. A cluster cannot have any until all its members support them.
+    Reply listLibraries() throws CommandFailed, InterruptedException {
+        Reply reply = session.send(buildCommand("FUNCTIONS"));
+        return reply instanceof Reply.Failure failure && LibraryLoader.isBeforeUpgrade(failure)
+                ? Replies.EMPTY_ARRAY
+                : throwIfError(reply);
+    }
+
+    private static Reply throwIfError(Reply reply) throws CommandFailed {
         if (!(reply instanceof Reply.Failure failure)) {
             return reply;
         } else if (failure.code().equals(CutStep.LOST)) {

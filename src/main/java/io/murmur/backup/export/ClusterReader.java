@@ -1,8 +1,10 @@
 package io.murmur.backup.export;
 
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.cluster.namespace.CommitProtocol;
+import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
@@ -218,6 +220,11 @@ public final class ClusterReader implements AutoCloseable {
             }
         }
         return List.copyOf(sources);
+    }
+
+    /// Returns the sources of the libraries of functions.
+    public List<Value> libraries() throws CommandFailed, InterruptedException {
+        return List.copyOf(LibraryLoader.sourcesIn(calls.listLibraries()).values());
     }
 
     /// Notifies each reachable node that a backup is complete.

@@ -1,7 +1,9 @@
 package io.murmur.backup.export;
 
 import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
@@ -11,7 +13,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Writes all keys of a cluster as an RDB file. `murmur export` calls this class.
+/// Writes all keys and libraries of functions of a cluster as an RDB file. `murmur export` calls this class.
 ///
 /// @param streamFormat `old` or `new`; null if the user has not chosen an encoding for streams
 public record RdbExport(@Nullable String streamFormat) {
@@ -23,10 +25,14 @@ public record RdbExport(@Nullable String streamFormat) {
     public String write(ClusterReader cluster, FileChannel channel)
             throws IOException, CommandFailed, InterruptedException {
         RdbFileSink sink = new RdbFileSink(channel, "new".equals(streamFormat));
+        List<Value> libraries = cluster.libraries();
+        libraries.forEach(sink::addLibrary);
         cluster.read(sink);
         RdbFileSink.Counts counts = sink.finish();
         List<String> lines = new ArrayList<>();
-        lines.add(" has " + KeyNames.count(counts.keys()) + ". It needs " + describeCompatibleServers(sink) + ".");
+        String librariesText = libraries.isEmpty() ? "" : " and " + LibraryLoader.count(libraries.size());
+        lines.add(" has " + KeyNames.count(counts.keys()) + librariesText + ". It needs "
+                + describeCompatibleServers(sink) + ".");
         if (counts.conflicts() > 0) {
             lines.add(KeyNames.count(counts.conflicts())
                     + " had concurrent values. The file has the one that GET returns.");

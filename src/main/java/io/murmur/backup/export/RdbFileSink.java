@@ -43,6 +43,10 @@ final class RdbFileSink implements KeySink {
         this.file = file;
     }
 
+    void addLibrary(Value source) {
+        writer.addLibrary(source);
+    }
+
     @Override
     public void mark() throws IOException {
         flush();

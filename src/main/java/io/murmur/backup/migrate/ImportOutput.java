@@ -2,6 +2,7 @@ package io.murmur.backup.migrate;
 
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.LoadResult;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.migrate.follow.Comparison;
@@ -71,6 +72,9 @@ public final class ImportOutput {
         report = surveyReport;
         printLine(source + " has " + formatKeyCount(surveyReport.fittingKeys()) + " to import.");
         surveyReport.fitting().forEach((namespace, count) -> printIfAny(count, "for the namespace " + namespace));
+        if (!surveyReport.libraries().isEmpty()) {
+            printLine("  and " + LibraryLoader.count(surveyReport.libraries().size()));
+        }
         fit.print();
         printFindings("These keys already exist:", surveyReport.existing());
     }
@@ -104,6 +108,9 @@ public final class ImportOutput {
     void printComparison(Comparison.Result result) {
         comparison = result;
         printLine("Compared with Redis: " + formatKeyCount(result.equal()) + " with equal values and expiry times.");
+        if (result.equalLibraries() > 0) {
+            printLine("  " + LibraryLoader.count(result.equalLibraries()) + " with equal code");
+        }
         printIfAny(result.equalInLength(), "too large to compare, with equal lengths and expiry times");
         printIfAny(result.changedSince(), "expired, or written in the cluster since the import");
         printIfAny(result.evicted(), "missing in the cluster, where a size limit may evict them");

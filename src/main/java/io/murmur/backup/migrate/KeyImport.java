@@ -3,6 +3,7 @@ package io.murmur.backup.migrate;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
 import io.murmur.backup.load.KeyLoader;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.LoadResult;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
@@ -23,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. [#survey] checks, without writing, whether each key *fits*: whether the cluster can store it.
 /// 2. [#mayLoad] decides from that result whether to continue.
-/// 3. [#load] writes the keys.
+/// 3. [#load] writes the libraries of functions and the keys.
 final class KeyImport {
 
     private final TargetCluster cluster;
@@ -34,6 +35,7 @@ final class KeyImport {
     private final FitReport fitReport;
     private final Survey survey;
     private Survey.@Nullable Report report;
+    private LibraryLoader.@Nullable Plan libraries;
 
     KeyImport(TargetCluster cluster, TargetSession session, ImportSettings settings, ImportOutput output)
             throws CommandFailed, InterruptedException {
@@ -65,8 +67,14 @@ final class KeyImport {
             survey.add(entry);
             output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entryCount()));
         });
-        report = survey.report();
+        libraries = new LibraryLoader(cluster, session).plan(survey.librarySources(), _ -> settings.replaces());
+        report = survey.report(libraries);
         output.printSurvey(name, report, fitReport);
+    }
+
+    /// Returns what the survey has planned for the libraries of functions.
+    LibraryLoader.Plan libraries() {
+        return Objects.requireNonNull(libraries);
     }
 
     /// Returns whether to load the keys after the survey. Returns false for a dry run.
@@ -79,7 +87,7 @@ final class KeyImport {
             advice.add("some data does not fit: remove the causes, or add --skip-unfit to leave it out");
         }
         if (!surveyReport.existing().isEmpty() && !settings.replaces() && !settings.keepsExisting()) {
-            advice.add("some keys exist already: add --replace or, for a file, --keep-existing");
+            advice.add("some keys or libraries exist already: add --replace or, for a file, --keep-existing");
         }
         if (!advice.isEmpty()) {
             throw new CommandFailed(ExitCode.FAILURE, "nothing was imported, because " + String.join("; and ", advice));
@@ -90,11 +98,16 @@ final class KeyImport {
         return !settings.isDryRun();
     }
 
-    /// Loads the keys that fit.
+    /// Loads the libraries and keys that fit.
     ///
     /// @param observer receives each key, and whether the key is passed to the loader
     void load(KeySource source, BiConsumer<DumpedKey, Boolean> observer) throws CommandFailed, InterruptedException {
         Survey.Report surveyReport = Objects.requireNonNull(report);
+        new LibraryLoader(cluster, session).load(libraries());
+        if (!libraries().toLoad().isEmpty()) {
+            output.printLine(
+                    "Loaded " + LibraryLoader.count(libraries().toLoad().size()) + ".");
+        }
         long startNanos = System.nanoTime();
         LoadResult result;
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces())) {

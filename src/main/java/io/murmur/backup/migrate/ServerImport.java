@@ -5,6 +5,7 @@ import io.murmur.backup.migrate.follow.Comparison;
 import io.murmur.backup.migrate.follow.CutOver;
 import io.murmur.backup.migrate.follow.Destination;
 import io.murmur.backup.migrate.follow.Follower;
+import io.murmur.backup.migrate.follow.LibraryFollower;
 import io.murmur.backup.migrate.follow.WriteStop;
 import io.murmur.backup.migrate.source.FailoverCheck;
 import io.murmur.backup.migrate.source.KeySource;
@@ -13,6 +14,7 @@ import io.murmur.backup.migrate.source.Snapshot;
 import io.murmur.backup.migrate.source.SourceKeys;
 import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.backup.migrate.source.SourceServers;
+import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
@@ -111,13 +113,18 @@ final class ServerImport implements AutoCloseable {
         List<SourceKeys> sources = new ArrayList<>();
         for (SourceServer server : sourceServers.all()) {
             sources.add(new SourceKeys(server));
+            // A server that does not know the command has no functions.
+            if (server.listLibraries() instanceof Reply.Failure failure
+                    && !failure.message().startsWith("unknown command")) {
+                output.printLine("If " + server + " has functions, they are left out: " + failure.text());
+            }
         }
         keyImport.survey(sourceServers.toString(), concat(sources));
         if (keyImport.mayLoad()) {
             keyImport.load(concat(sources), (_, _) -> {});
             clientWrites.listen(keyImport.cluster());
             clientWrites.startRecording();
-            requireEqual(compare());
+            requireEqual(compare(newLibraryFollower().compare()));
             sourceServers.requireSameSlots();
             sourceServers.requireUpToDate();
         }
@@ -133,11 +140,12 @@ final class ServerImport implements AutoCloseable {
             return;
         }
         keyImport.load(concat(snapshots), destination::trackKey);
+        LibraryFollower libraries = newLibraryFollower();
         List<Follower> followers = new ArrayList<>();
         for (int i = 0; i < links.size(); i++) {
             links.get(i).dropSnapshot();
-            followers.add(
-                    new Follower(links.get(i), snapshots.get(i).streamDatabase(), destination, links.size() == 1));
+            followers.add(new Follower(
+                    links.get(i), snapshots.get(i).streamDatabase(), destination, libraries, links.size() == 1));
         }
         CutOver cutOver = new CutOver(followers, startNanos, output.progress(), output::printLine);
         // With a condition that is always true, this returns as soon as the cluster has caught up.
@@ -150,9 +158,11 @@ final class ServerImport implements AutoCloseable {
         cutOver.followUntil(() -> true);
         long cutOverStartNanos = System.nanoTime();
         cutOver.finish(writeStop, failoverCheck);
+        // The libraries are compared before the clients move, because those may load new versions at once.
+        LibraryFollower.Result comparedLibraries = libraries.compare();
         clientWrites.startRecording();
         output.cutOver(cutOver.changes(), cutOverStartNanos, destination.skipped());
-        Comparison.Result result = compare();
+        Comparison.Result result = compare(comparedLibraries);
         failoverCheck.requireNoFailover();
         long lateWrites = cutOver.lateWrites();
         if (lateWrites > 0) {
@@ -183,8 +193,13 @@ final class ServerImport implements AutoCloseable {
         return links.stream().map(ReplicationLink::snapshot).toList();
     }
 
-    private Comparison.Result compare() throws CommandFailed, InterruptedException {
-        Comparison.Result result = new Comparison(destination, clientWrites, output.progress()).run(sourceServers);
+    private LibraryFollower newLibraryFollower() {
+        return new LibraryFollower(sourceServers, destination, keyImport.libraries(), settings.replaces());
+    }
+
+    private Comparison.Result compare(LibraryFollower.Result libraries) throws CommandFailed, InterruptedException {
+        Comparison.Result result =
+                new Comparison(destination, clientWrites, output.progress()).run(sourceServers, libraries);
         output.printComparison(result);
         return result;
     }

@@ -3,17 +3,21 @@ package io.murmur.backup.migrate;
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -29,13 +33,15 @@ final class Survey {
     /// @param expired the number of keys whose expiry time has passed
     /// @param unfit the data that the cluster cannot store
     /// @param different the data that can be imported, but will not work as it did in Redis
-    /// @param existing the fitting keys that the cluster already has, as at most one finding
+    /// @param existing the fitting keys that the cluster already has, and the libraries that it has with other code
+    /// @param libraries the names of the libraries of functions that fit
     record Report(
             SortedMap<String, Long> fitting,
             long expired,
             List<Findings.Finding> unfit,
             List<Findings.Finding> different,
-            List<Findings.Finding> existing) {
+            List<Findings.Finding> existing,
+            List<String> libraries) {
 
         long fittingKeys() {
             return fitting.values().stream().mapToLong(Long::longValue).sum();
@@ -49,6 +55,7 @@ final class Survey {
     private final Map<String, Long> fitting = new TreeMap<>();
     private final Findings existing = new Findings();
     private final List<Key> pendingLookups = new ArrayList<>();
+    private final Set<Value> librarySources = new LinkedHashSet<>();
     private long entryCount;
 
     Survey(TargetCluster cluster, TargetSession session, FitReport fitReport)
@@ -74,6 +81,7 @@ final class Survey {
             case RdbEntry.ModuleRecord(var module) ->
                 fitReport.addDifferent(
                         "a module whose settings and search indexes, if it has any, are left out", module);
+            case RdbEntry.Library(var source) -> librarySources.add(source);
             case RdbEntry.Stored(var key) -> add(key);
         }
     }
@@ -103,13 +111,21 @@ final class Survey {
         return entryCount;
     }
 
-    Report report() throws CommandFailed, InterruptedException {
+    /// Returns the sources of the libraries of functions that were added.
+    Set<Value> librarySources() {
+        return librarySources;
+    }
+
+    Report report(LibraryLoader.Plan libraries) throws CommandFailed, InterruptedException {
+        libraries.unfit().forEach(library -> fitReport.addUnfit(library.reason(), library.name()));
+        libraries.existing().forEach(library -> existing.add(library.reason(), library.name()));
         lookUpPendingKeys();
         return new Report(
                 new TreeMap<>(fitting),
                 fitReport.expiredCount(),
                 fitReport.unfit().all(),
                 fitReport.different().all(),
-                existing.all());
+                existing.all(),
+                List.copyOf(libraries.fitting().keySet()));
     }
 }

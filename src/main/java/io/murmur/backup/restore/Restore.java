@@ -1,16 +1,19 @@
 package io.murmur.backup.restore;
 
 import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.fit.Findings;
 import io.murmur.backup.fit.Fit;
 import io.murmur.backup.fit.FitReport;
 import io.murmur.backup.load.ExistingKeys;
 import io.murmur.backup.load.KeyLoader;
 import io.murmur.backup.load.KeyNames;
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.LoadResult;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
@@ -21,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Restores a backup into a running cluster. `murmur restore` calls this class.
 ///
-/// All checks come before the first write. The restore then writes the token counters, fences, scripts, keys and
-/// users, in that order. A *token counter* issues the fencing tokens of locks, and a *fence* is the highest token
-/// that a key has seen.
+/// All checks come before the first write. The restore then writes the token counters, fences, scripts, libraries of
+/// functions, keys and users, in that order. A *token counter* issues the fencing tokens of locks, and a *fence* is the
+/// highest token that a key has seen.
 ///
 /// - Counters precede fences, because a restored fence could otherwise reject the token of a lock's new holder.
 /// - Fences precede keys, so that no key is ever unprotected.
@@ -60,7 +63,8 @@ public record Restore(
                 // The missing namespaces with keys have already failed the restore, so only empty ones are printed.
                 MissingNamespaces.printIfMissing(selectedKeys.namespaces(), selection, cluster, out);
             }
-            List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey);
+            LibraryLoader.Plan libraries = planLibraries(session, selection.isFull() ? state.libraries() : List.of());
+            List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey, libraries);
             UserRestore userRestore = planUsers(session, isSameCluster);
             boolean needsTokens = selection.isFull()
                     || sources.stream()
@@ -72,7 +76,7 @@ public record Restore(
                 out.println("This was a dry run; nothing was written.");
             } else {
                 tokenRestore.apply(isSameCluster, cluster, session, out);
-                write(session, scripts, survey, userRestore);
+                write(session, scripts, libraries, survey, userRestore);
             }
         }
     }
@@ -155,16 +159,36 @@ public record Restore(
         return survey;
     }
 
-    /// Returns the scripts to restore. Fails the restore if any script or key does not fit, unless the user gave
-    /// `--skip-unfit`.
-    private List<String> scriptsThatFit(List<String> scripts, Survey survey) throws CommandFailed {
+    /// Checks the libraries of functions, and prints what the restore would do with them.
+    private LibraryLoader.Plan planLibraries(TargetSession session, List<Value> sources)
+            throws CommandFailed, InterruptedException {
+        LibraryLoader.Plan plan = new LibraryLoader(cluster, session).plan(sources, _ -> settings.replaces());
+        if (!sources.isEmpty()) {
+            out.println("Libraries of functions to restore: " + plan.toLoad().size() + " of " + sources.size() + ".");
+        }
+        printOmitted("These libraries do not fit:", plan.unfit());
+        printOmitted("These libraries stay unchanged; --replace overwrites them:", plan.existing());
+        return plan;
+    }
+
+    private void printOmitted(String heading, List<LibraryLoader.Omitted> libraries) {
+        Findings findings = new Findings();
+        libraries.forEach(library -> findings.add(library.reason(), library.name()));
+        Findings.print(heading, findings.all(), out::println);
+    }
+
+    /// Returns the scripts to restore. Fails the restore if any script, library or key does not fit, unless the user
+    /// gave `--skip-unfit`.
+    private List<String> scriptsThatFit(List<String> scripts, Survey survey, LibraryLoader.Plan libraries)
+            throws CommandFailed {
         boolean scriptsFit =
                 scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
         if (!scriptsFit) {
             out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
                     + "; scripts need a raft or paxos namespace.");
         }
-        if ((!scriptsFit || survey.unfitCount() > 0) && !settings.fit().skipsUnfit()) {
+        if ((!scriptsFit || survey.unfitCount() > 0 || !libraries.unfit().isEmpty())
+                && !settings.fit().skipsUnfit()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "a part of the backup does not fit into this cluster; nothing was restored. Add --skip-unfit"
@@ -177,7 +201,12 @@ public record Restore(
         return scriptsFit ? scripts : List.of();
     }
 
-    private void write(TargetSession session, List<String> scripts, Survey survey, @Nullable UserRestore userRestore)
+    private void write(
+            TargetSession session,
+            List<String> scripts,
+            LibraryLoader.Plan libraries,
+            Survey survey,
+            @Nullable UserRestore userRestore)
             throws IOException, CommandFailed, InterruptedException {
         LoadResult fenceResult = loadFences(survey);
         for (String script : scripts) {
@@ -185,6 +214,10 @@ public record Restore(
         }
         if (!scripts.isEmpty()) {
             out.println("Restored " + KeyNames.count(scripts.size(), "script") + ".");
+        }
+        new LibraryLoader(cluster, session).load(libraries);
+        if (!libraries.toLoad().isEmpty()) {
+            out.println("Restored " + LibraryLoader.count(libraries.toLoad().size()) + ".");
         }
         out.flush();
         LoadResult result = loadKeys(survey);

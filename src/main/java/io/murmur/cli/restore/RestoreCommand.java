@@ -41,7 +41,7 @@ import picocli.CommandLine.Spec;
         name = "restore",
         mixinStandardHelpOptions = true,
         description = {
-            "Loads an online backup into a running cluster: all keys, fences and scripts, or only some keys.",
+            "Loads an online backup into a running cluster: all keys, fences, scripts and functions, or some keys.",
             "Users are restored into another cluster, or with --users.",
             "It checks the backup and the cluster before it writes, and overwrites nothing without --replace."
         })

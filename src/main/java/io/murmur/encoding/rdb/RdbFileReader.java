@@ -166,11 +166,11 @@ public final class RdbFileReader {
         }
     }
 
-    /// Reads a function library. Its name is taken from the first line, which looks like `#!lua name=mine`.
     private RdbEntry readFunctionLibrary() {
-        byte[] code = in.text(NAME_BYTES_MAX);
-        String firstLine = code == null ? "" : new String(code, StandardCharsets.UTF_8).split("\n", 2)[0];
-        return RdbEntry.Foreign.library(firstLine.replaceFirst("^.*?name=", "").strip());
+        byte[] source = in.text(payloadBytesMax);
+        return source == null
+                ? new RdbEntry.Foreign("", "a library of functions that is too large")
+                : new RdbEntry.Library(Value.ofOwned(source));
     }
 
     /// Skips the data of a module. Returns the name of the module's type, which is encoded in the upper 54 bits of

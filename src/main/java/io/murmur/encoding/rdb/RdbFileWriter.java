@@ -58,6 +58,13 @@ public final class RdbFileWriter {
         put(payload, 1, payload.length - 1 - DumpWriter.FOOTER_BYTES);
     }
 
+    /// Adds a library of functions, which needs Redis 7.0.
+    public void addLibrary(Value source) {
+        version = Math.max(version, REDIS_7_0);
+        DumpWriter.writeText(source, scratch.reset().u8(RdbOpcode.FUNCTIONS));
+        put(scratch.buffer(), 0, scratch.size());
+    }
+
     private static int minVersionFor(int type) {
         if (type <= RdbType.STREAM) {
             return DumpWriter.VERSION;
@@ -84,7 +91,7 @@ public final class RdbFileWriter {
         bodyChecksum = mark.bodyChecksum();
     }
 
-    /// Returns the format version that the keys added so far need: 9 for Redis 5, 10 for 7.0, 11 for 7.2 or 12 for
+    /// Returns the format version that the entries added so far need: 9 for Redis 5, 10 for 7.0, 11 for 7.2 or 12 for
     /// 7.4.
     public int version() {
         return version;

@@ -181,8 +181,8 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("contains files that are not backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 3\nwho knows");
-        assertFails("has backup format 3", this::open);
+        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 4\nwho knows");
+        assertFails("has backup format 4", this::open);
     }
 
     @Test

@@ -5,6 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.ReadThrottle;
+import io.murmur.backup.load.LibraryLoader;
+import io.murmur.backup.load.ProgressLine;
+import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.migrate.source.SourceKeys;
@@ -13,6 +18,7 @@ import io.murmur.backup.migrate.source.SourceUrl;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.Pause;
@@ -23,6 +29,7 @@ import java.io.EOFException;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.net.URI;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -90,6 +97,9 @@ final class ImportCommandTest {
         SELECT 0\
         """;
 
+    /// An expression that Murmur cannot compile, because `goto` is a keyword in its Lua.
+    private static final String ONLY_IN_REDIS = "({goto = 1}).goto";
+
     private TargetNode node;
     private RedisConnection murmur;
     private Path folder;
@@ -118,7 +128,7 @@ final class ImportCommandTest {
         redis = connect(server.port());
         url = "redis://127.0.0.1:" + server.port();
         send(redis, "CONFIG SET repl-diskless-sync-delay 0\n" + ALL_TYPES);
-        send(murmur, "FLUSHALL");
+        send(murmur, "FLUSHALL\nFUNCTION FLUSH");
     }
 
     @AfterEach
@@ -146,6 +156,19 @@ final class ImportCommandTest {
         for (String line : lines.lines().toList()) {
             assertEquals(redis.call(line.split(" ", -1)), murmur.call(line.split(" ", -1)), line);
         }
+    }
+
+    /// Loads a library with one function, which returns `result`.
+    private static void load(RedisConnection to, String library, String function, Object result) throws IOException {
+        String source = "#!lua name=%s\nredis.register_function('%s', function() return %s end)"
+                .formatted(library, function, result);
+        assertEquals(Reply.bulk(library), to.call("FUNCTION", "LOAD", "REPLACE", source));
+    }
+
+    private void assertSameLibraries(RedisConnection other) throws IOException {
+        assertEquals(
+                LibraryLoader.sourcesIn(other.call("FUNCTION", "LIST", "WITHCODE")),
+                LibraryLoader.sourcesIn(murmur.call("FUNCTION", "LIST", "WITHCODE")));
     }
 
     private void assertNothingWasWritten() throws IOException {
@@ -216,8 +239,116 @@ final class ImportCommandTest {
     }
 
     @Test
+    void importsAndExportsFunctions() throws IOException {
+        load(redis, "a", "f", 1);
+        load(redis, "b", "g", "'" + "\u00e9".repeat(200) + "'");
+        murmurImport().run(saved(), "--dry-run").assertEnds(0, "and 2 libraries of functions");
+        assertEquals(List.of(), Resp.elements(murmur.call("FUNCTION", "LIST")));
+        murmurImport().run(saved()).assertEnds(0, "Loaded 2 libraries");
+        assertSameReplies("FCALL f 0\nFCALL g 0");
+
+        // The functions swap their libraries, which cannot be loaded one by one.
+        send(redis, "FUNCTION FLUSH\nFLUSHALL");
+        load(redis, "a", "g", 3);
+        load(redis, "b", "f", 4);
+        murmurImport().run(saved()).assertEnds(1, "2 x a library of functions that the cluster has with other code");
+        murmurImport().run(saved(), "--keep-existing").assertEnds(0);
+        assertEquals(Reply.number(1), murmur.call("FCALL", "f", "0"));
+        murmurImport().run(saved(), "--replace").assertEnds(0, "Loaded 2 libraries");
+        assertSameLibraries(redis);
+
+        send(murmur, "FLUSHALL");
+        Path other = Files.createDirectory(folder.resolve("exported"));
+        assertTrue(export(0, other.resolve("dump.rdb")).contains("2 libraries of functions. It needs Redis 7.0"));
+        try (RealRedis second = new RealRedis(other);
+                RedisConnection copy = connect(second.port())) {
+            assertSameLibraries(copy);
+            assertEquals(Reply.number(4), copy.call("FCALL", "f", "0"));
+        }
+    }
+
+    @Test
+    void followsFunctionsAndKeepsThoseOfTheCluster() throws IOException {
+        load(murmur, "own", "mine", 0);
+        load(redis, "flushed", "f", 1);
+        murmurImport()
+                .at("has caught up", () -> {
+                    load(redis, "restored", "g", 2);
+                    byte[] payload = ((Reply.Bulk) redis.call("FUNCTION", "DUMP")).bytes();
+                    send(redis, "FUNCTION FLUSH");
+                    redis.sendPipeline(List.of(Resp.request("FUNCTION", "RESTORE", payload)), _ -> {});
+                    send(redis, "FUNCTION DELETE flushed");
+                    load(redis, "new", "f", "redis.call('incr', 'number')");
+                    send(redis, "FCALL f 0");
+                })
+                .run(url, "--cut-over", "--stop-writes")
+                .assertEnds(0, "Loaded 1 library", "2 libraries of functions with equal code");
+        assertEquals(Reply.number(14), murmur.call("FCALL", "f", "0"));
+        send(murmur, "FUNCTION DELETE own");
+        assertSameLibraries(redis);
+    }
+
+    @Test
+    void followsALibraryThatStopsFittingOnlyOnRequest() throws IOException {
+        for (boolean skips : List.of(false, true)) {
+            send(murmur, "FLUSHALL");
+            load(redis, "a", "f", 1);
+            murmurImport()
+                    .at("has caught up", () -> load(redis, "a", "f", ONLY_IN_REDIS))
+                    .run(url, "--cut-over", skips ? "--skip-unfit" : "--all-names")
+                    .assertEnds(skips ? 0 : 1, "a library of functions that Murmur cannot load: ERR Error compiling");
+        }
+        assertEquals(List.of(), Resp.elements(murmur.call("FUNCTION", "LIST")));
+    }
+
+    @Test
+    void noticesFunctionsThatChangeTooLate() throws IOException {
+        load(redis, "a", "f", 1);
+        murmurImport()
+                .at("Point the clients", () -> load(redis, "a", "f", 2))
+                .run(url, "--cut-over")
+                .assertEnds(1, "has accepted 1 write after the cut-over");
+        murmurImport()
+                .at("Loaded 1 library", () -> load(redis, "a", "f", 3))
+                .run(url, "--scan", "--replace")
+                .assertEnds(1, "1 x a library of functions with other code");
+    }
+
+    @Test
+    void needsToListFunctionsOnlyIfTheyChange() throws IOException {
+        send(redis, "ACL SETUSER reader on >p ~* +@all -function");
+        load(redis, "a", "f", 1);
+        String address = url.replace("//", "//reader:p@");
+        murmurImport().run(address, "--scan").assertEnds(0, "has functions, they are left out: NOPERM");
+        murmurImport().run(address, "--cut-over", "--replace").assertEnds(0, "1 library of functions with equal code");
+        murmurImport()
+                .at("has caught up", () -> load(redis, "a", "f", 2))
+                .run(address, "--cut-over", "--replace")
+                .assertEnds(1, "allow its user +function|list");
+    }
+
+    /// The proxy makes the node reply as one of an earlier release does, or as one whose cluster has such a member.
+    @ParameterizedTest
+    @CsvSource({"KV.BACKUP NOSUCH", "NOSUCH", "SWAPDB 0 1"})
+    void worksWithAClusterThatHasNoFunctionsYet(String substitute) throws Exception {
+        try (RewritingProxy proxy =
+                new RewritingProxy(node.plainPort(), line -> line.contains("FUNCTION") ? substitute : line)) {
+            TargetCluster cluster = node.cluster(URI.create(proxy.url()).getPort());
+            try (ClusterReader reader = new ClusterReader(
+                            cluster,
+                            new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
+                    TargetSession session = cluster.session()) {
+                assertEquals(List.of(), reader.libraries());
+                LibraryLoader.Plan plan =
+                        new LibraryLoader(cluster, session).plan(List.of(Value.of("#!lua name=a")), _ -> true);
+                assertTrue(plan.unfit().getFirst().reason().contains("not all nodes support"));
+            }
+        }
+    }
+
+    @Test
     void reportsIncompatibleDataBeforeWriting() throws IOException {
-        redis.call("FUNCTION", "LOAD", "#!lua name=mine\nredis.register_function('f', function() return 1 end)");
+        load(redis, "mine", "f", ONLY_IN_REDIS);
         send(redis, "SET active:text 1\nRPUSH active:list a\nSETRANGE paxos:large 3000000 x");
         send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
         Path file = saved();

@@ -13,6 +13,7 @@ import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.restore.TokenRestore;
 import io.murmur.cli.backup.ArchiveOptions;
+import io.murmur.cli.backup.BackupCommand;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
@@ -422,5 +423,61 @@ final class RestoreCommandTest {
                 text("unused:key", "a"),
                 key(Key.inDatabase(1, Value.of("used").bytes()), FAR, new Content.Text(Value.EMPTY)));
         assertSays("Restored 1 key", restore(ExitCode.OK, "--database", "1"));
+    }
+
+    @Test
+    void restoresFunctionsAndOverwritesThemOnlyOnRequest() throws Exception {
+        String source = "#!lua name=%s\nredis.register_function('%s', function() return %d end)";
+        session.sendOrThrow(0, "FUNCTION", "LOAD", source.formatted("a", "f", 1));
+        session.sendOrThrow(0, "FUNCTION", "LOAD", source.formatted("b", "g", 2));
+        session.sendOrThrow(0, "SET", "beside-functions", "value");
+        // These are the rules that the manual names for backups.
+        session.sendOrThrow(
+                0,
+                "ACL",
+                "SETUSER",
+                "copier",
+                "on",
+                ">secret",
+                "allkeys",
+                "+@admin",
+                "+info",
+                "+cluster|info",
+                "+kv.topology");
+        StringWriter errors = new StringWriter();
+        int exitCode = BackupCommand.create(Map.of("MURMUR_PASSWORD", "secret"), false)
+                .setOut(new PrintWriter(errors))
+                .setErr(new PrintWriter(errors))
+                .execute("create", directory.toString(), "--address", node.address(), "--user", "copier");
+        assertEquals(0, exitCode, errors::toString);
+        assertTrue(Files.readString(directory.resolve("murmur-backups")).contains("format 3"));
+        session.sendOrThrow(0, "ACL", "DELUSER", "copier");
+
+        session.sendOrThrow(0, "FUNCTION", "FLUSH");
+        session.sendOrThrow(0, "FUNCTION", "LOAD", source.formatted("other", "g", 3));
+        assertTrue(restore(1).contains("1 x a library of functions that Murmur cannot load"));
+        restore(0, "--dry-run", "--skip-unfit");
+        restore(0, "--key", "beside-functions");
+        assertEquals(1, Resp.elements(session.send(0, "FUNCTION", "LIST")).size());
+        assertTrue(restore(0, "--skip-unfit").contains("Restored 1 library of functions."));
+        assertEquals(Reply.number(1), session.send(0, "FCALL", "f", 0));
+
+        session.sendOrThrow(0, "FUNCTION", "DELETE", "other");
+        session.sendOrThrow(0, "FUNCTION", "LOAD", "REPLACE", source.formatted("a", "f", 4));
+        assertTrue(restore(0).contains("These libraries stay unchanged"));
+        assertEquals(Reply.number(4), session.send(0, "FCALL", "f", 0));
+        assertEquals(Reply.number(2), session.send(0, "FCALL", "g", 0));
+        restore(0, "--replace");
+        assertEquals(Reply.number(1), session.send(0, "FCALL", "f", 0));
+
+        // A later backup that has only fences must not lower the format.
+        session.sendOrThrow(0, "FUNCTION", "FLUSH");
+        session.sendOrThrow(0, "KV.FENCE", 1, "GET", "beside-functions");
+        assertEquals(
+                0,
+                BackupCommand.create(Map.of(), false)
+                        .setOut(new PrintWriter(errors))
+                        .execute("create", directory.toString(), "--address", node.address()));
+        assertTrue(Files.readString(directory.resolve("murmur-backups")).contains("format 3"));
     }
 }

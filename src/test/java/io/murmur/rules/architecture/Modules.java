@@ -154,6 +154,7 @@ final class Modules {
                 "encoding",
                 "resp",
                 "engine",
+                "script",
                 "cluster.namespace",
                 "consensus",
                 "access",

@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 /// A write command from the replication stream of Redis.
 ///
 /// @param name the name of the command, in upper case
-/// @param keys the keys that the command reads or writes; empty for `FLUSHDB` and `FLUSHALL`
+/// @param keys the keys that the command reads or writes; empty for `FLUSHDB`, `FLUSHALL` and `FUNCTION`
 /// @param isSupported whether Murmur supports the command
 record Change(String name, int database, Request request, List<Key> keys, boolean isSupported) {
 

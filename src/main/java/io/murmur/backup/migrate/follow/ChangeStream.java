@@ -38,7 +38,7 @@ final class ChangeStream {
     }
 
     /// Reads the next command. Returns null if the command changes nothing that is imported. The changes for
-    /// `FLUSHDB` and `FLUSHALL` have no keys.
+    /// `FLUSHDB`, `FLUSHALL` and `FUNCTION` have no keys.
     @Nullable
     Change next() throws CommandFailed, InterruptedException {
         Request request = link.next();
@@ -48,7 +48,7 @@ final class ChangeStream {
             // PFCOUNT is a read. Redis replicates it only to refresh the count that is cached in the value.
             case "PFCOUNT" -> {}
             case "SELECT" -> database = (int) request.number(1);
-            case "FLUSHDB", "FLUSHALL" -> {
+            case "FLUSHDB", "FLUSHALL", "FUNCTION" -> {
                 return new Change(name, database, request, List.of(), true);
             }
             // Redis Cluster sends these commands when it moves a slot to another server.

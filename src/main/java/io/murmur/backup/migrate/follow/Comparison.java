@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Compares the values and expiry times of all keys in Redis with those in the cluster, as the last step of an import
@@ -53,6 +54,7 @@ public final class Comparison {
     /// @param onlyInCluster the number of keys that Redis lacks, if the cluster had keys before the import. If the
     ///     cluster was empty, such keys count as differences.
     /// @param isCertain false if some of the differences may also be writes of clients
+    /// @param equalLibraries the number of libraries of functions with the same code
     public record Result(
             long equal,
             long equalInLength,
@@ -60,7 +62,8 @@ public final class Comparison {
             long evicted,
             long onlyInCluster,
             List<Findings.Finding> differences,
-            boolean isCertain) {}
+            boolean isCertain,
+            long equalLibraries) {}
 
     private final Destination destination;
     private final ClientWrites clientWrites;
@@ -83,7 +86,9 @@ public final class Comparison {
         this.progress = progress;
     }
 
-    public Result run(SourceServers servers) throws CommandFailed, InterruptedException {
+    /// Compares the keys. The result includes that of the libraries.
+    public Result run(SourceServers servers, LibraryFollower.Result libraries)
+            throws CommandFailed, InterruptedException {
         for (SourceServer server : servers.all()) {
             SourceKeys source = new SourceKeys(server);
             expiryToleranceMillis = source.hasExactExpiry() ? 0 : EXPIRY_TOLERANCE_MILLIS;
@@ -98,8 +103,10 @@ public final class Comparison {
                 changedSince,
                 evicted,
                 onlyInCluster,
-                differences.all(),
-                clientWrites.isComplete());
+                Stream.concat(libraries.differences().stream(), differences.all().stream())
+                        .toList(),
+                clientWrites.isComplete(),
+                libraries.equal());
     }
 
     private void add(RdbEntry entry) throws CommandFailed, InterruptedException {

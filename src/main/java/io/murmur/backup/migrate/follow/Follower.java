@@ -48,21 +48,29 @@ public final class Follower {
     private final ChangeStream stream;
     private final SourceKeys source;
     private final Destination destination;
+    private final LibraryFollower libraries;
     private final boolean isOnlySource;
     private final SequencedSet<Key> staleKeySet = new LinkedHashSet<>();
     private final Map<Key, SourceKeys.Offsets> copyOffsets = new HashMap<>();
     private final Map<TargetNamespace, List<Replay>> pendingReplays = new LinkedHashMap<>();
+    private boolean haveLibrariesChanged;
     private long changeCount;
     private long clientWriteCount;
 
     /// @param database the database that is selected at the start of the stream
     /// @param isOnlySource whether this is the only server whose keys are imported
-    public Follower(ReplicationLink link, int database, Destination destination, boolean isOnlySource)
+    public Follower(
+            ReplicationLink link,
+            int database,
+            Destination destination,
+            LibraryFollower libraries,
+            boolean isOnlySource)
             throws CommandFailed, InterruptedException, IOException {
         this.link = link;
         this.stream = new ChangeStream(link, database, Users.readCommands(), destination);
         this.source = new SourceKeys(link.server());
         this.destination = destination;
+        this.libraries = libraries;
         this.isOnlySource = isOnlySource;
     }
 
@@ -78,6 +86,10 @@ public final class Follower {
             }
         }
         replayBatch();
+        if (haveLibrariesChanged) {
+            haveLibrariesChanged = false;
+            libraries.copy();
+        }
         boolean hasWorked = link.position() > startOffset || !staleKeySet.isEmpty();
         // Postpone copying while the follower is far behind. The offsets of each copy must be kept until the stream
         // reaches them.
@@ -98,7 +110,10 @@ public final class Follower {
     private void handle(Change change) throws CommandFailed, InterruptedException {
         changeCount++;
         clientWriteCount += change.mayBeCausedByExpiry() ? 0 : 1;
-        if (change.keys().isEmpty()) {
+        if (change.name().equals("FUNCTION")) {
+            haveLibrariesChanged = true;
+            return;
+        } else if (change.keys().isEmpty()) {
             replayFlush(change);
             return;
         }

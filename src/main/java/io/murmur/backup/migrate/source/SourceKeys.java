@@ -1,5 +1,6 @@
 package io.murmur.backup.migrate.source;
 
+import io.murmur.backup.load.LibraryLoader;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.encoding.rdb.RdbEntry.Foreign;
@@ -57,9 +58,8 @@ public final class SourceKeys implements KeySource {
 
     @Override
     public void forEach(Sink sink) throws CommandFailed, InterruptedException {
-        // Function libraries cannot be imported, so they are reported as foreign data.
-        for (Reply library : Resp.elements(server.call("FUNCTION", "LIST"))) {
-            sink.accept(Foreign.library(Resp.text(Resp.field(library, "library_name"))));
+        for (Value source : LibraryLoader.sourcesIn(server.listLibraries()).values()) {
+            sink.accept(new RdbEntry.Library(source));
         }
         for (int database : Databases.find(server)) {
             String cursor = "0";

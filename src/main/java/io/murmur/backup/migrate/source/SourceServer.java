@@ -180,6 +180,12 @@ public final class SourceServer implements AutoCloseable {
         }
     }
 
+    /// Lists the libraries of functions with their code. The reply is an error if the server has no such command, or
+    /// if the user lacks its permission.
+    public Reply listLibraries() throws CommandFailed, InterruptedException {
+        return call("FUNCTION", "LIST", "WITHCODE");
+    }
+
     /// Returns a field of `INFO replication`, or an empty string if the server does not report it.
     String replicationField(String name) throws CommandFailed, InterruptedException {
         return Resp.text(callOrThrow("INFO", "replication"))

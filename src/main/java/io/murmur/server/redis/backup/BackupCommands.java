@@ -22,6 +22,7 @@ import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
@@ -66,6 +67,7 @@ public final class BackupCommands {
                 .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
                 .serve("KV.BACKUP SCRIPTS", requireAllKeys(this::scripts))
+                .serveExclusively("KV.BACKUP FUNCTIONS", requireAllKeys(call -> functions(call, registry)))
                 .serve("KV.BACKUP DONE", requireAllKeys(call -> {
                     onBackupComplete.run();
                     call.answer(Replies.OK);
@@ -278,5 +280,13 @@ public final class BackupCommands {
     private void scripts(Call call) {
         var command = new GroupOperation.Command(Request.of(ListingCommands.LOADED_SCRIPTS));
         call.await(queries().send(group(call.request().text(2)), 0, command), call::answer);
+    }
+
+    /// Handles `FUNCTIONS`, which is `FUNCTION LIST WITHCODE` for a user that has only the permissions of a backup.
+    private static void functions(Call call, CommandRegistry registry) {
+        Request list = Request.of("FUNCTION", "LIST", "WITHCODE");
+        registry.uncheckedEntryOf(list, call.session())
+                .handler()
+                .handle(new InnerCall(call, list, list, (reply, _) -> reply));
     }
 }

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests `MONITOR` on one node.
 final class MonitorCommandTest {
 
-    /// One command per line. A `~` is a space within an argument.
+    /// One command per line. Within an argument, `~` is a space and `^` a line feed.
     private static final String COMMANDS = """
         SET k a"b\\c\t\r\007\b\0é
         GET k
@@ -51,6 +51,8 @@ final class MonitorCommandTest {
         get
         EXEC
         EVAL redis.call('set',KEYS[1],1.5)~redis.pcall('get')~return~redis.call('get',KEYS[1]) 1 k
+        FUNCTION LOAD #!lua~name=a^redis.register_function('f',function(keys)~redis.call('del',keys[1])~end)
+        FCALL f 1 k
         PUBLISH channel message
         RESET
         QUIT
@@ -74,7 +76,7 @@ final class MonitorCommandTest {
     private static String send(RawClient to, String line) throws IOException {
         String[] words = line.split(" ", -1);
         for (int i = 0; i < words.length; i++) {
-            words[i] = words[i].replace('~', ' ');
+            words[i] = words[i].replace('~', ' ').replace('^', '\n');
         }
         return to.ask(words);
     }
