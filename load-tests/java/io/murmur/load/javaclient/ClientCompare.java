@@ -6,6 +6,7 @@ import io.murmur.load.drill.Findings;
 import io.murmur.load.scene.Enclosure;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -131,10 +132,11 @@ public final class ClientCompare implements Callable<Integer> {
         }
     }
 
+    /// A turn of a pipeline is longer than the others, so it needs fewer to warm up.
     private void comparePipelines(Cluster cluster, Throughput.Plan plan) {
         try (Driver.Murmur murmur = new Driver.Murmur(cluster.addresses(), 0);
-                Driver.Lettuce lettuce = new Driver.Lettuce(cluster.addresses())) {
-            new PipelineRates(murmur, lettuce, findings).measure(plan.rounds());
+                Driver.Lettuce lettuce = new Driver.Lettuce(cluster.addresses(), Duration.ofMinutes(1))) {
+            new PipelineRates(murmur, lettuce, findings).measure(plan.warmUps() / 3, plan.rounds());
         }
     }
 }

@@ -101,9 +101,13 @@ sealed interface Driver extends AutoCloseable {
         private final RedisAdvancedClusterAsyncCommands<String, String> async;
 
         Lettuce(List<InetSocketAddress> seeds) {
+            this(seeds, Duration.ofSeconds(6));
+        }
+
+        Lettuce(List<InetSocketAddress> seeds, Duration timeout) {
             client = RedisClusterClient.create(seeds.stream()
                     .map(seed -> RedisURI.Builder.redis(seed.getHostString(), seed.getPort())
-                            .withTimeout(Duration.ofSeconds(6))
+                            .withTimeout(timeout)
                             .build())
                     .toList());
             client.setOptions(ClusterClientOptions.builder()

@@ -4,6 +4,7 @@ import io.lettuce.core.cluster.api.StatefulRedisClusterConnection;
 import io.murmur.client.AsyncCommands;
 import io.murmur.client.reply.Reply;
 import io.murmur.load.drill.Findings;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -11,18 +12,18 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Measures pipelines of `RPUSH` in the default namespace. The variants take turns, and each turn fills new lists.
 final class PipelineRates {
 
     private static final int COMMANDS = 100_000;
     private static final int MANY_LISTS = 1_000;
-    private static final int WARM_UPS = 2;
     private static final double RATIO_MIN = 0.8;
     private static final String VALUE = "v".repeat(100);
 
-    /// The most commands without a reply. Without a limit, Lettuce's commands would time out in its own queue.
-    private static final int WINDOW = 10_000;
+    /// The most commands without a reply. It is the default `max-in-flight` of Murmur's client.
+    private static final int WINDOW = 4_096;
 
     private static final int COMMANDS_PER_FLUSH = 1_000;
 
@@ -47,16 +48,23 @@ final class PipelineRates {
         this.findings = findings;
     }
 
-    void measure(int rounds) {
+    void measure(int warmUps, int rounds) {
         Variant oneList = new Variant("Murmur, one list", name -> pushWithMurmur(name, 1));
         Variant manyLists = new Variant("Murmur, 1,000 lists", name -> pushWithMurmur(name, MANY_LISTS));
         Variant automatic = new Variant("Lettuce, one list", name -> pushWithLettuce(name, true));
         Variant manual = new Variant("Lettuce, one list, manual flush", name -> pushWithLettuce(name, false));
         List<Variant> variants = List.of(oneList, automatic, manyLists, manual);
         int turns = 0;
-        for (int round = -WARM_UPS; round < rounds; round++) {
+        for (int round = -warmUps; round < rounds; round++) {
             for (Variant variant : round % 2 == 0 ? variants : variants.reversed()) {
+                long cpuBefore = cpuNanos();
                 double rate = variant.turn().apply(Namespace.RAFT.key("list:" + turns++ + ":"));
+                System.err.printf(
+                        Locale.ROOT,
+                        "%s: %,.0f/s, %.1f us of CPU per command in the client and the nodes%n",
+                        variant.name(),
+                        rate,
+                        (cpuNanos() - cpuBefore) / 1e3 / COMMANDS);
                 if (round >= 0) {
                     variant.rates().add(rate);
                 }
@@ -65,6 +73,14 @@ final class PipelineRates {
         variants.forEach(this::report);
         requireRatio("Lettuce's faster way", oneList.median() / Math.max(automatic.median(), manual.median()));
         requireRatio("1,000 lists", oneList.median() / manyLists.median());
+    }
+
+    private static long cpuNanos() {
+        ProcessHandle self = ProcessHandle.current();
+        return Stream.concat(Stream.of(self), self.descendants())
+                .flatMap(process -> process.info().totalCpuDuration().stream())
+                .mapToLong(Duration::toNanos)
+                .sum();
     }
 
     private void report(Variant variant) {

@@ -21,12 +21,20 @@ final class BatchLimit {
     /// How much longer than the fastest batch a batch should take.
     private static final long WORK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
 
+    /// Below this time per command, a batch was more likely delayed by a busy machine or network than by its work.
+    private static final long SLOW_COMMAND_NANOS = TimeUnit.MICROSECONDS.toNanos(500);
+
+    /// The limit that such delays cannot lower.
+    private static final int QUICK_COMMANDS_MIN = 256;
+
     private static final int GROWTH_FACTOR = 4;
 
     private int commands = COMMANDS_FIRST;
 
     /// An estimate of the time that a batch needs without any work: the round trips and the sync.
     private long fastestNanos = Long.MAX_VALUE;
+
+    private boolean wasLate;
 
     int commands() {
         return commands;
@@ -35,7 +43,14 @@ final class BatchLimit {
     void recordReply(int size, long elapsedNanos, long replyBytes) {
         // The smallest batches measure the estimate anew, because the leader may have moved farther away.
         fastestNanos = size <= COMMANDS_MIN ? elapsedNanos : Math.min(fastestNanos, elapsedNanos);
-        long fittingTime = size * WORK_NANOS / Math.max(1, elapsedNanos - fastestNanos);
+        long workNanos = Math.max(1, elapsedNanos - fastestNanos);
+        boolean isLate = workNanos > WORK_NANOS;
+        // A single late batch only stops the growth, because a garbage collection or a slow sync can be its cause.
+        long fittingTime = isLate && !wasLate ? commands : size * WORK_NANOS / workNanos;
+        if (workNanos < size * SLOW_COMMAND_NANOS) {
+            fittingTime = Math.max(fittingTime, QUICK_COMMANDS_MIN);
+        }
+        wasLate = isLate;
         long fittingBytes = size * BYTES_MAX / Math.max(1, replyBytes);
         // A batch that was far from full says little about a larger one.
         long grown = Math.max(commands, (long) GROWTH_FACTOR * size);

@@ -88,7 +88,8 @@ final class ModelPipeline {
             outcomes.add(outcome);
             ledger.require(outcomes.size() == 1, () -> tag + " has ended twice");
             ledger.require(
-                    !mustSucceed || ModelClient.isServed(outcome),
+                    // Without sequence numbers, an error after a lost attempt leaves the outcome unknown.
+                    !mustSucceed || ModelClient.isServed(outcome) || (!cluster.hasSequences && isBlocked(outcome)),
                     () -> tag + " failed although a majority was reachable: " + outcome);
             ended(request, tag, outcome);
         });
@@ -96,8 +97,12 @@ final class ModelPipeline {
                 sabotage == Sabotage.SKIP_SEQUENCER ? call : call.inPipeline(sequencer), time.nanos());
     }
 
+    private static boolean isBlocked(Outcome outcome) {
+        return outcome.reason().contains("could still overtake");
+    }
+
     private void ended(Request request, String tag, Outcome outcome) {
-        if (outcome.reason().contains("could still overtake")) {
+        if (isBlocked(outcome)) {
             ledger.reached("refused behind an unknown outcome");
         }
         if (request.isRead()) {

@@ -67,10 +67,19 @@ final class PipelineTest {
     }
 
     @Test
+    void batchesOfQuickCommandsStayLargeOnABusyMachine() {
+        push("list", 5_000);
+        List.of(0, 0, 100, 100, 100).forEach(millis -> serveNext(millis, ONE));
+
+        assertEquals(256, serveNext(0, ONE));
+    }
+
+    @Test
     void batchesShrinkAfterSlowCommandsAndLargeReplies() {
         push("list", 5_000);
         serveNext(0, ONE);
 
+        assertEquals(128, serveNext(100, ONE));
         assertEquals(128, serveNext(100, ONE));
         assertEquals(32, serveNext(0, Reply.string(new byte[100_000])));
         assertEquals(10, serveNext(0, ONE));
