@@ -52,10 +52,9 @@ public enum ValueCondition {
     /// Returns whether the condition holds for a string and the operand in argument `index`. A missing key differs
     /// from every operand.
     boolean holds(Invocation call, StoredString string, int index) {
+        boolean comparesValue = this == IFEQ || this == IFNE;
         boolean isEqual = string.exists()
-                && (this == IFEQ || this == IFNE
-                        ? hasValue(string, call.request().bytesAt(index))
-                        : hasDigest(call, string, index));
+                && (comparesValue ? hasValue(string, call.request().bytesAt(index)) : hasDigest(call, string, index));
         return isEqual == (this == IFEQ || this == IFDEQ);
     }
 
