@@ -2,7 +2,7 @@ package io.murmur.client;
 
 /// Thrown when a call fails. The subclass indicates whether the call may have taken effect.
 public abstract sealed class MurmurException extends RuntimeException
-        permits NotExecutedException, OutcomeUnknownException, ScriptFailedException {
+        permits NotExecutedException, OutcomeUnknownException {
     private static final long serialVersionUID = 1;
 
     private final String errorCode;

@@ -6,13 +6,19 @@ import org.jspecify.annotations.Nullable;
 
 /// Thrown when a call may have taken effect, or may still take effect. Making the same call again could apply it
 /// twice, so use [#retry] instead.
-public final class OutcomeUnknownException extends MurmurException {
+///
+/// For compatibility, this includes [ScriptFailedException]. Catch that first if you run scripts.
+public sealed class OutcomeUnknownException extends MurmurException permits ScriptFailedException {
     private static final long serialVersionUID = 1;
 
     private final transient @Nullable Supplier<Reply> retry;
 
     OutcomeUnknownException(String operation, String reason, String errorCode, @Nullable Supplier<Reply> retry) {
-        super("the outcome of " + operation + " is unknown: " + reason, errorCode);
+        this("the outcome of " + operation + " is unknown: " + reason, errorCode, retry);
+    }
+
+    OutcomeUnknownException(String message, String errorCode, @Nullable Supplier<Reply> retry) {
+        super(message, errorCode);
         this.retry = retry;
     }
 

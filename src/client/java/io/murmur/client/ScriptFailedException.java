@@ -5,13 +5,16 @@ package io.murmur.client;
 /// The outcome is known: the script has run once, and the client does not run it again. As in Redis, it keeps the
 /// changes that it made before the error. A script that could not start, for example because of a syntax error, causes
 /// a [NotExecutedException] instead.
-public final class ScriptFailedException extends MurmurException {
+///
+/// Earlier releases threw an [OutcomeUnknownException] here. This class extends it, so that existing handlers still
+/// work, and still do not repeat a script that may have changed data.
+public final class ScriptFailedException extends OutcomeUnknownException {
     private static final long serialVersionUID = 1;
 
     private final String error;
 
     ScriptFailedException(String operation, String error, String errorCode) {
-        super(operation + " has failed: " + error, errorCode);
+        super(operation + " has failed: " + error, errorCode, null);
         this.error = error;
     }
 
