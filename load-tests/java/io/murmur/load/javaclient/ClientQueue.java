@@ -13,14 +13,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import picocli.CommandLine;
@@ -41,7 +40,8 @@ public final class ClientQueue implements Callable<Integer> {
 
     private static final int WORKERS = 2;
     private static final int JOBS_PER_ADD = 100;
-    private static final long WORKER_KILL_MILLIS = 6_000;
+    private static final long WORK_MILLIS = 6_000;
+    private static final long POLL_MILLIS = 50;
     private static final long DOWN_MILLIS = 2_000;
     private static final long CALM_MILLIS = 3_000;
     private static final long DRAIN_SECONDS_MAX = 100;
@@ -50,7 +50,7 @@ public final class ClientQueue implements Callable<Integer> {
     private final Findings findings = new Findings();
     private final List<Long> ids = new ArrayList<>();
     private volatile boolean isOver;
-    private int workerKills;
+    private final AtomicInteger workerKills = new AtomicInteger();
     private int nodeKills;
 
     @Option(names = "--jobs", description = "The number of jobs (default: ${DEFAULT-VALUE}).")
@@ -76,7 +76,7 @@ public final class ClientQueue implements Callable<Integer> {
         findings.say(Machine.description());
         try (Cluster cluster = new Cluster(false, options.program(), data, MurmurFleet.SHORT_LIVED)) {
             cluster.start();
-            drill(cluster, data.resolve("deliveries.txt"), addingSeconds + DRAIN_SECONDS_MAX);
+            drill(cluster, data, addingSeconds + DRAIN_SECONDS_MAX);
         } catch (IOException | MurmurException | CompletionException failed) {
             findings.fault(String.valueOf(failed.getMessage()));
         }
@@ -91,7 +91,7 @@ public final class ClientQueue implements Callable<Integer> {
         return jobs / rate;
     }
 
-    private void drill(Cluster cluster, Path lines, long secondsMax) throws IOException {
+    private void drill(Cluster cluster, Path data, long secondsMax) throws IOException {
         String url = cluster.addresses().stream()
                 .map(address -> address.getHostString() + ":" + address.getPort())
                 .collect(Collectors.joining(",", "murmur://", ""));
@@ -100,7 +100,8 @@ public final class ClientQueue implements Callable<Integer> {
                 OrderedPushes spread = new OrderedPushes(url, Namespace.SPREAD, 100)) {
             JobQueue<Integer> queue = QueueWorker.queueOf(db);
             long startNanos = System.nanoTime();
-            Threads workers = Threads.start(1, _ -> runWorkers(url, lines));
+            Threads workers = Threads.start(
+                    WORKERS, worker -> runWorkers(url, linesOf(data, worker), WORK_MILLIS * (worker + 1)));
             try {
                 Threads producer = Threads.start(1, _ -> produce(queue));
                 killNodes(cluster, queue, producer, startNanos + TimeUnit.SECONDS.toNanos(secondsMax));
@@ -115,8 +116,8 @@ public final class ClientQueue implements Callable<Integer> {
                     ids.size(),
                     (System.nanoTime() - startNanos) / 1e9,
                     nodeKills,
-                    workerKills));
-            judge(queue.counts(), Deliveries.of(ids, Files.readAllLines(lines)));
+                    workerKills.get()));
+            judge(queue.counts(), Deliveries.of(ids, allLines(data)));
             raft.judge(findings);
             spread.judge(findings);
         }
@@ -142,27 +143,35 @@ public final class ClientQueue implements Callable<Integer> {
         }
     }
 
-    /// Runs the worker processes, and keeps replacing the oldest one.
-    private void runWorkers(String url, Path lines) {
-        Deque<Process> workers = new ArrayDeque<>();
+    /// Starts one worker after another, and kills each when it has worked for some time. That time begins with
+    /// its first job, because a process starts slowly on a busy machine.
+    private void runWorkers(String url, Path lines, long workMillis) {
         try {
             while (!isOver) {
-                while (workers.size() < WORKERS) {
-                    workers.add(QueueWorker.start(url, lines));
+                long bytesBefore = lines.toFile().length();
+                Process worker = QueueWorker.start(url, lines);
+                while (!isOver && worker.isAlive() && lines.toFile().length() == bytesBefore) {
+                    Pause.millis(POLL_MILLIS);
                 }
-                Pause.millis(WORKER_KILL_MILLIS);
-                kill(workers.remove());
-                workerKills += isOver ? 0 : 1;
+                Pause.millis(isOver ? 0 : workMillis);
+                workerKills.addAndGet(!isOver && worker.isAlive() ? 1 : 0);
+                var _ = worker.destroyForcibly().onExit().join();
             }
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
-        } finally {
-            workers.forEach(ClientQueue::kill);
         }
     }
 
-    private static void kill(Process worker) {
-        var _ = worker.destroyForcibly().onExit().join();
+    private static Path linesOf(Path data, int worker) {
+        return data.resolve("worker-" + worker + ".txt");
+    }
+
+    private static List<String> allLines(Path data) throws IOException {
+        List<String> lines = new ArrayList<>();
+        for (int worker = 0; worker < WORKERS; worker++) {
+            lines.addAll(Files.readAllLines(linesOf(data, worker)));
+        }
+        return lines;
     }
 
     private void judge(JobQueue.Counts left, Deliveries deliveries) {
