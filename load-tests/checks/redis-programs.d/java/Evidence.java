@@ -13,6 +13,7 @@ import java.util.function.IntConsumer;
 final class Evidence {
     static final int PORT = Integer.parseInt(System.getenv("PORT"));
     private static final Path FILE = Path.of(System.getenv("EVIDENCE"));
+    private static long lastDoneNanos;
 
     interface Check {
         void run(String round) throws Exception;
@@ -60,7 +61,15 @@ final class Evidence {
         note("enter " + lock);
         pause(turn % 10 == 0 ? 1_000 : 100);
         note("leave " + lock);
+        noteDone(turn);
+    }
+
+    /// Notes a finished turn, and the time since the previous one.
+    static synchronized void noteDone(int turn) {
         note("done " + turn);
+        long now = System.nanoTime();
+        note("gap " + (lastDoneNanos == 0 ? 0 : now - lastDoneNanos) / 1_000_000);
+        lastDoneNanos = now;
     }
 
     /// Checks the features, runs a loop for each client until the drill stops it, and checks the features again.

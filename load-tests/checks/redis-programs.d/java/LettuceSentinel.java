@@ -9,7 +9,6 @@ import java.util.Set;
 final class LettuceSentinel {
     private final RedisCommands<String, String> db = connect();
     private final Set<String> acknowledged = new HashSet<>();
-    private long lastNanos;
 
     void main() throws Exception {
         Evidence.noteVersion("Lettuce", RedisClient.class);
@@ -25,7 +24,7 @@ final class LettuceSentinel {
     }
 
     private void check() {
-        Evidence.expect("the role", "master", db.role().getFirst());
+        Evidence.expect("the role", "master", connect().role().getFirst());
         Evidence.expect("all writes are there", true, db.smembers("lettuce").containsAll(acknowledged));
     }
 
@@ -33,9 +32,6 @@ final class LettuceSentinel {
         db.sadd("lettuce", "" + turn);
         acknowledged.add("" + turn);
         Evidence.expect("the write", true, db.sismember("lettuce", "" + turn));
-        Evidence.note("done " + turn);
-        long now = System.nanoTime();
-        Evidence.note("gap " + (lastNanos == 0 ? 0 : now - lastNanos) / 1_000_000);
-        lastNanos = now;
+        Evidence.noteDone(turn);
     }
 }

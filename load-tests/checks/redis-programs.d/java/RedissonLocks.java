@@ -8,7 +8,8 @@ import org.redisson.api.RateType;
 import org.redisson.api.RedissonClient;
 import org.redisson.config.Config;
 
-/// Redisson: three clients compete for a lock, and for one with fencing tokens.
+/// Redisson: three clients compete for a lock, and for one with fencing tokens. In Sentinel mode, they have the
+/// default options.
 final class RedissonLocks {
     private final RedissonClient a = connect();
     private final RedissonClient b = connect();
@@ -21,6 +22,14 @@ final class RedissonLocks {
     }
 
     private static RedissonClient connect() {
+        String sentinels = System.getenv("SENTINELS");
+        if (sentinels != null) {
+            var config = new Config();
+            for (String port : sentinels.split(",")) {
+                config.useSentinelServers().setMasterName("mymaster").addSentinelAddress("redis://127.0.0.1:" + port);
+            }
+            return Redisson.create(config);
+        }
         var config = new Config().setLockWatchdogTimeout(10_000).setNettyThreads(2);
         config.useSingleServer().setAddress("redis://127.0.0.1:" + Evidence.PORT).setConnectionMinimumIdleSize(2);
         return Redisson.create(config);
@@ -41,6 +50,8 @@ final class RedissonLocks {
         Evidence.expect("the lock after the waiter's lease", true, lock.tryLock(30, TimeUnit.SECONDS));
         Evidence.pause(11_000);
         Evidence.expect("the watchdog has kept the lock", true, lock.isHeldByCurrentThread());
+        Evidence.expect("the watchdog has renewed the lease", true,
+                lock.remainTimeToLive() > a.getConfig().getLockWatchdogTimeout() - 11_000);
         lock.unlock();
 
         var clients = List.of(a, b, c);

@@ -19,7 +19,7 @@ last = None
 
 
 def check(round_name):
-    expect("the role", b"master", db.role()[0])
+    expect("the role", b"master", sentinel.master_for("mymaster").role()[0])
     for node in (db, sentinel.slave_for("mymaster")):
         expect("lost writes", set(), acknowledged - {int(turn) for turn in node.smembers("redis-py")})
 

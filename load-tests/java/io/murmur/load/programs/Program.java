@@ -21,7 +21,13 @@ public enum Program {
     SIDEKIQ_SENTINEL(Delivery.POPPED),
     IOREDIS_SENTINEL(Delivery.DIRECT),
     REDIS_PY_SENTINEL(Delivery.DIRECT),
-    LETTUCE_SENTINEL(Delivery.DIRECT);
+    LETTUCE_SENTINEL(Delivery.DIRECT),
+    JEDIS_SENTINEL(Delivery.DIRECT),
+    REDISSON_SENTINEL(Delivery.DIRECT),
+    NODE_REDIS_SENTINEL(Delivery.DIRECT),
+    PREDIS_SENTINEL(Delivery.DIRECT),
+    GLIDE_CLUSTER(Delivery.DIRECT),
+    GLIDE_LIST(Delivery.DIRECT);
 
     /// How a job or message is delivered to the process that handles it.
     enum Delivery {
@@ -45,9 +51,9 @@ public enum Program {
         return delivery;
     }
 
-    /// Returns whether the program finds its node through the Sentinel protocol, without a load balancer.
-    boolean usesSentinel() {
-        return name().endsWith("_SENTINEL");
+    /// Returns whether the program finds a node by itself, without a load balancer.
+    boolean findsNodes() {
+        return name().endsWith("_SENTINEL") || this == GLIDE_CLUSTER || this == GLIDE_LIST;
     }
 
     /// Returns the name on the command line and in the start script.

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
+import java.util.stream.IntStream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -56,9 +58,15 @@ public final class Programs implements Callable<Integer> {
     @Option(
             names = "--sentinel",
             description =
-                    "Run the programs NAME-sentinel, which use no load balancer, instead of the others. --kill then"
-                            + " kills the master.")
+                    "Run the programs NAME-sentinel and glide-MODE, which use no load balancer, instead of the others."
+                            + " --kill then kills the master.")
     private boolean isSentinel;
+
+    @Option(names = "--sentinel-port", description = "With --sentinel: use sentinel ports instead of the plain ports.")
+    private boolean hasSentinelPorts;
+
+    @Option(names = "--one-master", description = "With --sentinel: set murmur.redis.masters = one.")
+    private boolean hasOneMaster;
 
     @Option(names = "--redis", description = "Use one redis-server instead of Murmur.")
     private boolean isRedis;
@@ -76,15 +84,18 @@ public final class Programs implements Callable<Integer> {
     public Integer call() throws IOException {
         int kills = options.checked(this::kills);
         Path folder = options.newFolder();
-        List<InetSocketAddress> plain =
-                Ports.free(3).stream().map(Ports::loopback).toList();
-        try (Fleet fleet = isRedis ? new SingleRedis(folder.resolve("redis")) : murmur(folder, plain)) {
+        List<InetSocketAddress> free =
+                Ports.free(6).stream().map(Ports::loopback).toList();
+        List<InetSocketAddress> plain = free.subList(0, 3);
+        List<InetSocketAddress> sentinels = hasSentinelPorts ? free.subList(3, 6) : plain;
+        try (Fleet fleet = isRedis ? new SingleRedis(folder.resolve("redis")) : murmur(folder, plain, sentinels)) {
             List<Integer> nodes = start(fleet);
             List<Integer> connected = isSparing ? List.of(nodes.removeLast()) : nodes;
             startPrograms(
                     isRedis
                             ? List.of(fleet.address(0))
                             : connected.stream().map(plain::get).toList(),
+                    isSentinel ? portLists(fleet, plain, sentinels) : Map.of(),
                     folder);
             if (isSentinel) {
                 killMasters(fleet, plain, kills);
@@ -112,10 +123,27 @@ public final class Programs implements Callable<Integer> {
         if (isSentinel && (isSparing || isRedis)) {
             throw new IllegalArgumentException("--sentinel cannot be combined with --spare or --redis");
         }
-        if (names.stream().anyMatch(name -> name.usesSentinel() != isSentinel)) {
-            throw new IllegalArgumentException("the programs NAME-sentinel need --sentinel, which runs no others");
+        if (!isSentinel && (hasSentinelPorts || hasOneMaster)) {
+            throw new IllegalArgumentException("--sentinel-port and --one-master need --sentinel");
+        }
+        if (!names.stream().allMatch(this::canRun)) {
+            throw new IllegalArgumentException("NAME-sentinel and glide-MODE need --sentinel, which runs no others;"
+                    + " glide-list also needs --one-master, and predis-sentinel needs that or --sentinel-port");
         }
         return isKilling ? times : 0;
+    }
+
+    private boolean canRun(Program program) {
+        return program.findsNodes() == isSentinel
+                && (program != Program.GLIDE_LIST || hasOneMaster)
+                && (program != Program.PREDIS_SENTINEL || hasOneMaster || hasSentinelPorts);
+    }
+
+    private static Map<String, List<InetSocketAddress>> portLists(
+            Fleet fleet, List<InetSocketAddress> plain, List<InetSocketAddress> sentinels) {
+        List<InetSocketAddress> cluster =
+                IntStream.range(0, fleet.size()).mapToObj(fleet::address).toList();
+        return Map.of("SENTINELS", sentinels, "PLAIN_PORTS", plain, "CLUSTER_PORTS", cluster);
     }
 
     private void killLeaderAndFollowers(Fleet fleet, List<Integer> nodes, int kills) throws IOException {
@@ -141,14 +169,19 @@ public final class Programs implements Callable<Integer> {
         }
     }
 
-    private Fleet murmur(Path folder, List<InetSocketAddress> plain) throws IOException {
+    private Fleet murmur(Path folder, List<InetSocketAddress> plain, List<InetSocketAddress> sentinels)
+            throws IOException {
         var fleet = new MurmurFleet(
                 options.program(),
                 folder.resolve("murmur"),
                 MurmurFleet.SHORT_LIVED,
-                "murmur.namespaces { default.protocol = raft, locks.protocol = paxos }\n");
+                "murmur.namespaces { default.protocol = raft, locks.protocol = paxos }\n"
+                        + (hasOneMaster ? "murmur.redis.masters = one\n" : ""));
         for (int node = 0; node < fleet.size(); node++) {
-            fleet.configure(node, "murmur.ports.single = " + plain.get(node).getPort() + "\n");
+            String sentinelPort = hasSentinelPorts
+                    ? "murmur.ports.sentinel = " + sentinels.get(node).getPort() + "\n"
+                    : "";
+            fleet.configure(node, "murmur.ports.single = " + plain.get(node).getPort() + "\n" + sentinelPort);
         }
         return fleet;
     }
@@ -183,13 +216,15 @@ public final class Programs implements Callable<Integer> {
     }
 
     /// Starts the programs one after another, because programs in the same language share an installation.
-    private void startPrograms(List<InetSocketAddress> nodes, Path folder) throws IOException {
+    private void startPrograms(
+            List<InetSocketAddress> nodes, Map<String, List<InetSocketAddress>> portLists, Path folder)
+            throws IOException {
         for (Program name : names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names)) {
-            if (name.usesSentinel() != isSentinel) {
+            if (!canRun(name)) {
                 continue;
             }
             System.err.println("Starting " + name);
-            programs.add(new RunningProgram(name, nodes, folder));
+            programs.add(new RunningProgram(name, nodes, portLists, folder));
             programs.getLast().await("version", 1, INSTALL_SECONDS);
         }
         awaitAll("ready", 1, CHECK_SECONDS);
@@ -231,7 +266,8 @@ public final class Programs implements Callable<Integer> {
 
     private boolean report(int kills) throws IOException {
         List<String> lines = new ArrayList<>();
-        lines.add((isRedis ? "redis-server, " : "Murmur, ") + kills + " kills" + (isSparing ? " of other nodes" : ""));
+        lines.add((isRedis ? "redis-server, " : "Murmur, ") + kills + " kills" + (isSparing ? " of other nodes" : "")
+                + (hasSentinelPorts ? ", sentinel ports" : "") + (hasOneMaster ? ", one master" : ""));
         lines.add(RunningProgram.HEAD);
         boolean allPassed = true;
         for (RunningProgram program : programs) {

@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 /// The processes of one program, with its load balancer and its notes. After the program's first failure, the drill
 /// stops waiting for it.
 public final class RunningProgram implements AutoCloseable {
-    private static final String COLUMNS = "%-17s %-8s %6s %7s %8s %4s %6s  %s";
+    private static final String COLUMNS = "%-19s %-8s %6s %7s %8s %4s %6s  %s";
     public static final String HEAD =
             COLUMNS.formatted("program", "result", "done", "missing", "repeated", "cut", "errors", "library");
 
@@ -44,18 +44,23 @@ public final class RunningProgram implements AutoCloseable {
     private boolean isInstalled = true;
 
     public RunningProgram(Program program, List<InetSocketAddress> nodes, Path folder) throws IOException {
+        this(program, nodes, Map.of(), folder);
+    }
+
+    /// @param portLists the addresses for a program that finds a node by itself, by the name of their variable
+    RunningProgram(
+            Program program, List<InetSocketAddress> nodes, Map<String, List<InetSocketAddress>> portLists, Path folder)
+            throws IOException {
         this.program = program;
         notes = Files.createFile(folder.resolve(program + ".notes").toAbsolutePath());
         log = folder.resolve(program + ".log");
-        balancer = program.usesSentinel() ? null : new Balancer(nodes, this::note);
+        balancer = program.findsNodes() ? null : new Balancer(nodes, this::note);
         Map<String, String> environment = new TreeMap<>(Map.of("EVIDENCE", notes.toString()));
         environment.put(
                 "PORT", Integer.toString(balancer == null ? nodes.getFirst().getPort() : balancer.port()));
-        if (balancer == null) {
-            environment.put(
-                    "SENTINELS",
-                    nodes.stream().map(node -> Integer.toString(node.getPort())).collect(Collectors.joining(",")));
-        }
+        portLists.forEach((variable, addresses) -> environment.put(
+                variable,
+                addresses.stream().map(node -> Integer.toString(node.getPort())).collect(Collectors.joining(","))));
         // With a separate process group, close() can find workers whose parent has failed.
         process = ServerProcess.start(
                 List.of("setsid", "load-tests/checks/redis-programs.d/start", program.toString()), environment, log);
