@@ -61,7 +61,6 @@ final class EncryptedClientLibrariesTest {
     @Test
     void sentinelPortRequiresTlsLikeTheOthers() throws IOException {
         try (ServerFixture fixture = servers();
-                RawClient unencrypted = new RawClient(fixture.server(1).sentinelPort());
                 RedisClient client = RedisClient.create(RedisURI.builder()
                         .withSentinel("127.0.0.1", fixture.server(1).sentinelPort())
                         .withSentinelMasterId("mymaster")
@@ -73,8 +72,10 @@ final class EncryptedClientLibrariesTest {
                     .build();
             client.setOptions(ClientOptions.builder().sslOptions(options).build());
             assertEquals("OK", client.connect().sync().set("key", "value"));
-            unencrypted.send("PING\r\n");
-            assertTrue(unencrypted.isClosedByTheServer());
+            try (RawClient unencrypted = new RawClient(fixture.server(1).sentinelPort())) {
+                unencrypted.send("PING\r\n");
+                assertTrue(unencrypted.isClosedByTheServer());
+            }
         }
     }
 
