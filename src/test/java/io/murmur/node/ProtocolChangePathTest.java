@@ -104,6 +104,11 @@ final class ProtocolChangePathTest {
         assertReply("1", "DEL", "k");
         change("protocol=raft");
         assertReply("1", "KV.ONCE", "id", "RPUSH", "k", "a");
+        assertReply(
+                "\"lib\"",
+                "FUNCTION",
+                "LOAD",
+                "#!lua name=lib\nredis.register_function('f', function() return 77 end)");
         restart();
         assertReply("[\"a\"]", "LRANGE", "k", "0", "-1");
 
@@ -127,6 +132,8 @@ final class ProtocolChangePathTest {
         restart();
         assertReply("[\"b\", \"c\"]", "LRANGE", "k", "0", "-1");
         assertReply("[\"k\"]", "KEYS", "*");
+        // The function has outlived all groups that existed when it was loaded.
+        assertReply("77", "FCALL", "f", "1", "k");
     }
 
     @Test

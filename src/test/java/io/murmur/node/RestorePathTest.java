@@ -36,6 +36,21 @@ final class RestorePathTest {
         }
     }
 
+    private static void loadFunction(OperatedNodes nodes, String result) throws Exception {
+        String library = "#!lua name=lib\nredis.register_function('f', function() return '" + result + "' end)";
+        Clients.await(
+                "a function is loaded",
+                () -> nodes.ask(1, "FUNCTION", "LOAD", "REPLACE", library).equals("\"lib\""));
+    }
+
+    private static void awaitFunction(OperatedNodes nodes, String result) throws Exception {
+        for (String key : List.of("together", "spread:key", "paxos:key")) {
+            Clients.await(
+                    "the function is " + result,
+                    () -> nodes.ask(2, "FCALL", "f", "1", key).equals('"' + result + '"'));
+        }
+    }
+
     private static void assertThreeStewards(OperatedNodes nodes, int node) {
         String plan = nodes.plan(node, "").output();
         assertEquals(3, plan.lines().filter(line -> line.contains(", steward")).count(), plan);
@@ -54,6 +69,7 @@ final class RestorePathTest {
             nodes.start(1, 2, 3);
             nodes.awaitInTouch(1, 2, 3);
             nodes.writeAll(1, "old");
+            loadFunction(nodes, "old");
             nodes.stop(1, 2, 3);
             for (int node = 1; node <= 3; node++) {
                 nodes.backUp(node, backup(node));
@@ -61,6 +77,7 @@ final class RestorePathTest {
             nodes.start(1, 2, 3);
             nodes.awaitInTouch(1, 2, 3);
             nodes.writeAll(1, "mistake");
+            loadFunction(nodes, "mistake");
 
             for (int node = 1; node <= 3; node++) {
                 nodes.stop(node);
@@ -87,6 +104,7 @@ final class RestorePathTest {
                 assertServes(nodes, node, "old");
             }
             assertThreeStewards(nodes, 1);
+            awaitFunction(nodes, "old");
 
             // Restore as on Kubernetes, with one backup and two empty nodes. This backup is from before the last
             // recovery.
@@ -105,6 +123,9 @@ final class RestorePathTest {
             recovered.get().assertIs(0, SERVES);
             assertThreeStewards(nodes, 1);
             assertServes(nodes, 1, "old");
+            awaitFunction(nodes, "old");
+            loadFunction(nodes, "new");
+            awaitFunction(nodes, "new");
             assertEquals(List.of(), nodes.stops);
         }
     }

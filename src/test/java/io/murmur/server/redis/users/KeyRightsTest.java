@@ -45,7 +45,8 @@ final class KeyRightsTest {
         SINTERCARD 2 k k k, ZINTERCARD 2 k k k, ZDIFF 2 k k k, ZINTER 2 k k k, ZUNION 2 k k k,
         ZDIFFSTORE k 2 k k k, ZINTERSTORE k 2 k k k, ZUNIONSTORE k 2 k k k,
         ZMPOP 2 k k k, LMPOP 2 k k k, BZMPOP 1 2 k k k, BLMPOP 1 2 k k k,
-        EVAL k 0 k, EVAL k 2 k k k, EVALSHA k 2 k k k, EVAL_RO k 2 k k k, EVALSHA_RO k 2 k k k\
+        EVAL k 0 k, EVAL k 2 k k k, EVALSHA k 2 k k k, EVAL_RO k 2 k k k, EVALSHA_RO k 2 k k k,
+        FCALL k 0 k, FCALL k 2 k k k, FCALL_RO k 2 k k k\
         """.split(",\\s", -1));
 
     private static final List<String> OF_REDIS_8 = List.of("DELEX", "DIGEST", "MSETEX", "XDELEX", "XACKDEL");
