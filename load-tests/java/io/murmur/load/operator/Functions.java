@@ -26,13 +26,6 @@ final class Functions implements Application {
     private static final long REPLACE_NANOS = TimeUnit.SECONDS.toNanos(5);
 
     private static final List<Kind> KINDS = Kind.where(Kind::hasLog);
-    private static final String LIBRARY = """
-        #!lua name=drill
-        redis.register_function('version', function(keys)
-          redis.call('incr', keys[1])
-          return %d
-        end)
-        """;
 
     /// Lets one client at a time replace the function, so that the versions are loaded in order.
     private final ReentrantLock replacing = new ReentrantLock();
@@ -90,7 +83,7 @@ final class Functions implements Application {
     private void replace(Caller caller) throws IOException {
         long version = beginReplacement();
         try {
-            caller.call("FUNCTION", "LOAD", "REPLACE", LIBRARY.formatted(version));
+            caller.call("FUNCTION", "LOAD", "REPLACE", library(version));
             acknowledge(version);
         } catch (RespClient.RefusedException error) {
             if (error.isNotExecuted()) {
@@ -100,6 +93,16 @@ final class Functions implements Application {
         } finally {
             nextReplacementNanos = System.nanoTime() + REPLACE_NANOS;
         }
+    }
+
+    private static String library(long version) {
+        return """
+            #!lua name=drill
+            redis.register_function('version', function(keys)
+              redis.call('incr', keys[1])
+              return %d
+            end)
+            """.formatted(version);
     }
 
     private void call(Caller caller, Kind kind) throws IOException {

@@ -14,6 +14,7 @@ import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 
@@ -98,12 +99,12 @@ final class FunctionWorkload {
     private void change() {
         if (world.nanos() < ShardSimulation.FAULTS_NANOS) {
             decided = versionOf(decided.version() + 1);
-            TreeSet<GroupId> awaited = new TreeSet<>(simulation.groups);
+            Set<GroupId> awaited = new TreeSet<>(simulation.groups);
             simulation.groups.forEach(group -> raise(group, awaited));
         }
     }
 
-    private void raise(GroupId group, TreeSet<GroupId> awaited) {
+    private void raise(GroupId group, Set<GroupId> awaited) {
         Request command = FunctionsVersion.raiseCommand(decided.version());
         calls.send(group, new GroupOperation.Command(command), outcome -> {
             if (!(outcome instanceof Outcome.Answered(_, Reply.Int _))) {
