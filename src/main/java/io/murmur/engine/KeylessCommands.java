@@ -58,7 +58,7 @@ final class KeylessCommands {
 
     /// Only validates the database number. [io.murmur.engine.keyspace.Client#afterCommand] switches the database.
     private static Reply select(Invocation call) {
-        long database = call.request().number(1);
+        int database = call.request().databaseNumber(1);
         return database < 0 || database >= Key.DATABASES ? Reply.error("DB index is out of range") : Replies.OK;
     }
 

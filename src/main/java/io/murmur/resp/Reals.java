@@ -18,9 +18,19 @@ public final class Reals {
     ///
     /// @throws CommandError with the message `errorMessage` if the text is not a valid number
     public static double parse(byte[] text, String errorMessage) {
+        return parse(text, false, errorMessage);
+    }
+
+    /// Parses the bound of a range, or a timeout. Unlike in [#parse(byte[], String)], a number that is too large for a
+    /// double counts as infinite.
+    public static double parseLimit(byte[] text, String errorMessage) {
+        return parse(text, true, errorMessage);
+    }
+
+    private static double parse(byte[] text, boolean mayOverflow, String errorMessage) {
         double value = parseShortDecimal(text);
         if (Double.isNaN(value)) {
-            value = parseAnyForm(new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT));
+            value = parseAnyForm(new String(text, StandardCharsets.ISO_8859_1).toLowerCase(Locale.ROOT), mayOverflow);
         }
         if (Double.isNaN(value)) {
             throw new CommandError(errorMessage);
@@ -51,17 +61,17 @@ public final class Reals {
         return digitCount == 0 ? Double.NaN : (double) (isNegative ? -digits : digits) / (double) Math.max(1, divisor);
     }
 
-    private static double parseAnyForm(String number) {
+    private static double parseAnyForm(String number, boolean mayOverflow) {
         return switch (number) {
             case "inf", "+inf", "infinity", "+infinity" -> Double.POSITIVE_INFINITY;
             case "-inf", "-infinity" -> Double.NEGATIVE_INFINITY;
-            default -> parseFinite(number);
+            default -> parseDigits(number, mayOverflow);
         };
     }
 
-    /// Parses a finite number. Returns NaN if the text is not a number, is too large, or is so small that it would be
-    /// rounded to 0.
-    private static double parseFinite(String number) {
+    /// Returns NaN if the text is not a number, is so small that it would be rounded to 0, or is too large and
+    /// `mayOverflow` is false.
+    private static double parseDigits(String number, boolean mayOverflow) {
         if (number.length() > TEXT_LENGTH_MAX) {
             return Double.NaN;
         }
@@ -69,7 +79,7 @@ public final class Reals {
             // BigDecimal also rejects forms that only Java accepts, such as "1d" and hexadecimal numbers.
             boolean isZero = new BigDecimal(number).signum() == 0;
             double value = Double.parseDouble(number);
-            return Double.isInfinite(value) || (value == 0 && !isZero) ? Double.NaN : value;
+            return (Double.isInfinite(value) && !mayOverflow) || (value == 0 && !isZero) ? Double.NaN : value;
         } catch (NumberFormatException _) {
             return Double.NaN;
         }

@@ -122,4 +122,17 @@ public final class Request {
         }
         return (int) number;
     }
+
+    /// Parses an argument as a database number, which need not exist. As in Redis, a number beyond 32 bits has an error
+    /// of its own.
+    ///
+    /// @throws CommandError if the argument is not an integer of 32 bits
+    public int databaseNumber(int index) {
+        long number = number(index);
+        if (number != (int) number) {
+            throw new CommandError(
+                    "value is out of range, value must between " + Integer.MIN_VALUE + " and " + Integer.MAX_VALUE);
+        }
+        return (int) number;
+    }
 }

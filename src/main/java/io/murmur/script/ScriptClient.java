@@ -93,6 +93,7 @@ final class ScriptClient {
         boolean isInfo = facts.name().equals("INFO");
         // KV.ONCE and KV.FENCE wrap another command, which would bypass these checks.
         if (facts.group().equals("scripting")
+                || facts.name().equals("UNWATCH")
                 || facts.name().equals("KV.ONCE")
                 || facts.name().equals(LockCommands.FENCE)
                 || !(isInfo || engine.hasCommand(request.bytesAt(0)))) {

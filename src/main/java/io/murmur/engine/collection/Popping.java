@@ -84,8 +84,9 @@ public record Popping(CollectionType type, String firstEndName, String lastEndNa
 
     /// Parses the timeout in argument `index`, which is given in seconds. A timeout of 0 means no limit.
     public static long timeoutMillis(Invocation call, int index) {
-        double millis = Math.ceil(Reals.parse(call.request().bytesAt(index), "timeout is not a float or out of range")
-                * MILLIS_PER_SECOND);
+        double millis =
+                Math.ceil(Reals.parseLimit(call.request().bytesAt(index), "timeout is not a float or out of range")
+                        * MILLIS_PER_SECOND);
         return checkedTimeout(call, (long) millis);
     }
 

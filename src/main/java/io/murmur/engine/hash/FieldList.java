@@ -18,7 +18,6 @@ import java.util.function.IntUnaryOperator;
 public record FieldList(int from, int to) {
     private static final int QUOTED_BYTES_MAX = 128;
     private static final String INVALID_COUNT = "Number of fields must be a positive integer";
-    private static final int COUNT_MAX = Integer.MAX_VALUE / 4;
 
     /// The syntax variants of commands that have both options and a list of fields.
     enum Syntax {
@@ -93,13 +92,15 @@ public record FieldList(int from, int to) {
         } else if (index + 1 >= size) {
             throw call.arityError();
         }
-        // The cap prevents an overflow in the next line. A capped count still exceeds the size of the request.
-        long count = Math.min(call.parseAtLeast(1, index + 1, syntax.countError), COUNT_MAX);
-        int to = index + 2 + (int) count * syntax.argumentsPerField;
+        long count = call.parseAtLeast(1, index + 1, syntax.countError);
+        if (count > Integer.MAX_VALUE) {
+            throw new CommandError(syntax.countError);
+        }
+        long to = index + 2 + count * syntax.argumentsPerField;
         if (to > size) {
             throw new CommandError("wrong number of arguments");
         }
-        return new FieldList(index + 2, to);
+        return new FieldList(index + 2, (int) to);
     }
 
     /// Returns an array with one reply for each field. The list must not contain values.

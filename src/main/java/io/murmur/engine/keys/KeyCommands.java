@@ -132,11 +132,11 @@ public final class KeyCommands {
     }
 
     private static int parseDatabase(Invocation call, int index) {
-        long database = call.request().number(index);
+        int database = call.request().databaseNumber(index);
         if (database < 0 || database >= call.workspace().environment().databases()) {
             throw new CommandError("DB index is out of range");
         }
-        return (int) database;
+        return database;
     }
 
     private static void moveKey(Invocation call, Key source, Key destination, String event) {

@@ -59,7 +59,7 @@ final class ListSearch {
     }
 
     private static Reply remove(Invocation call) {
-        long count = call.request().number(2);
+        long count = RandomElements.parseNegatable(call.request(), 2);
         Elements list = ListCommands.list(call, 1);
         List<Long> found = find(call, list, 3, count < 0, 0, Math.abs(count));
         // Remove from the highest rank down, so that the remaining ranks stay valid.

@@ -39,7 +39,7 @@ enum RangeBy {
     private static ToLongFunction<Ranking> byScore(byte[] bound, boolean isUpper) {
         boolean isExclusive = bound.length > 0 && bound[0] == '(';
         byte[] number = Arrays.copyOfRange(bound, isExclusive ? 1 : 0, bound.length);
-        double score = number.length == 0 ? 0 : Reals.parse(number, "min or max is not a float");
+        double score = number.length == 0 ? 0 : Reals.parseLimit(number, "min or max is not a float");
         // Members with exactly this score lie before an exclusive lower bound, and before an inclusive upper bound.
         return set -> set.countBelow(score, isExclusive != isUpper);
     }

@@ -15,6 +15,7 @@ import java.util.TreeSet;
 final class ClientCommands {
 
     private static final List<String> REPLICATION_CLIENT_TYPES = List.of("master", "replica", "slave");
+    private static final String INVALID_ID = "client-id should be greater than 0";
     private static final Reply SYNTAX_ERROR = Reply.error("syntax error");
     private final ServerFacts server;
 
@@ -119,7 +120,10 @@ final class ClientCommands {
         } else if (request.is(index, "USER")) {
             sessions.removeIf(session -> !session.user().name().equals(filterValue));
         } else if (request.is(index, "ID")) {
-            long id = request.number(index + 1, "client-id should be greater than 0");
+            long id = request.number(index + 1, INVALID_ID);
+            if (id <= 0) {
+                throw new CommandError(INVALID_ID);
+            }
             sessions.removeIf(session -> session.id() != id);
         } else if (request.is(index, "MAXAGE")) {
             long seconds = request.number(index + 1, "maxage is not an integer or out of range");

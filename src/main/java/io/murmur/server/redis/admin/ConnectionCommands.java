@@ -43,9 +43,9 @@ final class ConnectionCommands {
     }
 
     void select(Call call) {
-        long database = call.request().number(1);
+        int database = call.request().databaseNumber(1);
         if (database >= 0 && database < server.cluster().databases()) {
-            call.session().select((int) database);
+            call.session().select(database);
             call.answer(Replies.OK);
         } else if (server.cluster().mode() == ServerMode.CLUSTER) {
             call.answer(SELECT_IN_CLUSTER_MODE);
@@ -56,7 +56,7 @@ final class ConnectionCommands {
             // warn.
             server.statistics()
                     .refusedSelects()
-                    .add(call.session(), (int) database, server.wallClock().millis());
+                    .add(call.session(), database, server.wallClock().millis());
             call.answer(Replies.DATABASES_OFF);
         }
     }

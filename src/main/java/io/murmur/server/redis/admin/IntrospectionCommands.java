@@ -11,6 +11,7 @@ import io.murmur.server.redis.command.Call;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.function.BiFunction;
 import java.util.stream.Stream;
 
@@ -81,9 +82,12 @@ final class IntrospectionCommands {
         GlobPattern pattern = null;
         String category = null;
         if (request.size() == 5 && request.is(2, "FILTERBY") && request.is(3, "PATTERN")) {
-            pattern = new GlobPattern(request.bytesAt(4));
+            pattern = new GlobPattern(request.text(4).toLowerCase(Locale.ROOT).getBytes(StandardCharsets.UTF_8));
         } else if (request.size() == 5 && request.is(2, "FILTERBY") && request.is(3, "ACLCAT")) {
-            category = request.text(4);
+            category = request.text(4).toLowerCase(Locale.ROOT);
+        } else if (request.size() == 5 && request.is(2, "FILTERBY") && request.is(3, "MODULE")) {
+            call.answer(Replies.EMPTY_ARRAY);
+            return;
         } else if (request.size() > 2) {
             call.answer(Reply.error("syntax error"));
             return;
@@ -122,12 +126,13 @@ final class IntrospectionCommands {
         Request innerRequest = call.request().subRequest(2);
         CommandFacts subcommand = table.findSubcommand(innerRequest);
         CommandFacts facts = subcommand == null ? table.find(innerRequest.bytesAt(0)) : subcommand;
-        if (facts == null) {
+        if (facts == null || (table.isContainer(facts) && innerRequest.size() > 1 && !innerRequest.is(1, "HELP"))) {
             call.answer(Reply.error("Invalid command specified"));
+        } else if (!facts.keys().hasKeys() || facts.group().equals("pubsub")) {
+            // The command table has the positions of shard channels, but these are not keys.
+            call.answer(Reply.error("The command has no key arguments"));
         } else if (!facts.acceptsArgumentCount(innerRequest.size())) {
             call.answer(Reply.error("Invalid number of arguments specified for command"));
-        } else if (!facts.keys().hasKeys()) {
-            call.answer(Reply.error("The command has no key arguments"));
         } else {
             List<Reply> keys = new ArrayList<>();
             for (int keyIndex : facts.keys().positionsIn(innerRequest)) {

@@ -241,11 +241,11 @@ public final class CommandRegistry {
         CommandFacts facts = entry.facts();
         return facts == null || SUBSCRIBER_COMMANDS.contains(facts.name())
                 ? entry
-                : refusal(
+                : errorEntry(
                         facts.displayName(),
-                        Reply.error("Can't execute '" + facts.displayName()
+                        "Can't execute '" + facts.displayName()
                                 + "': only (P|S)SUBSCRIBE / (P|S)UNSUBSCRIBE / PING / QUIT / RESET are allowed"
-                                + " in this context"));
+                                + " in this context");
     }
 
     /// Returns whether a command is `PUBLISH` or `SPUBLISH`.
@@ -406,7 +406,10 @@ public final class CommandRegistry {
     }
 
     private static Entry arityErrorEntry(String shownName) {
-        String message = "wrong number of arguments for '" + shownName + "' command";
+        return errorEntry(shownName, "wrong number of arguments for '" + shownName + "' command");
+    }
+
+    private static Entry errorEntry(String shownName, String message) {
         if (!shownName.equals("exec")) {
             return refusal(shownName, Reply.error(message));
         }

@@ -17,6 +17,7 @@ import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /// Implements the subcommands of `ACL` that do not change users.
@@ -46,15 +47,23 @@ final class AclQueries {
             call.answer(Reply.texts(CommandFacts.CATEGORIES));
             return;
         }
-        String category = request.text(2);
-        if (request.size() > 3 || !CommandFacts.CATEGORIES.contains(category)) {
-            call.answer(Reply.error("Unknown category '" + category + "'"));
+        requireAtMostOneArgument(request);
+        String category = request.text(2).toLowerCase(Locale.ROOT);
+        if (!CommandFacts.CATEGORIES.contains(category)) {
+            call.answer(Reply.error("Unknown category '" + request.text(2) + "'"));
             return;
         }
         call.answer(Reply.texts(table.all().stream()
                 .filter(facts -> facts.isServed() && facts.categories().contains(category))
                 .map(CommandFacts::displayName)
                 .toList()));
+    }
+
+    private static void requireAtMostOneArgument(Request request) {
+        if (request.size() > 3) {
+            throw new CommandError(
+                    "unknown subcommand or wrong number of arguments for '" + request.text(1) + "'. Try ACL HELP.");
+        }
     }
 
     void dryRun(Call call) {
@@ -100,8 +109,9 @@ final class AclQueries {
 
     void generatePassword(Call call) {
         Request request = call.request();
+        requireAtMostOneArgument(request);
         long bits = request.size() == 2 ? DEFAULT_PASSWORD_BITS : request.number(2);
-        if (request.size() > 3 || bits < 1 || bits > PASSWORD_BITS_MAX) {
+        if (bits < 1 || bits > PASSWORD_BITS_MAX) {
             throw new CommandError("ACL GENPASS argument must be the number of bits for the output password,"
                     + " a positive number up to " + PASSWORD_BITS_MAX);
         }
@@ -148,9 +158,7 @@ final class AclQueries {
 
     void log(Call call) {
         Request request = call.request();
-        if (request.size() > 3) {
-            throw new CommandError("wrong number of arguments for 'acl|log' command");
-        }
+        requireAtMostOneArgument(request);
         if (request.size() == 3 && request.is(2, "RESET")) {
             log.clear();
             call.answer(Replies.OK);

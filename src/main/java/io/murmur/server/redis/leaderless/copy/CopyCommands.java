@@ -108,11 +108,11 @@ public final class CopyCommands {
     }
 
     private int parseDatabase(Request request, int index) {
-        long database = request.number(index);
+        int database = request.databaseNumber(index);
         if (database < 0 || database >= cluster.databases()) {
             throw new CommandError("DB index is out of range");
         }
-        return (int) database;
+        return database;
     }
 
     /// Copies the key to another database, like [#copy] without `REPLACE`. Then deletes the values that were read

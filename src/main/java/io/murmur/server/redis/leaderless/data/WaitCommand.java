@@ -45,7 +45,10 @@ final class WaitCommand {
 
     private void waitAof(Call call) {
         // `numlocal` is only validated.
-        var _ = call.request().number(1, 0, 1);
+        long local = call.request().number(1);
+        if (local < 0 || local > 1) {
+            throw new CommandError("value is out of range, value must between 0 and 1");
+        }
         begin(call, 2, replicasWithWrites -> {
             // With `durability = os`, replicas do not report when a write has reached their disks.
             int synced = call.session().writes().areSynced() ? replicasWithWrites : 0;

@@ -43,7 +43,7 @@ sealed interface MemberRange {
         static ScoreBound parse(byte[] text) {
             boolean isExclusive = text.length > 0 && text[0] == '(';
             byte[] number = isExclusive ? Arrays.copyOfRange(text, 1, text.length) : text;
-            return new ScoreBound(Reals.parse(number, "min or max is not a float"), isExclusive);
+            return new ScoreBound(Reals.parseLimit(number, "min or max is not a float"), isExclusive);
         }
     }
 
