@@ -8,6 +8,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.comparison.RedisDifferences;
 import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import java.io.IOException;

@@ -14,6 +14,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.comparison.RedisDifferences;
 import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.server.redis.comparison.RedisDifferences;
 import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;

@@ -36,8 +36,7 @@ final class CommandDocument {
         page.append("""
             ## Commands of `raft` namespaces only
 
-            In `raft` namespaces, these commands work as in Redis, with a few differences in
-            [collections](collections.md#differences-from-redis) and [scripts](scripts.md#differences-from-redis).
+            In `raft` namespaces, these commands work as in Redis, with [a few differences](redis-differences.md).
             They also work on one key of a [`paxos` namespace](paxos.md). The `KV.` commands are for [locks](locks.md).
             Leaderless namespaces have no leader to order commands. There, these commands fail with `NOTSUPPORTED` and
             the message below, and change nothing.

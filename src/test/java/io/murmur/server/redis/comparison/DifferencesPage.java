@@ -1,0 +1,42 @@
+package io.murmur.server.redis.comparison;
+
+import io.murmur.server.redis.comparison.RedisDifferences.Entry;
+import java.util.List;
+
+/// Writes the page of the manual that shows the list of differences.
+final class DifferencesPage {
+
+    private static final String HEAD = """
+        # Differences from Redis
+
+        In a `raft` namespace, commands work as in Redis 7.4, except for the differences on this page. Commands and
+        options that Redis has added later work as in Redis 8.8. A [test](testing.md#the-generated-comparison) compares
+        every command with both versions. It fails if it finds another difference, or if a listed one has disappeared.
+        The test cannot show the differences that are marked with †.
+
+        Other pages describe what changes with several nodes or groups, and with other protocols:
+        [blocking commands](collections.md#blocking-commands), [transactions](transactions.md#differences-from-one-redis),
+        [client-side caching](client-side-caching.md#differences-from-redis),
+        [Sentinel](sentinel.md#differences-from-redis-sentinel), [`paxos` namespaces](paxos.md#commands),
+        [leaderless namespaces](data-types.md) and [limits](limits.md).
+
+        This page is generated from `src/test/resources/io/murmur/server/redis/comparison/differences.txt`. Change that
+        file, then run `mvn test -Dtest=GeneratedComparisonTest#manualShowsTheList -Dmurmur.docs.write=true`.
+        """;
+
+    private DifferencesPage() {}
+
+    static String of(List<Entry> entries) {
+        StringBuilder page = new StringBuilder(HEAD);
+        String section = "";
+        for (Entry entry : entries) {
+            if (!entry.section().equals(section)) {
+                section = entry.section();
+                page.append("\n## ").append(section).append("\n\n| difference | reason |\n|---|---|\n");
+            }
+            String mark = entry.rules().isEmpty() ? " †" : "";
+            page.append("| " + entry.difference() + mark + " | " + entry.reason() + " |\n");
+        }
+        return page.toString();
+    }
+}
