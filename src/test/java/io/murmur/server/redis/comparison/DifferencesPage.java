@@ -15,7 +15,8 @@ final class DifferencesPage {
         The test cannot show the differences that are marked with †.
 
         Other pages describe what changes with several nodes or groups, and with other protocols:
-        [blocking commands](collections.md#blocking-commands), [transactions](transactions.md#differences-from-one-redis),
+        [blocking commands](collections.md#blocking-commands),
+        [transactions](transactions.md#differences-from-one-redis),
         [client-side caching](client-side-caching.md#differences-from-redis),
         [Sentinel](sentinel.md#differences-from-redis-sentinel), [`paxos` namespaces](paxos.md#commands),
         [leaderless namespaces](data-types.md) and [limits](limits.md).

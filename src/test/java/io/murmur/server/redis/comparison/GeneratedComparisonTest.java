@@ -108,24 +108,27 @@ final class GeneratedComparisonTest {
                     .toList();
             for (Syntax command : selected) {
                 Syntax older = compared.get(command.name());
-                if (!isServed(command, served)) {
-                    if (older == null) {
-                        comparison.recordMissing(command);
-                    }
-                } else if (older != null) {
+                boolean isServed = isServed(command, served);
+                if (isServed && older == null) {
+                    compareAllVariants(command, isContainer(command, commands), samples, comparison);
+                } else if (isServed) {
                     comparison.compare(variantsWithNewOptions(command, older, samples));
-                } else {
-                    List<Variant> variants = Variants.of(command, samples);
-                    if (!isContainer(command, commands)
-                            && !ALWAYS_REFUSED.matcher(command.name()).matches()) {
-                        comparison.checkAccepted(command, variants);
-                    }
-                    comparison.compare(variants);
-                    comparison.compare(examplesOf(command));
+                } else if (older == null) {
+                    comparison.recordMissing(command);
                 }
             }
             report(comparison, release);
         }
+    }
+
+    private static void compareAllVariants(
+            Syntax command, boolean isContainer, Samples samples, ServerComparison comparison) throws IOException {
+        List<Variant> variants = Variants.of(command, samples);
+        if (!isContainer && !ALWAYS_REFUSED.matcher(command.name()).matches()) {
+            comparison.checkAccepted(command, variants);
+        }
+        comparison.compare(variants);
+        comparison.compare(examplesOf(command));
     }
 
     /// `COMMAND LIST` does not name the subcommand `HELP`, which every container has.
