@@ -59,7 +59,8 @@ final class FunctionRepliesTest {
         R{function_name = 'f', callback = F, flags = {'other'}}
         R{function_name = 'f', callback = F, flags = {1}}
         R{FUNCTION_NAME = 'f', Callback = F, description = 5, flags = {'NO-WRITES', ignored = 'allow-oom'}}
-        R{function_name = 'f', callback = F, flags = {'allow-cross-slot-keys', 'no-cluster', 'allow-stale', 'allow-oom'}}
+        R{function_name = 'f', callback = F, flags = {'allow-cross-slot-keys', 'no-cluster', 'allow-stale'}}
+        R{function_name = 'f', callback = F, flags = {'allow-stale', 'allow-oom'}}
         R('F', function(keys, args) return {keys, args, #keys, cjson.encode(args), string.rep('a', 2)} end)
         R('f', function(keys, args) redis.call('set', keys[1], args[1]) return redis.call('get', keys[1]) end)
         R{function_name = 'f', flags = {'no-writes'}, callback = function(keys) return redis.call('del', keys[1]) end}
@@ -76,7 +77,7 @@ final class FunctionRepliesTest {
         R('f', function() return redis.call('function', 'flush') end)
         local saved = redis R('f', function() return saved.call('ping') end)
         local saved = redis R('f', function() saved.register_function('g', F) end)
-        local sizes = {small = 1} local function size(name) return sizes[name] end R('f', function() return size('small') end)
+        local t = {small = 1} local function size(name) return t[name] end R('f', function() return size('small') end)
         """;
 
     private final List<String> differences = new ArrayList<>();

@@ -65,7 +65,8 @@ final class FunctionWorkload {
               for _, key in ipairs(keys) do redis.call('incr', key) end
               return %1$d
             end)
-            redis.register_function{function_name = 'read', flags = {'no-writes'}, callback = function() return %1$d end}
+            redis.register_function{function_name = 'read', flags = {'no-writes'},
+                                    callback = function() return %1$d end}
             """.formatted(version);
         return new Catalog.Versioned(
                 Catalog.EMPTY.with(Library.load(Value.of(source).bytes()), false), version);
