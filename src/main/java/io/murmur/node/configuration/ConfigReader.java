@@ -99,9 +99,14 @@ public final class ConfigReader {
     }
 
     public int integer(String key, int min, int max) {
-        String allowed = "a whole number from " + min + " to " + max;
-        return (int) read(key, allowed, ConfigReader::integerAt, value -> value >= min && value <= max)
-                .longValue();
+        Long value = tryRead(ConfigReader::integerAt, key);
+        if (value != null && value >= min && value <= max) {
+            return value.intValue();
+        }
+        reject(key, "a whole number from " + min + " to " + max);
+        String at = join(referencePath, key);
+        // A key whose default is null has no number to fall back on.
+        return reference.hasPath(at) ? reference.getInt(at) : min;
     }
 
     /// Reads an integer, or a word that stands for an integer.

@@ -42,6 +42,9 @@ final class MistakesTest {
         return Stream.of(
                 Mistake.of("murmur.ports.redis = 70000", "murmur.ports.redis is 70000 (", "from 0 to 65535"),
                 Mistake.of("murmur.ports.redis = \"many\"", "murmur.ports.redis is \"many\"", "a whole number"),
+                Mistake.of("murmur.ports.single = 70000", "murmur.ports.single is 70000 (", "from 0 to 65535"),
+                Mistake.of("murmur.ports.single = off", "murmur.ports.single is", "a whole number"),
+                Mistake.of("murmur.redis.arguments-max = 1", "murmur.redis.arguments-max is 1", "from 16 to"),
                 Mistake.of("murmur.redis.threads = 1.5", "murmur.redis.threads is 1.5", "a whole number from 1 to 256"),
                 Mistake.of("murmur.redis.threads = [1]", "murmur.redis.threads is [1]", "a whole number"),
                 Mistake.of("murmur.redis.command-timeout = 5 MiB", "\"5 MiB\"", "from 1 ms to 10 minutes"),
