@@ -128,7 +128,7 @@ final class DevProcessTest {
     }
 
     private static boolean isFreeAbove(int base) {
-        for (int offset = 0; offset < 400; offset += 100) {
+        for (int offset : new int[] {0, 100, 200, 300, 320}) {
             for (int node = 1; node <= 3; node++) {
                 try (ServerSocket socket =
                         new ServerSocket(base + offset + node, 1, InetAddress.getLoopbackAddress())) {
