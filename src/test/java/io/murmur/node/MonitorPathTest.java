@@ -9,6 +9,7 @@ import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.Callable;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -41,16 +42,14 @@ final class MonitorPathTest {
             nodes.plan(1, "commit").assertIs(0, "The last plan is done");
             nodes.awaitInTouch(1, 2);
             readUntil(all, CONNECTED);
-            nodes.ask(2, "ECHO", "joined");
-            readUntil(all, "\"ECHO\" \"joined\"");
+            showsEchoOfSecondNode(all, "joined");
 
             nodes.stop(2);
             readUntil(all, "\"n2\" \"silent\"");
             nodes.start(2);
             nodes.awaitInTouch(1, 2);
             readUntil(all, CONNECTED);
-            nodes.ask(2, "ECHO", "restarted");
-            readUntil(all, "\"ECHO\" \"restarted\"");
+            showsEchoOfSecondNode(all, "restarted");
 
             nodes.ask(1, "ECHO", "own");
             String lines = readUntil(local, "\"ECHO\" \"own\"");
@@ -60,14 +59,30 @@ final class MonitorPathTest {
         assertEquals(List.of(), nodes.stops);
     }
 
+    private void showsEchoOfSecondNode(RawClient monitor, String word) throws Exception {
+        Callable<Boolean> command = () -> nodes.ask(2, "ECHO", word).contains(word);
+        executeAndRead(command, monitor, "\"ECHO\" \"" + word + "\"");
+    }
+
     private void showsScriptsWhereverTheyRun() throws Exception {
         for (int node = 1; node <= 2; node++) {
             try (RawClient all = monitor(nodes.node(node).view().singlePort())) {
                 for (String key : List.of("together", "paxos:key")) {
                     String[] script = {"EVAL", "return redis.call('set', KEYS[1], 1)", "1", key};
-                    await("the script runs", () -> nodes.ask(1, script).equals("OK"));
-                    readUntil(all, "[0 lua] \"set\" \"" + key + "\" \"1\"");
+                    Callable<Boolean> command = () -> nodes.ask(1, script).equals("OK");
+                    executeAndRead(command, all, "[0 lua] \"set\" \"" + key + "\" \"1\"");
                 }
+            }
+        }
+    }
+
+    /// Executes a command, and reads up to its line. A starved node may lose the line, but the monitor must then get a
+    /// notice. So the command is repeated only after a notice.
+    private static void executeAndRead(Callable<Boolean> command, RawClient monitor, String end) throws Exception {
+        await(end, command);
+        for (String line = monitor.read(); !line.endsWith(end); line = monitor.read()) {
+            if (line.contains("KV.MONITOR")) {
+                await(end, command);
             }
         }
     }
