@@ -2,6 +2,7 @@ package io.murmur.node.epochs;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.gossip.message.NodeCondition;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
@@ -28,8 +29,9 @@ public final class EpochFunctions implements FunctionStore {
 
     private static final int QUEUED_CHANGES_MAX = 1_024;
 
-    /// The free disk space that each member needs for a change. A node that cannot store an epoch must stop.
-    private static final long FREE_BYTES_MIN = 1 << 20;
+    /// The free disk space that each member must have reported for a change. A node that cannot store an epoch must
+    /// stop. A report may be too high by one step, because members do not report smaller changes.
+    static final long FREE_BYTES_MIN = NodeCondition.DISK_STEP_BYTES + (1 << 20);
 
     // The space in a frame that the rest of an epoch may need while a plan runs.
     private static final int RESERVED_BYTES = 32 << 10;

@@ -25,7 +25,9 @@ public record NodeCondition(
 
     private static final int OPERATIONS_STEP = 5;
     private static final int IN_FLIGHT_STEP = 4;
-    private static final long DISK_STEP_BYTES = 64 << 20;
+
+    /// A change of the free disk space up to this size is not reported.
+    public static final long DISK_STEP_BYTES = 64 << 20;
 
     /// Returns this condition, with the values of `previous` wherever they have hardly changed. Otherwise every round
     /// would cause a new report, even in an idle cluster.
