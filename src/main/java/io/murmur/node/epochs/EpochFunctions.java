@@ -143,12 +143,13 @@ public final class EpochFunctions implements FunctionStore {
 
         /// Returns the epoch to propose. The epoch actor calls this again if another proposal has won.
         private FormedCluster nextEpoch() {
-            isProposed = false;
             FormedCluster epoch = epochs.formed();
             // The first epoch after a recovery must choose new stewards, which this one would not do.
             if (epochs.recovery().number() > epoch.stewards().recovery()) {
                 throw new PlanRefused("the cluster is recovering");
             }
+            // An earlier proposal has lost. That is not known above: a recovery withdraws it, but may still choose it.
+            isProposed = false;
             for (FormedCluster.Member member : epoch.members()) {
                 if (epochs.isReachable(member.node())
                         && freeDiskBytes.apply(member.node()).orElse(Long.MAX_VALUE) < FREE_BYTES_MIN) {
