@@ -1,8 +1,8 @@
 package io.murmur.encoding.rdb;
 
 import io.murmur.machine.Value;
-/// An entry that [RdbFileReader] has read from a snapshot file.
 
+/// An entry that [RdbFileReader] has read from a snapshot file.
 public sealed interface RdbEntry {
 
     /// A key. Its payload is complete, but has not been decoded.
