@@ -145,6 +145,8 @@ final class PipelineRepliesTest {
         "#!python\\nreturn 1"                          | NotExecutedException ERR
         local t = {} t[1] = t return t                 | NotExecutedException TOOLARGE
         return redis.error_reply('SOLDOUT none left')  | ScriptFailedException SOLDOUT
+        return redis.error_reply('TOOLARGE order')     | ScriptFailedException TOOLARGE
+        return redis.error_reply('OOM out of melons')  | ScriptFailedException OOM
         error('no')                                    | ScriptFailedException ERR
         error({err = 'TRYAGAIN later'})                | ScriptFailedException TRYAGAIN
         return redis.call('INCRBY', KEYS[1], 'x')      | ScriptFailedException ERR

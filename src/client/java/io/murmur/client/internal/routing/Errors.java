@@ -29,8 +29,7 @@ final class Errors {
             "NOTSUPPORTED ",
             "NOSCRIPT ",
             "FENCED ",
-            "OOM ",
-            "TOOLARGE ",
+            "OOM command not allowed",
             "CROSSSLOT Keys in request",
             "CROSSSLOT some of the keys",
             "CROSSSLOT all keys of a command",
@@ -57,8 +56,9 @@ final class Errors {
     /// Returns whether a command may have changed data before it ended with this final error.
     static boolean mayKeepChanges(Command command, Reply error) {
         String text = error.toString();
-        boolean isRefusal = SCRIPT_REFUSALS.stream().anyMatch(text::startsWith)
-                || (text.startsWith("CROSSSLOT ") && text.contains("; nothing was done"));
+        boolean isAbortCode = text.startsWith("CROSSSLOT ") || text.startsWith("TOOLARGE ");
+        boolean isAborted = isAbortCode && text.contains("; nothing was done");
+        boolean isRefusal = isAborted || SCRIPT_REFUSALS.stream().anyMatch(text::startsWith);
         return command.effect() == Command.Effect.SCRIPT && (isFromScript(error) || !isRefusal);
     }
 
