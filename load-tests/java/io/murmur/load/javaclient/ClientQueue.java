@@ -40,11 +40,11 @@ public final class ClientQueue implements Callable<Integer> {
 
     private static final int WORKERS = 2;
     private static final int JOBS_PER_ADD = 100;
-    private static final long WORK_MILLIS = 6_000;
+    private static final long WORK_MILLIS = 15_000;
     private static final long POLL_MILLIS = 50;
     private static final long DOWN_MILLIS = 2_000;
-    private static final long CALM_MILLIS = 3_000;
-    private static final long DRAIN_SECONDS_MAX = 100;
+    private static final long CALM_MILLIS = 10_000;
+    private static final long DRAIN_SECONDS_MAX = 400;
     private static final JobQueue.Counts EMPTY = new JobQueue.Counts(0, 0, 0);
 
     private final Findings findings = new Findings();

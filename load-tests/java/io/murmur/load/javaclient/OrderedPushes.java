@@ -15,7 +15,7 @@ import java.util.stream.IntStream;
 /// Pushes consecutive numbers to one list through one pipeline, and finally checks that the list has exactly these.
 final class OrderedPushes implements AutoCloseable {
 
-    private static final int PAUSE_MILLIS = 20;
+    private static final int PAUSE_MILLIS = 200;
     private static final int PAGE = 10_000;
 
     private final SimpleMeterRegistry meters = new SimpleMeterRegistry();

@@ -16,7 +16,7 @@ import java.util.List;
 /// A worker process of [ClientQueue]. Its work is to print a line for each job, before it acknowledges the job.
 public final class QueueWorker {
 
-    private static final int THREADS = 16;
+    private static final int THREADS = 48;
     private static final int JOBS_PER_TAKE = 10;
     private static final int WORK_MILLIS = 2;
 

@@ -9,8 +9,8 @@ final class DifferencesPage {
     private static final String HEAD = """
         # Differences from Redis
 
-        In a `raft` namespace, commands work as in Redis 7.4, except for the differences on this page. Commands and
-        options that Redis has added later work as in Redis 8.8. A [test](testing.md#the-generated-comparison) compares
+        In a `raft` namespace, commands work as in Redis 7.4, except for the differences on this page. The later
+        additions that Murmur serves work as in Redis 8.8. A [test](testing.md#the-generated-comparison) compares
         every command with both versions. It fails if it finds another difference, or if a listed one has disappeared.
         The test cannot show the differences that are marked with †.
 
@@ -19,7 +19,8 @@ final class DifferencesPage {
         [transactions](transactions.md#differences-from-one-redis),
         [client-side caching](client-side-caching.md#differences-from-redis),
         [Sentinel](sentinel.md#differences-from-redis-sentinel), [`paxos` namespaces](paxos.md#commands),
-        [leaderless namespaces](data-types.md) and [limits](limits.md).
+        [leaderless namespaces](data-types.md), [functions](functions.md), [`MONITOR`](monitor.md) and
+        [limits](limits.md).
 
         This page is generated from `src/test/resources/io/murmur/server/redis/comparison/differences.txt`. Change that
         file, then run `mvn test -Dtest=GeneratedComparisonTest#manualShowsTheList -Dmurmur.docs.write=true`.
