@@ -41,6 +41,7 @@ final class Caller {
     private final Meters meters;
     private final long timeoutNanos;
     private final Limits limits;
+    private final int database;
     /// The blocking commands in flight, by the id of their exclusive connection.
     private final Map<Integer, Call> blockingCalls = new ConcurrentHashMap<>();
     /// The pool that runs the application's callbacks. It is never shut down, because failing calls may still add
@@ -57,6 +58,11 @@ final class Caller {
         this.meters = meters;
         this.timeoutNanos = settings.timeout.toNanos();
         this.limits = new Limits(settings.maxInFlight);
+        this.database = settings.database;
+    }
+
+    int database() {
+        return database;
     }
 
     EventLoopClient loop() {

@@ -27,6 +27,7 @@ public final class ClientSettings {
 
     final List<Address> seeds;
     final String name;
+    final int database;
     final Duration timeout;
     final Duration connectTimeout;
     final int maxInFlight;
@@ -41,6 +42,7 @@ public final class ClientSettings {
     private ClientSettings(Builder source) {
         seeds = source.seeds;
         name = source.name;
+        database = source.database;
         timeout = source.timeout;
         connectTimeout = source.connectTimeout;
         maxInFlight = source.maxInFlight;

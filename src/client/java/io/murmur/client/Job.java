@@ -4,6 +4,7 @@ import io.murmur.client.reply.Reply;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// One attempt at a job, which a worker has [taken][JobQueue#take(Duration)]. Immutable and thread-safe.
 ///
@@ -59,9 +60,9 @@ public final class Job<T> {
 
     /// Ends this attempt. The job is due again after the delay, or becomes a [DeadJob] if this was its last attempt.
     ///
-    /// @param reason a text for [DeadJob#lastFailure], of which 1,000 characters are kept
-    public boolean fail(String reason, Duration delay) {
-        String kept = reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX));
+    /// @param reason a text for [DeadJob#lastFailure], of which 1,000 characters are kept. Null counts as empty
+    public boolean fail(@Nullable String reason, Duration delay) {
+        String kept = reason == null ? "" : reason.substring(0, Math.min(reason.length(), REASON_LENGTH_MAX));
         return store.fail(ticket, maxAttempts, JobQueue.millisOf("a delay", delay, 0), kept);
     }
 

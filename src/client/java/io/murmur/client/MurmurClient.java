@@ -163,7 +163,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Returns the [JobQueue] with this name. It needs no setup, and all programs that use the name share its jobs.
     ///
     /// @param name the name, such as `emails`. As for a key, a prefix such as `jobs:` selects the namespace
-    /// @throws IllegalArgumentException if the namespace does not have `protocol = raft`
+    /// @throws IllegalArgumentException if the namespace does not have `protocol = raft`, or if a size limit may
+    ///     evict the keys of the queue
     public <T> JobQueue<T> queue(String name, Codec<T> codec) {
         return JobQueue.open(caller, name, codec);
     }

@@ -146,6 +146,10 @@ final class QueueStore {
             throw new IllegalArgumentException("a queue needs a namespace with protocol = raft, but " + name
                     + " is in the " + namespace.protocol() + " namespace " + namespace.name());
         }
+        if (namespace.evictsAllKeysIn(caller.database())) {
+            throw new IllegalArgumentException("a size limit could evict the jobs of " + name + " from the namespace "
+                    + namespace.name() + " in database " + caller.database() + ". Use another namespace or database");
+        }
     }
 
     static long idOf(String ticket) {

@@ -161,6 +161,15 @@ final class JobQueueTest {
     }
 
     @Test
+    void acceptsAFailureWithoutAReason() {
+        JobQueue<Task> queue = queue("silent").withMaxAttempts(1);
+        queue.add(new Task("fails"));
+
+        assertTrue(take(queue).fail(null, Duration.ZERO));
+        assertEquals("", queue.deadJobs(1).getFirst().lastFailure());
+    }
+
+    @Test
     void refusesJobsBeyondItsCapacity() {
         JobQueue<Task> queue = queue("capacity").withCapacity(3);
         queue.addAll(tasks(2));
@@ -203,7 +212,7 @@ final class JobQueueTest {
 
     @Test
     void rejectsUnsuitableNamesAndSettings() {
-        for (String name : List.of("", "spread:", "{a}", "paxos:jobs", "active:jobs")) {
+        for (String name : List.of("", "spread:", "{a}", "paxos:jobs", "active:jobs", "cache:jobs")) {
             assertThrows(IllegalArgumentException.class, () -> queue(name), name);
         }
         JobQueue<Task> queue = queue("settings");

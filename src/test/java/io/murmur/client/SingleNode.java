@@ -27,6 +27,7 @@ final class SingleNode implements AutoCloseable {
                         spread { protocol = raft, together = off }
                         bank { protocol = raft, together = off, commit = three-phase }
                         small { protocol = raft, size-max = 64 KiB, when-full = refuse }
+                        cache { protocol = raft, size-max = 1 MiB, when-full = evict }
                         paxos.protocol = paxos
                         active.protocol = active
                       }

@@ -39,7 +39,7 @@ public final class DefaultBackup {
     private static void failIfAmbiguous(Manifest older, Manifest newest) throws CommandFailed {
         if (older.keys() > 0 && (newest.keys() == 0 || !older.clusterId().equals(newest.clusterId()))) {
             String reason =
-                    newest.keys() == 0 ? "the newest backup is empty" : "the target has backups of several clusters";
+                    newest.keys() == 0 ? "the newest backup has no keys" : "the target has backups of several clusters";
             throw new CommandFailed(
                     ExitCode.USAGE,
                     reason + "; nothing was restored. Choose one from bin/murmur backup list, such as:"

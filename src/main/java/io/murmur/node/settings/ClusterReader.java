@@ -182,14 +182,15 @@ final class ClusterReader {
 
     /// Checks that no port is used twice. Port 0 is exempt, because it selects any free port.
     private void checkDistinct(int redis, SinglePort single, int sentinel, int http, int internal, int links) {
-        int[] fixedPorts = IntStream.of(
-                        redis, single.isRequired() ? single.number() : 0, sentinel, http, internal, links)
+        // Clients of the default plain port must not reach a sentinel instead.
+        boolean isSingleFixed = single.isRequired() || single.number() == sentinel;
+        int[] fixedPorts = IntStream.of(redis, isSingleFixed ? single.number() : 0, sentinel, http, internal, links)
                 .filter(port -> port != 0)
                 .toArray();
         if (IntStream.of(fixedPorts).distinct().count() < fixedPorts.length) {
             ports.problems()
                     .add("murmur.ports has redis = " + redis + ", http = " + http + ", internal = " + internal
-                            + ", links = " + links + (single.isRequired() ? ", single = " + single.number() : "")
+                            + ", links = " + links + (isSingleFixed ? ", single = " + single.number() : "")
                             + (sentinel == 0 ? "" : ", sentinel = " + sentinel)
                             + "; each must be a port of its own");
         }

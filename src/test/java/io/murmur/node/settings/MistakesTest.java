@@ -75,6 +75,7 @@ final class MistakesTest {
                         "murmur.shutdown.limit is",
                         "murmur.shutdown.drain, which are parts of it"),
                 Mistake.of("murmur.ports.sentinel = 7379", "redis = 7379", "sentinel = 7379", "a port of its own"),
+                Mistake.of("murmur.ports.sentinel = 7378", "single = 7378", "sentinel = 7378", "a port of its own"),
                 Mistake.of("murmur.ports.sentinel = 0", "murmur.ports.sentinel is 0"),
                 Mistake.of("murmur.redis.masters = two", "murmur.redis.masters is", "all", "one"),
                 Mistake.of("murmur.ports.http = 7379", "redis = 7379, http = 7379", "a port of its own"));

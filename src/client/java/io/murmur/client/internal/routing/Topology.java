@@ -41,6 +41,7 @@ public record Topology(
     /// @param voters the node indexes of the replicas if one Raft group has all keys. It is empty for other
     ///     namespaces, and if the server does not report them
     /// @param readsStale whether reads are stale unless the client asks for something else
+    /// @param evictable for each database, the keys that a size limit may evict. It is empty if there are none
     public record Namespace(
             String name,
             String protocol,
@@ -48,7 +49,13 @@ public record Topology(
             boolean isTwoPhase,
             boolean readsStale,
             List<Integer> leaders,
-            List<Integer> voters) {
+            List<Integer> voters,
+            List<String> evictable) {
+
+        /// Returns whether a size limit may evict keys that have no expiry time.
+        public boolean evictsAllKeysIn(int database) {
+            return database < evictable.size() && evictable.get(database).equals("all");
+        }
 
         public boolean isLeaderless() {
             return isActive() || protocol.equals("passive");
@@ -120,7 +127,10 @@ public record Topology(
                 namespace.get("commit").toString().equals("two-phase"),
                 namespace.get("stale-reads").equals(Reply.integer(1)),
                 parseIndexes(namespace.get("leaders")),
-                parseIndexes(namespace.get("voters")));
+                parseIndexes(namespace.get("voters")),
+                namespace.get("evictable").asList().stream()
+                        .map(Reply::toString)
+                        .toList());
     }
 
     private static List<Integer> parseIndexes(Reply list) {
