@@ -24,8 +24,19 @@ final class JavaSource {
     static void run(String source, Path directory, MurmurClient db) throws IOException, ReflectiveOperationException {
         Path file = Files.writeString(directory.resolve("Program.java"), source);
         ByteArrayOutputStream messages = new ByteArrayOutputStream();
+        // Other tests change the compiler's default class path.
+        String classPath = System.getProperty("java.class.path");
         int exitCode = ToolProvider.getSystemJavaCompiler()
-                .run(null, messages, messages, "--source", "17", "-proc:none", file.toString());
+                .run(
+                        null,
+                        messages,
+                        messages,
+                        "--source",
+                        "17",
+                        "-proc:none",
+                        "--class-path",
+                        classPath,
+                        file.toString());
         assertEquals(0, exitCode, () -> messages.toString(StandardCharsets.UTF_8));
         URL[] path = {directory.toUri().toURL()};
         try (URLClassLoader loader = new URLClassLoader(path, JavaSource.class.getClassLoader())) {
