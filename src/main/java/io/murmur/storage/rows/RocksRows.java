@@ -148,6 +148,9 @@ public final class RocksRows implements StoredRows {
         options = closeLater(new Options()
                 .setCreateIfMissing(true)
                 .setParanoidChecks(true)
+                // A compaction that meets a corrupt block stops all writes. If that happened before
+                // `nextStartNumber`, the node could not start, and so could not repair its rows.
+                .setDisableAutoCompactions(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION)
                 .setWriteBufferSize(bufferBytes)
                 .setMemtableWholeKeyFiltering(true)
@@ -513,6 +516,11 @@ public final class RocksRows implements StoredRows {
         byte[] bytes = get(RowKeys.STARTS);
         long next = Math.max(minimum, 1 + (bytes == null ? 0 : new BytesReader(bytes).i64()));
         put(RowKeys.STARTS, next);
+        try {
+            rocks.enableAutoCompaction(List.of(rocks.getDefaultColumnFamily()));
+        } catch (RocksDBException failure) {
+            throw new IOException("rows cannot be compacted: " + failure.getMessage(), failure);
+        }
         return next;
     }
 

@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.List;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -38,6 +39,8 @@ final class RowMigration {
             LOG.info("Converting the rows of raft namespaces to a new format, which reads all of them twice");
         }
         requireSpace(rocks, freeBytes);
+        // Compactions free the space of the rows that have moved.
+        rocks.enableAutoCompaction(List.of(rocks.getDefaultColumnFamily()));
         try (WriteOptions syncedWrite = new WriteOptions().setSync(true)) {
             moveIncarnation(rocks, syncedWrite);
             int databases = moveRows(rocks);

@@ -133,7 +133,7 @@ public interface StoredRows extends Reclaimable, AutoCloseable {
     long fileBytes();
 
     /// Stores and returns the number of this start of the node. It is at least `minimum`, and greater than all numbers
-    /// stored before.
+    /// stored before. Automatic compactions begin after this call.
     long nextStartNumber(long minimum) throws IOException;
 
     /// Returns the incarnation of the node that the rows belong to, or 0 if none is stored.

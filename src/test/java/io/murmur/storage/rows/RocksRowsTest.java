@@ -18,6 +18,7 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
+import io.murmur.load.target.Pause;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.NativeLibrary;
@@ -122,6 +123,26 @@ final class RocksRowsTest {
 
             long entries = entriesInFiles(rows);
             assertTrue(entries >= mixedRows().size(), entries + " entries");
+        }
+    }
+
+    @Test
+    void compactsOnlyAfterTheStartNumberIsStored() throws IOException {
+        open().close();
+        try (RocksRows rows = open()) {
+            int flushes = 20;
+            for (int i = 0; i < flushes; i++) {
+                write(rows, GROUP, mixedRows());
+                rows.flush();
+            }
+            long entries = entriesInFiles(rows);
+            assertTrue(entries >= (long) flushes * mixedRows().size(), entries + " entries");
+
+            assertEquals(1, rows.nextStartNumber(1));
+
+            while (entriesInFiles(rows) >= entries) {
+                Pause.millis(10);
+            }
         }
     }
 
