@@ -86,10 +86,13 @@ public enum Feature {
     CONDITIONAL_COMMANDS(14),
 
     /// Nodes send their commands to the nodes that have a client in `MONITOR`.
-    MONITOR(14);
+    MONITOR(14),
+
+    /// Members exchange reports about absent members. An epoch can record self-repair, and expendable namespaces.
+    SELF_REPAIR(15);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 14;
+    static final int OWN_LEVEL = 15;
 
     private final int level;
 

@@ -5,6 +5,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster.Lost;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Member;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.State;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.ring.ContactOrder;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
@@ -32,6 +33,7 @@ final class NextEpoch {
     FormedCluster.Rules rules;
     Planning.@Nullable Plan plan;
     String outcome;
+    RepairRecord repairs;
 
     NextEpoch(FormedCluster lastEpoch, Viewpoint viewpoint) {
         this.lastEpoch = lastEpoch;
@@ -45,6 +47,7 @@ final class NextEpoch {
         this.rules = lastEpoch.rules();
         this.plan = lastEpoch.planning().plan();
         this.outcome = lastEpoch.planning().outcome();
+        this.repairs = lastEpoch.planning().repairs();
         this.replicaSets = ContactOrder.replicaSetsOf(lastEpoch.partitionMap());
     }
 
@@ -155,7 +158,7 @@ final class NextEpoch {
                 new FormedCluster.Stewards(
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
-                new Planning(draft, plan, outcome),
+                new Planning(draft, plan, outcome, repairs),
                 lastEpoch.placement(),
                 lastEpoch.functions());
     }

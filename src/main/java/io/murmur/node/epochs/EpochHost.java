@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.Founders;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.CommonFeatures;
@@ -17,6 +18,7 @@ import io.murmur.cluster.plan.PreferredLeaders;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
@@ -158,6 +160,12 @@ public final class EpochHost implements EpochActor.Host {
     /// Returns the latest epoch that is stored on disk.
     public FormedCluster formed() {
         return formed;
+    }
+
+    /// Returns what self-repair is doing, as this node sees it.
+    public SelfRepairStatus selfRepair() {
+        RepairRecord repairs = formed.planning().repairs();
+        return settings.selfRepair().isEnabled() ? SelfRepairStatus.idle(repairs) : SelfRepairStatus.off(repairs);
     }
 
     /// Proposes the epoch that `change` computes. The result completes with the decided epoch, or fails with

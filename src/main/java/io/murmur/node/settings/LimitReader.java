@@ -4,6 +4,7 @@ import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.plan.PlacementSettings;
+import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -127,6 +128,14 @@ final class LimitReader {
         return new PlacementSettings(
                 placement.choice("automatic", NamespaceReader.SWITCHES),
                 placement.millis("minimum-stay", 1_000, 24 * HOUR));
+    }
+
+    SelfRepairSettings selfRepair() {
+        ConfigReader selfRepair = murmurConfig.at("self-repair");
+        return new SelfRepairSettings(
+                selfRepair.choice("enabled", NamespaceReader.SWITCHES),
+                selfRepair.millisOrKeyword("off", SelfRepairSettings.NEVER, "rebuild-after", 5_000, 30L * 24 * HOUR),
+                selfRepair.millis("replace-after", 1_000, 24 * HOUR));
     }
 
     ReplicaLimits replica(MembershipSettings membership) {

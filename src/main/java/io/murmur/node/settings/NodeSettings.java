@@ -5,6 +5,7 @@ import io.murmur.access.AccessSettings;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.PlacementSettings;
+import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -51,6 +52,7 @@ import java.util.Objects;
 /// @param transfer the limits for sending messages that are larger than a frame
 /// @param membership the settings with which nodes monitor each other
 /// @param placement the settings for the automatic placement of leaders
+/// @param selfRepair whether and when this node agrees to repairs without an operator
 /// @param bootstrap the intervals at which a node without a cluster contacts the other nodes
 /// @param log the content and format of the log
 /// @param shutdown the time limits of a shutdown
@@ -80,6 +82,7 @@ public record NodeSettings(
         TransferLimits transfer,
         MembershipSettings membership,
         PlacementSettings placement,
+        SelfRepairSettings selfRepair,
         BootstrapLimits bootstrap,
         LogSettings log,
         ShutdownSettings shutdown,
@@ -170,6 +173,7 @@ public record NodeSettings(
                 transfer,
                 membership,
                 placement,
+                selfRepair,
                 bootstrap,
                 log,
                 shutdown,

@@ -7,6 +7,7 @@ import io.murmur.access.AccessSettings;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.plan.PlacementSettings;
+import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
@@ -134,6 +135,7 @@ final class SettingsReader {
         LogSettings log = limits.log();
         ShutdownSettings shutdown = limits.shutdown();
         PlacementSettings placement = limits.placement();
+        SelfRepairSettings selfRepair = limits.selfRepair();
         // A reader returns null only after it has recorded a problem, so nothing is null past this line.
         problems.throwIfAny();
         List<String> warnings = new ArrayList<>(earlierWarnings);
@@ -168,6 +170,7 @@ final class SettingsReader {
                 Objects.requireNonNull(transfer),
                 membership,
                 placement,
+                selfRepair,
                 bootstrap,
                 log,
                 shutdown,

@@ -25,10 +25,13 @@ final class ClusterFormat {
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
     private static final List<State> STATES = List.of(State.WAITING, State.ACTIVE, State.LEAVING);
 
+    private static final List<RepairRecord.Kind> REPAIR_KINDS = List.of(RepairRecord.Kind.values());
+
     // The flags that follow the draft. A version rejects an epoch with a flag that it does not know.
     private static final int HAS_PLAN = 1;
     private static final int HAS_PLACEMENT = 2;
     private static final int HAS_FUNCTIONS = 4;
+    private static final int HAS_REPAIRS = 8;
 
     private ClusterFormat() {}
 
@@ -49,12 +52,19 @@ final class ClusterFormat {
         Planning.Plan plan = planning.plan();
         boolean hasPlacement = formed.placement().changes() > 0;
         boolean hasFunctions = formed.functions().changes() > 0;
+        boolean hasRepairs = !planning.repairs().equals(RepairRecord.NONE);
         writeAll(planning.draft(), ClusterFormat::write, out);
-        out.u8((plan == null ? 0 : HAS_PLAN) | (hasPlacement ? HAS_PLACEMENT : 0) | (hasFunctions ? HAS_FUNCTIONS : 0));
+        out.u8((plan == null ? 0 : HAS_PLAN)
+                | (hasPlacement ? HAS_PLACEMENT : 0)
+                | (hasFunctions ? HAS_FUNCTIONS : 0)
+                | (hasRepairs ? HAS_REPAIRS : 0));
         if (plan != null) {
             write(plan, out);
         }
         Texts.write(out, planning.outcome());
+        if (hasRepairs) {
+            write(planning.repairs(), out);
+        }
         if (hasPlacement) {
             formed.placement().sites().writeTo(out);
             out.varint(formed.placement().changes());
@@ -85,7 +95,7 @@ final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS);
+            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -94,7 +104,11 @@ final class ClusterFormat {
                     rules,
                     stewards,
                     lost,
-                    new Planning(draft, (flags & HAS_PLAN) == 0 ? null : readPlan(in), Texts.read(in)),
+                    new Planning(
+                            draft,
+                            (flags & HAS_PLAN) == 0 ? null : readPlan(in),
+                            Texts.read(in),
+                            (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in)),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
                     (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()));
         } catch (InvariantViolation violation) {
@@ -153,6 +167,28 @@ final class ClusterFormat {
             throw new MalformedBytes("the functions have an impossible number of changes");
         }
         return functions;
+    }
+
+    private static void write(RepairRecord repairs, BytesWriter out) {
+        writeNodes(repairs.removed(), out.u8(repairs.isPaused() ? 1 : 0).u8(repairs.isRunning() ? 1 : 0));
+        RepairRecord.Repair last = repairs.last();
+        out.varint(repairs.count());
+        if (last != null) {
+            Texts.write(out.u8(REPAIR_KINDS.indexOf(last.kind())), last.name());
+            out.i64(last.wallMillis());
+        }
+    }
+
+    private static RepairRecord readRepairs(BytesReader in) {
+        boolean isPaused = in.count(1) == 1;
+        boolean isRunning = in.count(1) == 1;
+        List<NodeId> removed = readNodes(in);
+        long count = in.varint();
+        RepairRecord.Repair last = count == 0
+                ? null
+                : new RepairRecord.Repair(
+                        REPAIR_KINDS.get(in.count(REPAIR_KINDS.size() - 1)), Texts.read(in), in.i64());
+        return new RepairRecord(isPaused, isRunning, removed, count, last);
     }
 
     private static void write(Planning.Plan plan, BytesWriter out) {

@@ -90,7 +90,7 @@ public record FormedCluster(
         LEAVING
     }
 
-    /// A node that an operator has declared permanently gone.
+    /// A node that an operator or self-repair has declared permanently gone.
     ///
     /// @param member the node's last entry as a member
     /// @param replacement the name of the node that takes over its replicas; empty if all nodes share them, or if
@@ -301,6 +301,15 @@ public record FormedCluster(
         Set<NodeId> nodes = new TreeSet<>();
         lost.forEach(lostNode -> nodes.add(lostNode.member().node()));
         return nodes;
+    }
+
+    /// Returns the last entries of the members that self-repair has removed. Each gets its share again if a node of
+    /// its name returns.
+    public List<Member> mayReturn() {
+        return lost.stream()
+                .map(Lost::member)
+                .filter(member -> planning.repairs().removed().contains(member.node()))
+                .toList();
     }
 
     /// Returns the rules that the running plan will activate, or null if no plan changes the rules.

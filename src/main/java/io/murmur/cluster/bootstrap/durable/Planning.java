@@ -12,12 +12,18 @@ import org.jspecify.annotations.Nullable;
 /// @param draft the changes that are not committed yet
 /// @param plan the plan that is being executed; null if there is none
 /// @param outcome a message that says how the last plan ended; empty if there was none
-public record Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
+/// @param repairs the state of self-repair, which also starts plans
+public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, RepairRecord repairs) {
 
     public static final Planning NOTHING = new Planning(List.of(), null, "");
 
     public Planning {
         draft = List.copyOf(draft);
+    }
+
+    /// Creates the value for a cluster that has never used self-repair.
+    public Planning(List<Change> draft, @Nullable Plan plan, String outcome) {
+        this(draft, plan, outcome, RepairRecord.NONE);
     }
 
     /// One requested change.
