@@ -31,6 +31,13 @@ final class Bindings {
         Gauge.builder(name, value::getAsDouble).description(description).register(registry);
     }
 
+    void gauge(String name, String description, Tag tag, DoubleSupplier value) {
+        Gauge.builder(name, value::getAsDouble)
+                .description(description)
+                .tag(tag.name(), tag.value())
+                .register(registry);
+    }
+
     void bytesGauge(String name, String description, LongSupplier value) {
         Gauge.builder(name, value::getAsLong)
                 .description(description)

@@ -12,6 +12,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.namespace.SizeSummary;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.leaderless.antientropy.message.Flaw;
@@ -25,6 +26,7 @@ import io.murmur.storage.rows.RowScrub;
 import io.murmur.tracking.Tracking;
 import io.murmur.wire.DropReason;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -219,6 +221,26 @@ public final class NodeMetrics implements AutoCloseable {
     public void bindGossip(DoubleSupplier oldestSeconds) {
         bindings.secondsGauge(
                 "murmur.gossip.oldest", "Age of the oldest gossip report about another node", oldestSeconds);
+    }
+
+    /// Registers the metrics of self-repair, for a node on which it is switched on.
+    public void bindSelfRepair(Supplier<SelfRepairStatus> status) {
+        for (SelfRepairStatus.State state : EnumSet.complementOf(EnumSet.of(SelfRepairStatus.State.OFF))) {
+            bindings.gauge(
+                    "murmur.self.repair.state",
+                    "1 for the state of self-repair as this node sees it, and 0 for the other states",
+                    new Bindings.Tag("state", state.word()),
+                    () -> status.get().state() == state ? 1 : 0);
+        }
+        bindings.gauge(
+                "murmur.self.repair.repairs",
+                "Repairs that the cluster has begun since it was formed",
+                () -> status.get().repairs());
+    }
+
+    /// Registers the size of the data that this node has set aside.
+    public void bindSetAside(LongSupplier bytes) {
+        bindings.bytesGauge("murmur.disk.set.aside", "Bytes from before this node was declared lost", bytes);
     }
 
     /// Registers the age of the last backup.

@@ -12,18 +12,23 @@ import java.util.concurrent.atomic.AtomicBoolean;
 /// When a leaving node has handed over all its data, it first disconnects its clients, while the other nodes still
 /// accept its messages. Then it removes itself from the cluster. The process keeps running without serving, because a
 /// process that exited would be restarted and might join again.
+///
+/// A node that is declared lost stays in the same way. With self-repair it restarts instead, which sets its data aside.
 final class Departure {
 
     private final NodeId self;
     private final NodeLifecycle lifecycle;
     private final Runnable drain;
     private final Runnable restart;
+    private final boolean rejoinsIfLost;
     private final AtomicBoolean hasStartedDrain = new AtomicBoolean();
     private volatile boolean isDrained;
 
     /// @param drain closes the Redis server after the commands in progress have been answered. It blocks until then.
     /// @param restart restarts the node
-    Departure(NodeId self, NodeLifecycle lifecycle, Runnable drain, Runnable restart) {
+    /// @param rejoinsIfLost whether self-repair is on
+    Departure(NodeId self, NodeLifecycle lifecycle, Runnable drain, Runnable restart, boolean rejoinsIfLost) {
+        this.rejoinsIfLost = rejoinsIfLost;
         this.self = self;
         this.lifecycle = lifecycle;
         this.drain = drain;
@@ -70,7 +75,13 @@ final class Departure {
     /// Handles an epoch in which this node is not a member.
     void onMembershipEnded(FormedCluster formed) {
         String reason = BootstrapStatus.formerMemberMessage(self, formed);
-        if (formed.lostNodes().contains(self)) {
+        if (formed.lostNodes().contains(self) && rejoinsIfLost) {
+            lifecycle.retire("this node was declared lost, and restarts without its data");
+            // The restart disconnects the clients.
+            hasStartedDrain.set(true);
+            restart.run();
+            return;
+        } else if (formed.lostNodes().contains(self)) {
             lifecycle.transitionTo(NodeView.State.REFUSED, reason);
         } else {
             lifecycle.retire(reason);

@@ -2,10 +2,12 @@ package io.murmur.node;
 
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.NodeClock;
+import io.murmur.actor.membership.BootstrapFile;
 import io.murmur.actor.replica.LaneBatch;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.NodeId;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.access.ProtectionFile;
 import io.murmur.node.access.SharedUsers;
@@ -13,6 +15,7 @@ import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.NodeReplacement;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.recovery.SecondClusterMark;
+import io.murmur.node.rejoin.Admission;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.settings.OpenFiles;
@@ -51,6 +54,7 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +94,7 @@ public final class MurmurNode implements AutoCloseable {
     private final ActorSystem<NodeGuardian.Command> system;
     private final NodeActors actors;
     private final WaitingReport waitingReport;
+    private final Admission admission;
     private final RecoveryState recoveries;
     /// The executor that runs the blocking steps of startup in sequence.
     private final ExecutorService startupExecutor = Executors.newSingleThreadExecutor(Thread.ofPlatform()
@@ -104,10 +109,6 @@ public final class MurmurNode implements AutoCloseable {
     private @Nullable HttpServer httpServer;
     private volatile @Nullable ServingNode servingNode;
     private volatile boolean isRestarting;
-
-    /// Whether the bootstrap has left this node outside any cluster. The node can then join only if a member admits
-    /// it.
-    private volatile boolean isOutsideCluster;
 
     private MurmurNode(
             NodeSettings settings,
@@ -147,13 +148,8 @@ public final class MurmurNode implements AutoCloseable {
         this.waitingReport =
                 actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
         this.report = new NodeReport(
-                settings,
-                openDirectory.dataDirectory(),
-                localIdentity,
-                lifecycle,
-                actors.statistics(),
-                certificateWatch,
-                metrics);
+                settings, openDirectory, localIdentity, lifecycle, actors.statistics(), certificateWatch, metrics);
+        this.admission = newAdmission(openDirectory.dataDirectory());
     }
 
     /// Starts a node. Returns when the data directory is open and the search for the cluster has begun.
@@ -235,33 +231,52 @@ public final class MurmurNode implements AutoCloseable {
                         system.executionContext());
         var _ = system.scheduler()
                 .scheduleWithFixedDelay(SECOND, SECOND, recoveries::finishIfFilled, system.executionContext());
+        FormedCluster lastEpoch = openDirectory.oldData().lastEpoch();
+        if (lastEpoch != null) {
+            actors.epochs().askMembersOf(lastEpoch);
+        }
         actors.startForming(this::onBootstrapStatus, this::haltOnFailure);
         var _ = system.scheduler()
-                .scheduleWithFixedDelay(JOIN_INTERVAL, JOIN_INTERVAL, this::askToJoin, system.executionContext());
+                .scheduleWithFixedDelay(JOIN_INTERVAL, JOIN_INTERVAL, admission::tick, system.executionContext());
     }
 
-    /// Asks the members to admit this node. Asks even without a join token, because this node may be the replacement
-    /// of a lost node.
-    private void askToJoin() {
-        if (!isOutsideCluster || hasJoined.get()) {
-            return;
-        }
-        actors.epochs().askToJoin();
-        String rejection = actors.epochs().rejection();
-        // serve() takes the same lock, so a late rejection cannot overwrite the state of a node that has just been
-        // admitted.
-        synchronized (hasJoined) {
-            if (isApplicant() && !rejection.isEmpty() && !hasJoined.get()) {
-                waitingReport.pause();
-                lifecycle.transitionTo(NodeView.State.REFUSED, "not admitted: " + rejection);
-            }
-        }
+    private Admission newAdmission(DataDirectory data) throws IOException {
+        NodeId self = data.identity().node();
+        Supplier<@Nullable String> obstacle = () -> openDirectory
+                .oldData()
+                .obstacleToJoining(report.disk().freeBytes() - report.disk().reserveBytes());
+        return new Admission(
+                settings,
+                new BootstrapFile(data.file(BootstrapFile.NAME))
+                        .read(settings.place().name(), self),
+                self,
+                obstacle,
+                report.selfRepairReport(),
+                new AdmissionHost());
     }
 
-    /// Returns whether this node wants to join an existing cluster. That is the case if `murmur.cluster.nodes` does
-    /// not list this node.
-    private boolean isApplicant() {
-        return !settings.cluster().terms().nodes().contains(settings.place().name());
+    private final class AdmissionHost implements Admission.Host {
+
+        @Override
+        public void askToJoin() {
+            actors.epochs().askToJoin();
+        }
+
+        @Override
+        public String rejection() {
+            return actors.epochs().rejection();
+        }
+
+        @Override
+        public void report(NodeView.State state, String detail) {
+            waitingReport.pause();
+            lifecycle.transitionTo(state, detail);
+        }
+
+        @Override
+        public void waitFor(String detail, List<String> names) {
+            waitingReport.waitFor(detail, names);
+        }
     }
 
     private @Nullable PlanService plans() {
@@ -294,7 +309,9 @@ public final class MurmurNode implements AutoCloseable {
     /// Handles a new status of the bootstrap. Runs on the bootstrap actor's thread, so it passes slow work to another
     /// thread.
     private void onBootstrapStatus(BootstrapStatus status) {
-        isOutsideCluster = status instanceof BootstrapStatus.Refused;
+        if (!(status instanceof BootstrapStatus.Refused)) {
+            admission.end();
+        }
         switch (status) {
             case BootstrapStatus.SecondCluster(var finding) ->
                 haltOnFailure(SecondClusterMark.write(openDirectory.dataDirectory(), finding));
@@ -316,15 +333,7 @@ public final class MurmurNode implements AutoCloseable {
                         "voting for cluster " + cluster + " proposed by " + proposer + ", waiting for "
                                 + String.join(", ", names),
                         names);
-            case BootstrapStatus.Refused _
-            when isApplicant() -> {
-                List<String> members = settings.cluster().terms().nodes();
-                waitingReport.waitFor("asking " + String.join(", ", members) + " to admit this node", members);
-            }
-            case BootstrapStatus.Refused(var reasons) -> {
-                waitingReport.pause();
-                lifecycle.transitionTo(NodeView.State.REFUSED, String.join("; ", reasons));
-            }
+            case BootstrapStatus.Refused(var reasons) -> admission.begin(reasons);
             case BootstrapStatus.Member(var formed) -> {
                 waitingReport.pause();
                 waitingReport.close();
@@ -336,11 +345,14 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     private void serve(FormedCluster formed) {
-        synchronized (hasJoined) {
-            lifecycle.transitionTo(
-                    NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
-        }
-        Departure departure = new Departure(actors.self().node(), lifecycle, this::disconnectClients, this::restart);
+        lifecycle.transitionTo(
+                NodeView.State.RECOVERING, "member of cluster " + formed.cluster() + ", reading its journals");
+        Departure departure = new Departure(
+                actors.self().node(),
+                lifecycle,
+                this::disconnectClients,
+                this::restart,
+                settings.selfRepair().isEnabled());
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             openFinished.await();
@@ -401,7 +413,7 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     /// Stops the node so that it is restarted. This happens when its data directory has taken over the identity of
-    /// another node, or when it stays in a cluster that it was about to leave.
+    /// another node, when it stays in a cluster that it was about to leave, or when it must set its data aside.
     private void restart() {
         isRestarting = true;
         // Use a thread that close() does not interrupt.
@@ -467,7 +479,10 @@ public final class MurmurNode implements AutoCloseable {
         ServingNode node = servingNode;
         try {
             if (node != null) {
-                serveGracePeriod();
+                // A node that restarts by itself has no valid replicas to serve from.
+                if (!isRestarting) {
+                    serveGracePeriod();
+                }
                 node.drain(settings.shutdown().drainMillis());
             }
             startupExecutor.shutdownNow();

@@ -52,6 +52,7 @@ import io.murmur.node.transport.FrameGreeter;
 import io.murmur.node.transport.HeartbeatDispatcher;
 import io.murmur.node.transport.LinkProbes;
 import io.murmur.node.transport.LocalExchange;
+import io.murmur.node.transport.LostProcesses;
 import io.murmur.node.transport.Network;
 import io.murmur.node.transport.PeerAddresses;
 import io.murmur.node.transport.PeerLinks;
@@ -111,6 +112,7 @@ final class NodeActors {
     private final Outbox.Routes routes;
     private final AddressBook addresses;
     private final EpochMessenger epochs;
+    private final LostProcesses lostProcesses;
     private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
     private volatile @Nullable FormedCluster currentEpoch;
     private volatile Distances distances = Distances.NEAR;
@@ -148,6 +150,7 @@ final class NodeActors {
         this.transport = new PekkoTransport(system, peerAddresses);
         this.addresses = new AddressBook(settings.cluster(), settings.place().address(), peerAddresses, tls);
         this.epochs = new EpochMessenger(settings, localIdentity, greeter, addresses, recoveries);
+        this.lostProcesses = new LostProcesses(greeter, EpochMessenger::announcementOf);
         this.routes = new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
     }
 
@@ -294,7 +297,15 @@ final class NodeActors {
         for (FormedCluster.Member member : formed().members()) {
             // A node that has itself left the cluster removes no other node.
             if (nextEpoch.nameOf(member.node()) == null && nextEpoch.nameOf(self.node()) != null) {
-                addresses.current().addressOf(member.name()).ifPresent(address -> transport.remove(address.target()));
+                // A replacement at the same address may be in the Pekko cluster already, and must stay there.
+                addresses
+                        .current()
+                        .addressOf(member.name())
+                        .map(NodeAddress::target)
+                        .filter(target -> nextEpoch.members().stream()
+                                .map(FormedCluster.Member::address)
+                                .noneMatch(target::equalsIgnoreCase))
+                        .ifPresent(transport::remove);
             }
         }
         currentEpoch = nextEpoch;
@@ -393,7 +404,7 @@ final class NodeActors {
         if (heartbeats != null) {
             heartbeats.open(
                     membership,
-                    (peer, port, address) -> openLink(formed().nameOf(peer.node()), peer, port, address, membership),
+                    (peer, port, address) -> openLink(peer, port, address, membership),
                     duplicateNodes,
                     features,
                     plainPorts,
@@ -459,25 +470,31 @@ final class NodeActors {
     }
 
     /// Opens the direct TCP connection (link) to a member that has announced its link port. The membership actor is
-    /// notified when the member's process has ended.
-    private void openLink(
-            @Nullable String name,
-            Peer peer,
-            int port,
-            @Nullable String address,
-            ActorRef<MembershipActor.Command> membership) {
+    /// notified when the member's process has ended. With self-repair, a lost node gets the epoch instead.
+    private void openLink(Peer peer, int port, @Nullable String address, ActorRef<MembershipActor.Command> membership) {
+        FormedCluster formed = formed();
+        String name = formed.nameOf(peer.node());
+        NodeAddress configured =
+                name == null ? null : addresses.current().addressOf(name).orElse(null);
         FrameLinks frameLinks = links;
-        if (frameLinks != null && name != null) {
-            addresses
-                    .current()
-                    .addressOf(name)
-                    .ifPresent(configured -> new PeerLinks(frameLinks, peers)
-                            .ensureConnected(
-                                    configured.target(),
-                                    peer,
-                                    new FrameLinks.Place(configured.host(), port, address),
-                                    () -> membership.tell(
-                                            new MembershipActor.Command.ProcessEnded(peer.node(), peer.boot()))));
+        if (settings.selfRepair().isEnabled()) {
+            if (configured == null) {
+                lostProcesses.onLinkAnnounced(formed, peer.node(), port, address);
+            } else {
+                greeter.rememberLinkPort(configured.target(), port);
+            }
+        }
+        if (frameLinks != null && configured != null) {
+            Runnable onProcessEnded = () -> {
+                greeter.forgetLinkPort(configured.target(), port);
+                membership.tell(new MembershipActor.Command.ProcessEnded(peer.node(), peer.boot()));
+            };
+            new PeerLinks(frameLinks, peers)
+                    .ensureConnected(
+                            configured.target(),
+                            peer,
+                            new FrameLinks.Place(configured.host(), port, address),
+                            onProcessEnded);
         }
     }
 

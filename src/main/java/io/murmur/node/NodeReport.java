@@ -21,6 +21,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.metrics.NodeSource;
+import io.murmur.node.rejoin.OldData;
+import io.murmur.node.rejoin.SelfRepairReport;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeSettings;
@@ -30,6 +32,7 @@ import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.session.RefusedSelects;
 import io.murmur.shard.GroupPlan;
@@ -124,6 +127,8 @@ final class NodeReport implements NodeView {
 
     private final NodeSettings settings;
     private final DataDirectory dataDirectory;
+    private final OldData oldData;
+    private final SelfRepairReport selfRepair;
     private final LocalIdentity localIdentity;
     private final NodeLifecycle lifecycle;
     private final FrameStatistics frameStatistics;
@@ -138,14 +143,16 @@ final class NodeReport implements NodeView {
     /// @param certificates null if the node has no certificates
     NodeReport(
             NodeSettings settings,
-            DataDirectory dataDirectory,
+            OpenDataDirectory opened,
             LocalIdentity localIdentity,
             NodeLifecycle lifecycle,
             FrameStatistics frameStatistics,
             @Nullable CertificateWatch certificates,
             NodeMetrics metrics) {
         this.settings = settings;
-        this.dataDirectory = dataDirectory;
+        this.dataDirectory = opened.dataDirectory();
+        this.oldData = opened.oldData();
+        this.selfRepair = new SelfRepairReport(settings.selfRepair().isEnabled());
         this.localIdentity = localIdentity;
         this.lifecycle = lifecycle;
         this.frameStatistics = frameStatistics;
@@ -194,6 +201,25 @@ final class NodeReport implements NodeView {
         metrics.bindFrames(frameStatistics, this::expiredRequestCount);
         metrics.bindStorage(dataDirectory.counters());
         metrics.bindDisk(this::damagedRowCount, this::freeBytes, settings.storage()::reserveBytes);
+        metrics.bindSetAside(() ->
+                setAside().stream().mapToLong(NodeStatus.SetAsideData::bytes).sum());
+        if (settings.selfRepair().isEnabled()) {
+            metrics.bindSelfRepair(selfRepair::current);
+        }
+    }
+
+    SelfRepairReport selfRepairReport() {
+        return selfRepair;
+    }
+
+    @Override
+    public SelfRepair selfRepair() {
+        return SelfRepair.of(selfRepair.current(), wallMillis());
+    }
+
+    @Override
+    public List<NodeStatus.SetAsideData> setAside() {
+        return oldData.directories();
     }
 
     /// Returns the number of requests that had expired on arrival or while they were queued.

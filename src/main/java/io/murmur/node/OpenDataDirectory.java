@@ -3,6 +3,7 @@ package io.murmur.node;
 import io.murmur.cluster.features.Feature;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.recovery.SecondClusterMark;
+import io.murmur.node.rejoin.OldData;
 import io.murmur.node.settings.DataLocation;
 import io.murmur.node.settings.NodeResources;
 import io.murmur.node.settings.NodeSettings;
@@ -26,7 +27,8 @@ import org.slf4j.LoggerFactory;
 ///
 /// @param wasCleanShutdown whether the previous run closed the directory cleanly
 /// @param lanes the number of lanes in the directory, which may differ from the configured number
-record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, int lanes) {
+/// @param oldData the data that was set aside in the directory
+record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, int lanes, OldData oldData) {
 
     private static final Logger LOG = LoggerFactory.getLogger(OpenDataDirectory.class);
 
@@ -38,6 +40,9 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
         DataLocation location = settings.place().dataLocation();
         try {
             Path path = DataSearch.find(location);
+            if (settings.selfRepair().isEnabled()) {
+                OldData.setAsideIfLost(path, settings.place().name());
+            }
             Opening opening = DataDirectory.open(
                     path,
                     settings.storage(),
@@ -68,6 +73,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             throws StartRefused, IOException {
         DataDirectory dataDirectory = opened.dataDirectory();
         int lanes;
+        OldData oldData;
         try {
             String secondClusterRefusal = SecondClusterMark.refusalReason(dataDirectory);
             if (secondClusterRefusal != null) {
@@ -75,6 +81,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             }
             lanes = resolveLaneCount(dataDirectory, settings);
             checkFeatureLevel(dataDirectory);
+            oldData = OldData.open(dataDirectory, settings.place().name());
             // The operator's permission to accept data loss is valid for one start only.
             AcceptLossFile.delete(dataDirectory.path());
         } catch (IOException | StartRefused failed) {
@@ -91,7 +98,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             LOG.warn("This data directory lost data: until it is rebuilt, this node stores writes, but neither"
                     + " acknowledges them nor answers reads");
         }
-        return new OpenDataDirectory(dataDirectory, opened.clean(), lanes);
+        return new OpenDataDirectory(dataDirectory, opened.clean(), lanes, oldData);
     }
 
     /// Refuses a directory whose cluster uses a higher feature level than this release has. Also raises the feature

@@ -45,6 +45,7 @@ import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.recovery.RecoveryHandler;
 import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.rejoin.Refill;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.MembershipSettings;
 import io.murmur.node.settings.NodePlace;
@@ -289,6 +290,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         });
     }
 
+    private void watchSelfRepair() {
+        report.selfRepairReport().setSource(epochs::selfRepair);
+        if (settings.selfRepair().isEnabled()) {
+            actors.schedulePeriodically(Duration.ofSeconds(1), report.selfRepairReport()::logChanges);
+        }
+    }
+
     private void watchSizes() {
         metrics.bindSizes(this::sizeSummary, this::tombstones);
         SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
@@ -528,6 +536,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 epochs, prefixSearch, settings.exchange().bytesPerSecond(), capacities, this::spareDiskBytesOf);
         watchClocks();
         watchSizes();
+        watchSelfRepair();
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> metrics.setLinkTimes(tracker.roundTripSeconds()));
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
         lookForDuplicate();
@@ -560,6 +569,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         String obstacle = models.describeCatchUp();
         if (obstacle == null && isAboutToServe()) {
             obstacle = "finishes its rebuild";
+        }
+        if (obstacle == null && settings.selfRepair().isEnabled()) {
+            obstacle = Refill.describe(formed, actors.self().node());
         }
         return obstacle == null ? null : "it serves clients, but does not count for a majority while it " + obstacle;
     }

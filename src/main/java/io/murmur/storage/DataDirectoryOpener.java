@@ -108,6 +108,7 @@ final class DataDirectoryOpener {
     }
 
     private Opening openLocked(FileChannel lock, boolean acceptLoss) throws IOException {
+        SetAside.finish(directory);
         String missingFiles = OfflineCopy.describeMissingFiles(directory);
         if (missingFiles != null) {
             return refuse(

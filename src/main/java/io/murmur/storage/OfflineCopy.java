@@ -239,7 +239,7 @@ public final class OfflineCopy {
     }
 
     /// Returns the files that belong in a copy. Leaves out lock files, temporary files, RocksDB's text logs, damaged
-    /// rows that were set aside, the manifest and the [AcceptLossFile].
+    /// rows and other data that were set aside, the manifest and the [AcceptLossFile].
     private static List<Path> filesToCopy(Path directory) throws IOException {
         return Directories.listFilesRecursively(directory).stream()
                 .filter(file -> belongsInCopy(relativeName(directory, file)))
@@ -254,6 +254,7 @@ public final class OfflineCopy {
                 && !name.startsWith("db/LOG")
                 && !name.startsWith("db.new/")
                 && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED_SUFFIX + "/")
+                && !SetAside.contains(name)
                 && !name.endsWith(".new");
     }
 

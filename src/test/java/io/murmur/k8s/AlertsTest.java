@@ -22,7 +22,7 @@ final class AlertsTest {
     private static final String RULES_FROM = "\nspec:\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft-alerts.yaml", "size-alerts.yaml"})
+    @ValueSource(strings = {"raft-alerts.yaml", "size-alerts.yaml", "self-repair-alerts.yaml"})
     void firesAlertsOnlyForRealProblems(String file, @TempDir Path folder) throws IOException, InterruptedException {
         Optional<Path> promtool = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))

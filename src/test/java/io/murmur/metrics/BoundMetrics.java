@@ -7,6 +7,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.namespace.FakeCapacities;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.NodeId;
@@ -47,6 +48,9 @@ final class BoundMetrics {
         metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
         metrics.bindBackup(() -> 86);
+        metrics.bindSelfRepair(
+                () -> new SelfRepairStatus(SelfRepairStatus.State.NEEDS_OPERATOR, "c", "c is absent", null, 2));
+        metrics.bindSetAside(() -> 88);
         metrics.bindClockWatch(() -> 82, () -> 83);
         metrics.bindCertificates(() -> 82, () -> true);
         metrics.bindNodeTls(Map.of("expired", () -> 85));

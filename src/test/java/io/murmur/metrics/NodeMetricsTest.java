@@ -25,6 +25,8 @@ final class NodeMetricsTest {
     private static final String OF_KEYS_AND_CLOCKS =
             "murmur_(keyspace_.*|clock_(jumped|written_ahead)_seconds|partitions_degraded)";
 
+    private static final String OF_SELF_REPAIR = "murmur_(self_repair_.*|disk_set_aside_bytes)";
+
     private static final String OPERATION = "murmur_operation_seconds";
 
     private final NodeMetrics metrics = BoundMetrics.create();
@@ -174,6 +176,7 @@ final class NodeMetricsTest {
         }
         int series = seriesOf(name ->
                 !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_|size_|tombstones).*")
+                        && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
@@ -268,6 +271,16 @@ final class NodeMetricsTest {
     void showsBackupsInOneSeries() {
         assertSample("murmur_backup_age_seconds", 86);
         assertEquals(1, seriesOf(name -> name.startsWith("murmur_backup_")));
+    }
+
+    @Test
+    void showsSelfRepairInSevenSeries() {
+        String state = "murmur_self_repair_state";
+        assertEquals(1, page().sample(state, state + "{state=\"needs-operator\"}"));
+        assertEquals(0, page().sample(state, state + "{state=\"waiting\"}"));
+        assertSample("murmur_self_repair_repairs", 2);
+        assertSample("murmur_disk_set_aside_bytes", 88);
+        assertEquals(7, seriesOf(name -> name.matches(OF_SELF_REPAIR)));
     }
 
     @Test

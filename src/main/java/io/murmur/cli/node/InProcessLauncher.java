@@ -36,8 +36,7 @@ public final class InProcessLauncher implements NodeLauncher {
         }
     }
 
-    /// A running node. If the node stops because it has replaced a lost node, this class starts it again in the
-    /// same process.
+    /// A running node. If the node stops in order to be restarted, this class starts it again in the same process.
     private static final class RestartingNode implements RunningNode {
 
         private final NodeSettings settings;
@@ -54,14 +53,21 @@ public final class InProcessLauncher implements NodeLauncher {
             while (true) {
                 MurmurNode currentNode = current();
                 boolean hasStoppedCleanly = currentNode.awaitEnd();
-                if (!currentNode.wantsRestart() || !restart()) {
+                if (!currentNode.wantsRestart()) {
                     return hasStoppedCleanly;
+                } else if (!restart()) {
+                    // A failed restart is a failure, so that a service manager starts the node again.
+                    return hasStoppedCleanly && isStopping();
                 }
             }
         }
 
         private synchronized MurmurNode current() {
             return node;
+        }
+
+        private synchronized boolean isStopping() {
+            return isStopping;
         }
 
         private synchronized boolean restart() {

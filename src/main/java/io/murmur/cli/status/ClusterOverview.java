@@ -1,7 +1,9 @@
 package io.murmur.cli.status;
 
+import io.murmur.cluster.selfrepair.SelfRepairStatus.State;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeStatus.Member;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.tool.Address;
 import java.util.ArrayList;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param rows the rows, ordered by node name
 record ClusterOverview(List<Row> rows) {
+
+    private static final List<State> STATES_BY_URGENCY =
+            List.of(State.OFF, State.IDLE, State.PAUSED, State.WAITING, State.REPAIRING, State.NEEDS_OPERATOR);
 
     /// The status of one node, or the reason why it is missing.
     ///
@@ -62,10 +67,47 @@ record ClusterOverview(List<Row> rows) {
     Sizes sizes() {
         return statuses().stream()
                 .filter(status -> status.sizes() != null)
-                .max(Comparator.comparingLong(status ->
-                        status.members().stream().filter(Member::reachable).count()))
+                .max(Comparator.comparingLong(ClusterOverview::reachableCount))
                 .map(NodeStatus::sizes)
                 .orElse(null);
+    }
+
+    private static long reachableCount(NodeStatus status) {
+        return status.members().stream().filter(Member::reachable).count();
+    }
+
+    /// Returns what self-repair is doing, or null if no node reports it.
+    ///
+    /// A node that is cut off misses the others, so only the members that reach the most members count. Of their
+    /// reports, the most urgent one is chosen. A node outside the cluster counts if it needs an operator itself.
+    @Nullable
+    SelfRepair selfRepair() {
+        long mostReachable = statuses().stream()
+                .filter(status -> status.cluster() != null)
+                .mapToLong(ClusterOverview::reachableCount)
+                .max()
+                .orElse(0);
+        SelfRepair chosen = null;
+        for (NodeStatus status : statuses()) {
+            SelfRepair reported = status.selfRepair();
+            boolean counts = status.cluster() == null
+                    ? mostReachable == 0 || (reported != null && reported.isIn(State.NEEDS_OPERATOR))
+                    : reachableCount(status) == mostReachable;
+            if (reported != null && counts && (chosen == null || urgencyOf(reported) > urgencyOf(chosen))) {
+                chosen = reported;
+            }
+        }
+        return chosen;
+    }
+
+    private static int urgencyOf(SelfRepair reported) {
+        return STATES_BY_URGENCY.stream().map(State::word).toList().indexOf(reported.state());
+    }
+
+    /// Returns whether a repair is due that self-repair must not make.
+    boolean needsOperator() {
+        SelfRepair selfRepair = selfRepair();
+        return selfRepair != null && selfRepair.isIn(State.NEEDS_OPERATOR);
     }
 
     /// Returns whether any server responded, even with an error.
@@ -73,9 +115,13 @@ record ClusterOverview(List<Row> rows) {
         return rows.stream().anyMatch(Row::isThere);
     }
 
-    /// Returns whether all nodes replied and are ready, and no partition lacks a replica.
+    /// Returns whether all nodes replied and are ready, no partition lacks a replica, and self-repair needs no
+    /// operator.
     boolean isHealthy() {
-        return !rows.isEmpty() && rows.stream().allMatch(Row::isReady) && partitionsWithLostReplica() == 0;
+        return !rows.isEmpty()
+                && rows.stream().allMatch(Row::isReady)
+                && partitionsWithLostReplica() == 0
+                && !needsOperator();
     }
 
     /// Returns the number of partitions that have a replica on a lost node. The rows do not show this, because a

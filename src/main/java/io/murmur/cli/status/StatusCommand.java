@@ -20,15 +20,16 @@ import picocli.CommandLine.Spec;
 
 /// Implements `murmur status`, which shows the state of all nodes.
 ///
-/// The exit code is 0 if every node replies and is ready and no partition lacks a replica. Otherwise it is 1, or 2
-/// for invalid arguments.
+/// The exit code is 0 if every node replies and is ready, no partition lacks a replica, and self-repair needs no
+/// operator. Otherwise it is 1, or 2 for invalid arguments.
 @Command(
         name = "status",
         mixinStandardHelpOptions = true,
         description = {
             "Shows how every node sees itself and the others.",
             "Queries the given nodes, and then the other members that they know. The exit code is 0 if all"
-                    + " nodes respond and are ready and no partition has a replica on a lost node, otherwise 1."
+                    + " nodes respond and are ready, no partition has a replica on a lost node, and self-repair"
+                    + " needs no operator, otherwise 1."
         })
 public final class StatusCommand implements Callable<Integer> {
 

@@ -1,14 +1,22 @@
 package io.murmur.cli.status;
 
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.tool.Json;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// The output of `murmur status --json`.
 ///
-/// @param healthy whether every node replied and is ready, and no partition lacks a replica
+/// @param healthy whether every node replied and is ready, no partition lacks a replica, and self-repair needs no
+///     operator
 /// @param warnings a message for each problem
 /// @param nodes each node with its status, or with the reason why it did not reply
-record StatusDocument(boolean healthy, List<String> warnings, List<ClusterOverview.Row> nodes) {
+/// @param selfRepair what self-repair is doing; omitted if no node reports it
+record StatusDocument(
+        boolean healthy,
+        List<String> warnings,
+        List<ClusterOverview.Row> nodes,
+        @Nullable SelfRepair selfRepair) {
 
     StatusDocument {
         warnings = List.copyOf(warnings);
@@ -16,6 +24,7 @@ record StatusDocument(boolean healthy, List<String> warnings, List<ClusterOvervi
     }
 
     static String text(ClusterOverview overview) {
-        return Json.format(new StatusDocument(overview.isHealthy(), Warnings.of(overview), overview.rows()));
+        return Json.format(new StatusDocument(
+                overview.isHealthy(), Warnings.of(overview), overview.rows(), overview.selfRepair()));
     }
 }

@@ -1,6 +1,8 @@
 package io.murmur.cli.status;
 
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.TextTable;
 import java.util.ArrayList;
@@ -50,10 +52,26 @@ final class StatusText {
                 cluster.namespaces()
                         .forEach(namespace ->
                                 text.append(", ").append(namespace.name()).append(describeProtocol(namespace)));
-                return text.append('\n').append(leaders(overview)).append('\n').toString();
+                return text.append('\n')
+                        .append(leaders(overview))
+                        .append(selfRepair(overview.selfRepair()))
+                        .append('\n')
+                        .toString();
             }
         }
         return "";
+    }
+
+    /// Returns a line with the state of self-repair and one with its last repair, or nothing if it is off.
+    private static String selfRepair(@Nullable SelfRepair selfRepair) {
+        if (selfRepair == null || selfRepair.isIn(SelfRepairStatus.State.OFF)) {
+            return "";
+        }
+        SelfRepair.Last last = selfRepair.last();
+        return "Self-repair (" + selfRepair.state() + "): " + selfRepair.message() + "\n"
+                + (last == null
+                        ? ""
+                        : "Last repair, " + Texts.duration(last.ageSeconds()) + " ago: " + last.message() + "\n");
     }
 
     /// Returns a line for each namespace that has a leader. No leader is elected until the first command needs one.

@@ -2,6 +2,7 @@ package io.murmur.cli.status;
 
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.http.status.Texts;
@@ -29,10 +30,12 @@ final class Warnings {
         if (sizes != null) {
             SizeWarning.ofLimits(sizes).forEach(warning -> all.add(warning.text()));
         }
+        all.addAll(NodeWarnings.ofSetAside(overview.statuses()));
         return all;
     }
 
-    /// Returns all warnings except those about size limits, which are no reason to postpone the restart of a node.
+    /// Returns all warnings except those about size limits and old data, which are no reason to postpone the restart
+    /// of a node.
     static List<String> ofNodes(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();
@@ -40,6 +43,10 @@ final class Warnings {
     }
 
     private void collect() {
+        SelfRepair selfRepair = overview.selfRepair();
+        if (selfRepair != null && overview.needsOperator()) {
+            messages.add("self-repair needs an operator: " + selfRepair.message());
+        }
         for (ClusterOverview.Row row : overview.rows()) {
             if (row.status() == null) {
                 String where =

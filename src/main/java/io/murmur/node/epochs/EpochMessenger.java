@@ -13,7 +13,6 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.node.recovery.RecoveryState;
-import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.AddressBook;
@@ -39,23 +38,19 @@ public final class EpochMessenger {
     /// of a lost node, and then needs some time to restart.
     private static final long RECENT_JOIN_NANOS = TimeUnit.SECONDS.toNanos(20);
 
-    private final NodeSettings settings;
     private final LocalIdentity identity;
     private final FrameGreeter sender;
     private final AddressBook addresses;
     private final RecoveryState recoveries;
+    private final JoinRequests ownRequests;
     private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
     private volatile Consumer<FormedCluster> admissionListener = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
-    private volatile String rejection = "";
 
     /// The time of the last join request under the name of each member.
     private final Map<String, Long> joinRequestNanos = new ConcurrentHashMap<>();
 
     private volatile BiConsumer<ClusterId, String> foreignContactListener = (_, _) -> {};
-
-    /// The address of the last member of another cluster that contacted this node, or null if none has.
-    private volatile @Nullable String foreignAddress;
 
     /// The members whose configuration lists no other member, each with the boot number of the process that reported
     /// this.
@@ -68,10 +63,10 @@ public final class EpochMessenger {
             AddressBook addresses,
             RecoveryState recoveries) {
         this.addresses = addresses;
-        this.settings = settings;
         this.identity = identity;
         this.sender = sender;
         this.recoveries = recoveries;
+        this.ownRequests = new JoinRequests(settings.place().address(), settings.cluster());
     }
 
     /// Registers `listener` for the epochs that this node receives before it is a member.
@@ -90,27 +85,26 @@ public final class EpochMessenger {
         actor = epochActor;
     }
 
-    /// Asks the configured nodes to admit this node. Must be called periodically until the node is a member.
+    /// Asks the configured nodes, and the members that have contacted this node, to admit it. Must be called
+    /// periodically until the node is a member.
     public void askToJoin() {
-        NodeAddress ownAddress = settings.place().address();
-        ClusterSettings cluster = settings.cluster();
-        var join = new EpochMessage.Join(
-                ownAddress.name(), ownAddress.target(), cluster.joinToken(), cluster.joinsAtOnce());
-        cluster.addresses().stream()
-                .filter(other -> !other.equals(ownAddress))
-                .forEach(other -> send(other.target(), join));
-        String address = foreignAddress;
-        if (address != null && !cluster.targets().containsValue(address)) {
-            // Send no token. A cluster that the configuration does not list may admit this node only as the
-            // replacement of a lost node.
-            send(address, new EpochMessage.Join(ownAddress.name(), ownAddress.target(), "", false));
-        }
+        ownRequests.byAddress().forEach(this::send);
     }
 
-    /// Returns the reason for the last rejection of this node's join request, or an empty string if there was no
-    /// rejection.
+    /// Sends later join requests also to the members of the epoch that has declared this node lost. The configuration
+    /// may name none of them.
+    public void askMembersOf(FormedCluster lastEpoch) {
+        ownRequests.setFormerMembers(addresses.trustFormerMembers(lastEpoch));
+    }
+
+    /// Returns the reason for a recent rejection of this node's join request, or an empty string if there was none.
     public String rejection() {
-        return rejection;
+        return ownRequests.rejection(System.nanoTime());
+    }
+
+    /// Returns the message that tells another node a decided epoch.
+    public static EpochFrame announcementOf(FormedCluster decided) {
+        return frameOf(new EpochMessage.Decided(decided));
     }
 
     void send(String address, EpochMessage message) {
@@ -154,7 +148,7 @@ public final class EpochMessenger {
 
     private void receive(FrameHeader header, EpochMessage message) {
         if (message instanceof EpochMessage.Known known && isFromOtherCluster(header, known)) {
-            foreignAddress = known.address();
+            ownRequests.addCaller(known.address());
             foreignContactListener.accept(header.cluster(), known.address());
         }
         ActorRef<EpochActor.Command> epochActor = actor;
@@ -162,7 +156,7 @@ public final class EpochMessenger {
             if (message instanceof EpochMessage.Decided(var formed)) {
                 admissionListener.accept(formed);
             } else if (message instanceof EpochMessage.Rejected(var reason)) {
-                rejection = reason;
+                ownRequests.recordRejection(header.sender().node(), reason, System.nanoTime());
             }
         } else if (isAccepted(header, message)) {
             Peer from = header.sender();

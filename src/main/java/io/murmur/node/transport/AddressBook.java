@@ -86,6 +86,25 @@ public final class AddressBook {
         update(formed);
     }
 
+    /// Trusts the members of the cluster that has declared this node lost, until this node has an epoch again.
+    ///
+    /// @return the addresses of these members; none if this node ran at another address, and so may be a copy
+    public synchronized List<NodeAddress> trustFormerMembers(FormedCluster lastEpoch) {
+        boolean ranHere = lastEpoch.lost().stream()
+                .map(FormedCluster.Lost::member)
+                .anyMatch(lost ->
+                        lost.name().equals(ownAddress.name()) && isSameAddress(lost.address(), ownAddress.target()));
+        if (!ranHere) {
+            return List.of();
+        }
+        ClusterSettings known = configured.withMembersOf(lastEpoch);
+        if (tls != null) {
+            tls.setTrustedHosts(Stream.concat(configured.hosts().stream(), known.hosts().stream())
+                    .toList());
+        }
+        return known.addresses();
+    }
+
     /// Records the address that a member has reported with a heartbeat.
     public synchronized void recordReportedAddress(NodeId node, String address, long nanos) {
         FormedCluster formed = epoch;
@@ -192,16 +211,18 @@ public final class AddressBook {
                 formed.functions());
     }
 
-    /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, and replacements of
-    /// lost nodes.
+    /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, replacements of lost
+    /// nodes, and nodes that self-repair has removed.
     private static Stream<String> expectedHosts(FormedCluster formed) {
-        return Stream.concat(
+        return Stream.of(
                         formed.planning().draft().stream()
                                 .filter(Orders::isAnnounced)
                                 .map(Planning.Change::value),
                         formed.lost().stream()
                                 .filter(lost -> !lost.replacement().isEmpty())
-                                .map(lost -> lost.member().address()))
+                                .map(lost -> lost.member().address()),
+                        formed.mayReturn().stream().map(FormedCluster.Member::address))
+                .flatMap(addresses -> addresses)
                 .map(address -> address.substring(0, Math.max(0, address.lastIndexOf(':'))));
     }
 

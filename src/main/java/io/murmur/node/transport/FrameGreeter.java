@@ -19,6 +19,8 @@ import io.murmur.wire.FramedMessage;
 import io.murmur.wire.Timing;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.apache.pekko.actor.ActorSelection;
@@ -41,6 +43,7 @@ public final class FrameGreeter implements AddressSender {
     private final String system;
     private final org.apache.pekko.actor.ActorSystem classicSystem;
     private final PeerAddresses peers;
+    private final Map<String, Integer> lastLinkPorts = new ConcurrentHashMap<>();
     private volatile @Nullable FrameLinks links;
     private volatile @Nullable String address;
     private volatile int linkPort;
@@ -135,7 +138,7 @@ public final class FrameGreeter implements AddressSender {
             if (!sendOrDropOnLink(hostAndPort, frame)) {
                 peers.addressesForGreeting(hostAndPort)
                         .forEach(address -> remoteAt(address).actor.tell(frame));
-                if (message instanceof Heartbeat && frameLinks != null && sharedLinkPort != 0) {
+                if (message instanceof Heartbeat && frameLinks != null) {
                     sendToLinkPort(frameLinks, hostAndPort, frame);
                 }
             }
@@ -149,18 +152,43 @@ public final class FrameGreeter implements AddressSender {
     public void sendToFormerMember(String hostAndPort, Message message) {
         ActorSelection receiver =
                 classicSystem.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
-        new FrameEncoder(limits)
-                .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
-                .frames()
-                .forEach(frame -> receiver.tell(frame, classicSystem.deadLetters()));
+        framesOf(message).forEach(frame -> receiver.tell(frame, classicSystem.deadLetters()));
     }
 
     /// Also tries to send a heartbeat directly to the link port of the other node. Pekko remoting delivers nothing
     /// until both nodes can reach each other by name. The name of a restarted pod resolves to its old address for a
     /// while, so the pod must report its new address itself.
     private void sendToLinkPort(FrameLinks frameLinks, String hostAndPort, Frame frame) {
-        String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
-        frameLinks.tryToSend(hostAndPort, new FrameLinks.Place(host, sharedLinkPort, null), frame);
+        int port = sharedLinkPort != 0 ? sharedLinkPort : lastLinkPorts.getOrDefault(hostAndPort, 0);
+        if (port != 0) {
+            String host = hostAndPort.substring(0, hostAndPort.lastIndexOf(':'));
+            frameLinks.tryToSend(hostAndPort, new FrameLinks.Place(host, port, null), frame);
+        }
+    }
+
+    /// Remembers the link port that a member has announced, and tries it while no link is open. If this node is
+    /// declared lost during a network partition, the member's Pekko remoting drops its heartbeats afterwards.
+    public void rememberLinkPort(String hostAndPort, int port) {
+        lastLinkPorts.put(hostAndPort, port);
+    }
+
+    /// Forgets the link port of a process that has ended.
+    public void forgetLinkPort(String hostAndPort, int port) {
+        lastLinkPorts.remove(hostAndPort, port);
+    }
+
+    /// Sends a message over a link of its own. See [FrameLinks#tryToSend].
+    void sendOnTrialLink(String linkName, FrameLinks.Place place, Message message) {
+        FrameLinks frameLinks = links;
+        if (frameLinks != null) {
+            framesOf(message).forEach(frame -> frameLinks.tryToSend(linkName, place, frame));
+        }
+    }
+
+    private List<Frame> framesOf(Message message) {
+        return new FrameEncoder(limits)
+                .encode(localIdentity.header(null), List.of(new FramedMessage(message, Timing.NONE)))
+                .frames();
     }
 
     /// Returns a mailbox that sends frames to whichever process is at the address when they arrive.

@@ -48,8 +48,12 @@ public final class WaitingReport implements AutoCloseable {
 
     /// Reports `detail` at once, and starts to probe the named nodes periodically.
     public synchronized void waitFor(String detail, List<String> names) {
-        currentWait = new Waiting(detail, names);
-        listener.accept(detail);
+        Waiting next = new Waiting(detail, names);
+        // Repeating the same wait would drop the reasons that the probes have added to the report.
+        if (!next.equals(currentWait)) {
+            currentWait = next;
+            listener.accept(detail);
+        }
     }
 
     /// Stops the reports until the next [#waitFor].

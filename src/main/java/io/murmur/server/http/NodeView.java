@@ -16,6 +16,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import java.util.List;
 import java.util.Map;
@@ -275,4 +276,11 @@ public interface NodeView {
 
     /// Returns the state of this node's certificates, or null if the node does not use TLS.
     NodeStatus.@Nullable Certificates certificates();
+
+    /// Returns what self-repair is doing, or null if that is unknown.
+    @Nullable
+    SelfRepair selfRepair();
+
+    /// Returns the data that this node has set aside, oldest first.
+    List<NodeStatus.SetAsideData> setAside();
 }

@@ -64,7 +64,9 @@ final class StatusReport {
                 view.certificates(),
                 view.consensusPartitions(),
                 blockedTransactions(),
-                view.sizes());
+                view.sizes(),
+                view.selfRepair(),
+                view.setAside());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

@@ -10,6 +10,7 @@ import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.tool.Address;
 import java.io.IOException;
@@ -44,6 +45,55 @@ final class StatusTextTest {
         String text = StatusText.text(picture);
         assertTrue(text.contains("16 partitions lack the replica of a lost node"), text);
         assertFalse(text.contains("nodes are ready"), text);
+    }
+
+    @Test
+    void showsSelfRepairUnlessItIsOff() {
+        a.selfRepair(new SelfRepair("off", null, "it is off", null));
+        assertFalse(StatusText.text(picture(told(a), told(b), told(c))).contains("Self-repair"));
+        b.selfRepair(new SelfRepair("idle", null, "all is well", new SelfRepair.Last("replace", "c", "replaced c", 7)));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
+        String text = StatusText.text(picture);
+        assertTrue(text.contains("Self-repair (idle): all is well\nLast repair, 7 s ago: replaced c\n"), text);
+        assertTrue(picture.isHealthy());
+    }
+
+    @Test
+    void clusterIsUnhealthyWhileSelfRepairNeedsOperator() {
+        a.selfRepair(new SelfRepair("idle", null, "all is well", null));
+        b.selfRepair(new SelfRepair("needs-operator", "c", "c runs twice", null));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
+        assertFalse(picture.isHealthy());
+        assertTrue(StatusText.text(picture).startsWith("! self-repair needs an operator: c runs twice\n"));
+        String json = StatusDocument.text(picture).replaceAll("\\s", "");
+        assertTrue(
+                json.endsWith(
+                        "\"selfRepair\":{\"state\":\"needs-operator\",\"node\":\"c\",\"message\":\"crunstwice\"}}"),
+                json);
+    }
+
+    @Test
+    void ignoresSelfRepairOfNodeThatIsCutOff() {
+        a.see(2, false, 12_300, "unreachable", SERVER_OF_C);
+        b.see(2, false, 12_300, "unreachable", SERVER_OF_C);
+        c.see(0, false, 12_300, "unreachable", "127.0.0.1:7101");
+        c.see(1, false, 12_300, "unreachable", SERVER_OF_B);
+        SelfRepair ofMajority = new SelfRepair("waiting", "c", "c is absent", null);
+        a.selfRepair(ofMajority);
+        c.selfRepair(new SelfRepair("needs-operator", "a", "a and b are absent", null));
+        assertEquals(ofMajority, picture(told(a), told(b), told(c)).selfRepair());
+    }
+
+    @Test
+    void remindsOfOldDataButStaysHealthy() {
+        b.setAside(new NodeStatus.SetAsideData("/data/set-aside-1", 3 << 20));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
+        String text = StatusText.text(picture);
+        assertTrue(
+                text.startsWith("! b keeps 3.0 MiB from before it was declared lost; delete /data/set-aside-1 when you"
+                        + " no longer need it\nAll 3 nodes are ready.\n"),
+                text);
+        assertTrue(picture.isHealthy());
     }
 
     @Test

@@ -24,6 +24,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.storage.Identity;
 import java.util.ArrayList;
@@ -73,6 +74,8 @@ public final class FakeNodeView implements NodeView {
     private volatile ConflictOutcome fate = ConflictOutcome.SUPERSEDED;
     private volatile NodeStatus.Databases databases = new NodeStatus.Databases(true, true, List.of());
     private volatile @Nullable Sizes sizes;
+    private volatile @Nullable SelfRepair selfRepair;
+    private volatile List<NodeStatus.SetAsideData> setAside = List.of();
     private volatile boolean broken;
     private volatile int fetching;
     private volatile Activity activity = Activity.NONE;
@@ -488,5 +491,23 @@ public final class FakeNodeView implements NodeView {
             databases = new NodeStatus.Databases(true, true, databases.refused());
         }
         return databases.on();
+    }
+
+    public void selfRepair(SelfRepair next) {
+        selfRepair = next;
+    }
+
+    @Override
+    public @Nullable SelfRepair selfRepair() {
+        return selfRepair;
+    }
+
+    public void setAside(NodeStatus.SetAsideData data) {
+        setAside = List.of(data);
+    }
+
+    @Override
+    public List<NodeStatus.SetAsideData> setAside() {
+        return setAside;
     }
 }

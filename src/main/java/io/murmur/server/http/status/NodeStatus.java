@@ -26,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 ///     runs an older release
 /// @param blockedTransactions the blocked transactions; null if there are none, or if the node runs an older release
 /// @param sizes the sizes and limits; null while the node is not in a cluster, or if it runs an older release
+/// @param selfRepair what self-repair is doing; null if the node runs an older release
+/// @param setAside the data that the node has set aside and no operator has deleted yet; null if there is none
 public record NodeStatus(
         int format,
         Self node,
@@ -43,7 +45,9 @@ public record NodeStatus(
         @Nullable Certificates certificates,
         @Nullable ConsensusPartitions led,
         @Nullable List<BlockedTransactions> blockedTransactions,
-        @Nullable Sizes sizes) {
+        @Nullable Sizes sizes,
+        @Nullable SelfRepair selfRepair,
+        @Nullable List<SetAsideData> setAside) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -55,6 +59,7 @@ public record NodeStatus(
         members = List.copyOf(members);
         droppedFrames = Collections.unmodifiableMap(new TreeMap<>(droppedFrames));
         blockedTransactions = blockedTransactions == null ? null : List.copyOf(blockedTransactions);
+        setAside = setAside == null || setAside.isEmpty() ? null : List.copyOf(setAside);
     }
 
     /// The node that returned this status.
@@ -238,6 +243,9 @@ public record NodeStatus(
     ///
     /// @param hasRoom whether the free space is above the reserve, so that writes are accepted
     public record Disk(long freeBytes, long reserveBytes, boolean hasRoom) {}
+
+    /// A directory with the data that a node had before it was declared lost.
+    public record SetAsideData(String path, long bytes) {}
 
     /// The write counters of the storage engine.
     ///

@@ -2,6 +2,7 @@ package io.murmur.server.http.status;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 
 /// Turns the problems in the status documents of nodes into warnings for the operator. `murmur status` and the
@@ -43,6 +44,17 @@ public final class NodeWarnings {
                 + (isSingular ? " is" : " are") + " blocked in namespace " + blocked.namespace()
                 + (isSingular ? ", for " : ", the oldest for ") + Texts.duration(blocked.oldestSeconds())
                 + "; start that node, or run murmur transactions --resolve " + blocked.coordinator();
+    }
+
+    /// Returns a reminder for each directory that these nodes have set aside. Such a directory only takes space.
+    public static List<String> ofSetAside(List<NodeStatus> nodes) {
+        List<String> reminders = new ArrayList<>();
+        for (NodeStatus status : nodes) {
+            List<NodeStatus.SetAsideData> directories = Objects.requireNonNullElse(status.setAside(), List.of());
+            directories.forEach(old -> reminders.add(status.node().name() + " keeps " + Texts.bytes(old.bytes())
+                    + " from before it was declared lost; delete " + old.path() + " when you no longer need it"));
+        }
+        return reminders;
     }
 
     private void checkHandoff(NodeStatus status) {

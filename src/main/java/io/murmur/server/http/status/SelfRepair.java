@@ -1,0 +1,45 @@
+package io.murmur.server.http.status;
+
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/// The section `selfRepair` of a status: what self-repair is doing, as one node sees it.
+///
+/// @param state `off`, `idle`, `paused`, `waiting`, `needs-operator` or `repairing`
+/// @param node the name of the node concerned; null if there is none
+/// @param message what self-repair does or why it waits
+/// @param last the cluster's last repair; null if there was none
+public record SelfRepair(
+        String state,
+        @Nullable String node,
+        String message,
+        @Nullable Last last) {
+
+    /// A repair that has begun.
+    ///
+    /// @param kind `replace`, `rebuild` or `readmit`
+    /// @param message what was done, as a phrase whose subject is self-repair
+    /// @param ageSeconds the time since the repair began
+    public record Last(String kind, String node, String message, double ageSeconds) {}
+
+    public static SelfRepair of(SelfRepairStatus status, long wallMillis) {
+        RepairRecord.Repair last = status.last();
+        return new SelfRepair(
+                status.state().word(),
+                status.node().isEmpty() ? null : status.node(),
+                status.message(),
+                last == null
+                        ? null
+                        : new Last(
+                                last.kind().name().toLowerCase(Locale.ROOT),
+                                last.name(),
+                                last.describe(),
+                                Math.max(0, wallMillis - last.wallMillis()) / 1e3));
+    }
+
+    public boolean isIn(SelfRepairStatus.State candidate) {
+        return state.equals(candidate.word());
+    }
+}
