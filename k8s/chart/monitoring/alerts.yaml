@@ -1,0 +1,216 @@
+# Alerts that need an operator's attention. For their causes and remedies, see src/docs/metrics.md,
+# src/docs/runbooks.md and src/docs/operations.md.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  name: murmur
+spec:
+  groups:
+    - name: murmur
+      rules:
+        - alert: MurmurWritesFail
+          expr: max by (namespace) (murmur_partitions_short) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $value }} partitions have too few reachable replicas, so writes to them fail"
+        - alert: MurmurNodeDoesNotServe
+          expr: murmur_ready == 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} is running but not ready. See its log for the reason"
+        - alert: MurmurNodeUnreachable
+          expr: max by (namespace) (murmur_peers - murmur_peers_reachable) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "a node is down or unreachable. Run bin/murmur status to see which one"
+        - alert: MurmurReplicaMissing
+          expr: max by (namespace) (murmur_partitions_degraded) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $value }} partitions are missing a replica after a node was lost. Run bin/murmur plan to see what they are waiting for"
+        - alert: MurmurDiskNearlyFull
+          expr: murmur_disk_free_bytes < 2 * murmur_disk_reserve_bytes
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} will soon refuse writes: {{ $value | humanize1024 }}B are free"
+        - alert: MurmurCorruptRows
+          expr: increase(murmur_scrub_flaws_total[1h]) > 0 or increase(murmur_storage_damaged_total[1h]) > 0
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has found corrupt rows: replace its disk"
+        - alert: MurmurReplicasDiffer
+          expr: murmur_exchange_agreement_age_seconds > 900
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has not matched another node's data for {{ $value | humanizeDuration }}. Run bin/murmur verify"
+        - alert: MurmurClockWrong
+          expr: abs(murmur_clock_lead_seconds) > 0.25
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the clock of {{ or $labels.pod $labels.instance }} is off by {{ $value | humanizeDuration }}"
+        - alert: MurmurClocksWereAhead
+          expr: max by (namespace) (murmur_clock_written_ahead_seconds) > 0
+          for: 1m
+          labels:
+            severity: warning
+          annotations:
+            summary: "some writes have timestamps {{ $value | humanizeDuration }} in the future. Most clocks were ahead then, or are behind now"
+        - alert: MurmurCertificateExpires
+          expr: murmur_tls_expiry_seconds < 30 * 86400
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "a certificate of {{ or $labels.pod $labels.instance }} expires in {{ $value | humanizeDuration }}: renew it"
+        - alert: MurmurCertificateRefused
+          expr: max by (namespace, pod, instance) (murmur_tls_flawed) > 0
+          for: 5m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the certificate files of {{ or $labels.pod $labels.instance }} are not usable. Run bin/murmur status for the reason"
+        - alert: MurmurClientsRefused
+          expr: rate(murmur_redis_connections_rejected_total[5m]) > 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} rejects new clients because it has too many connections"
+    - name: murmur-sizes
+      rules:
+        - alert: MurmurSizeNearLimit
+          expr: max by (namespace, scope, name) (murmur_size_unevictable_bytes / murmur_size_limit_bytes) >= 0.8
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.scope }} {{ $labels.name }} will soon refuse writes: {{ $value | humanizePercentage }} of its limit cannot be evicted"
+            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+        - alert: MurmurSizeLimitRefuses
+          # The counter catches a limit that was reached only between two scrapes.
+          expr: >-
+            max by (namespace, scope, name) (murmur_size_refusing > 0
+            or (increase(murmur_size_refusals_total[5m]) > 0 and murmur_size_refusing == 0))
+          labels:
+            severity: critical
+          annotations:
+            summary: "writes to {{ $labels.scope }} {{ $labels.name }} fail with OOM because a size limit is reached"
+            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+        - alert: MurmurTombstonesPileUp
+          expr: murmur_tombstones >= 1000000
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} stores {{ $value | humanize }} tombstones of deleted or evicted keys"
+            runbook: src/docs/runbooks.md#tombstones-pile-up
+    - name: murmur-raft
+      rules:
+        - alert: MurmurRaftNoLeader
+          expr: max by (namespace, raft_namespace) (murmur_raft_no_leader_seconds) > 30
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $labels.raft_namespace }} cannot elect a leader: its commands fail"
+            runbook: src/docs/runbooks.md#no-leader
+        - alert: MurmurRaftLeaderChangesOften
+          expr: >-
+            sum by (namespace, raft_namespace) (increase(murmur_raft_leader_changes_total{reason!~"start|handover|moved"}[15m]))
+            / max by (namespace, raft_namespace) (murmur_raft_groups) > 3
+          labels:
+            severity: warning
+          annotations:
+            summary: "the groups of {{ $labels.raft_namespace }} lost their leader {{ $value | humanize }} times each in 15 minutes"
+            runbook: src/docs/runbooks.md#frequent-leader-changes
+        - alert: MurmurRaftFollowerLags
+          expr: max by (namespace, raft_namespace, follower) (murmur_raft_follower_lag_seconds) > 30
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind in {{ $labels.raft_namespace }}"
+            runbook: src/docs/runbooks.md#a-follower-lags
+        - alert: MurmurRaftCatchUpStalled
+          expr: murmur_raft_replicas_catching_up > 0 and rate(murmur_raft_snapshot_received_bytes_total[5m]) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} but is not receiving one"
+            runbook: src/docs/runbooks.md#a-replica-does-not-catch-up
+        - alert: MurmurRaftReplicasPaused
+          expr: murmur_raft_paused > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} are paused because its disk is full or corrupt"
+            runbook: src/docs/runbooks.md#replicas-are-paused
+        - alert: MurmurRaftLogLarge
+          expr: murmur_raft_log_bytes > 2 * 1024 * 1024 * 1024
+          for: 15m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the log of the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} takes {{ $value | humanize1024 }}B"
+            runbook: src/docs/runbooks.md#the-raft-log-is-large
+        - alert: MurmurRaftSyncSlow
+          expr: histogram_quantile(0.99, rate(murmur_raft_log_sync_seconds_bucket[5m])) > 0.2
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the log of its Raft and Paxos replicas"
+            runbook: src/docs/runbooks.md#slow-log-syncs
+        - alert: MurmurTransactionsBlocked
+          expr: max by (namespace) (murmur_transactions_blocked) > 0
+          for: 1m
+          labels:
+            severity: critical
+          annotations:
+            summary: "{{ $value }} two-phase transactions wait for their coordinator, and their keys are locked"
+            runbook: src/docs/runbooks.md#a-transaction-is-blocked
+    - name: murmur-paxos
+      rules:
+        - alert: MurmurPaxosCatchUpStalled
+          expr: murmur_paxos_replicas_catching_up > 0 and rate(murmur_paxos_repairs_total[5m]) == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas but is not receiving any keys"
+            runbook: src/docs/runbooks.md#a-paxos-replica-is-not-filled
+    - name: murmur-backup
+      rules:
+        - alert: MurmurBackupOld
+          expr: min by (namespace) (murmur_backup_age_seconds) > 26 * 3600
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the last complete backup is {{ $value | humanizeDuration }} old"
+            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup
+        - alert: MurmurBackupMissing
+          expr: count by (namespace) (murmur_ready) unless count by (namespace) (murmur_backup_age_seconds)
+          for: 1d
+          labels:
+            severity: warning
+          annotations:
+            summary: "the cluster has no online backup"
+            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup

@@ -1,0 +1,33 @@
+{{/*
+Describes what exists in Kubernetes, as JSON. Without a connection, as in "helm template", nothing exists.
+- pods, volumes: the highest number of a node's pod or volume, plus one
+- isReady: whether the pod of any node is ready
+- replicas: the count of the StatefulSet
+- installed: the value "nodes" of the last install, upgrade or rollback
+*/}}
+{{- define "murmur.existing" -}}
+{{- $name := include "murmur.name" . -}}
+{{- $found := dict "pods" 0 "volumes" 0 "isReady" false -}}
+{{- range (lookup "v1" "Pod" .Release.Namespace "").items -}}
+  {{- if and (regexMatch (printf "^%s-[0-9]+$" $name) .metadata.name) (not .metadata.deletionTimestamp) -}}
+    {{- $_ := set $found "pods" (regexFind "[0-9]+$" .metadata.name | atoi | add1 | max $found.pods) -}}
+    {{- range dig "status" "conditions" list . -}}
+      {{- if and (eq .type "Ready") (eq .status "True") }}{{ $_ := set $found "isReady" true }}{{ end -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- range (lookup "v1" "PersistentVolumeClaim" .Release.Namespace "").items -}}
+  {{- if regexMatch (printf "^data-%s-[0-9]+$" $name) .metadata.name -}}
+    {{- $_ := set $found "volumes" (regexFind "[0-9]+$" .metadata.name | atoi | add1 | max $found.volumes) -}}
+  {{- end -}}
+{{- end -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $_ := set $found "replicas" (dig "spec" "replicas" 0 $set) -}}
+{{- $_ := set $found "installed" (dig "metadata" "annotations" "murmur/nodes" "0" $set | atoi) -}}
+{{- toJson $found -}}
+{{- end }}
+
+{{/* Ends the rendering with a message. Takes a list of its lines. */}}
+{{- define "murmur.refuse" -}}
+{{- fail (printf "\n\n%s" (join "\n" .)) -}}
+{{- end }}

@@ -1,0 +1,131 @@
+{{/* The parts that the pods of the nodes and of the jobs have in common. */}}
+
+{{- define "murmur.podSettings" -}}
+{{- /* Otherwise the service "murmur" would cause variables named MURMUR_..., which Murmur reads as settings. */ -}}
+enableServiceLinks: false
+securityContext:
+  {{- toYaml .Values.podSecurityContext | nindent 2 }}
+{{- with .Values.image.pullSecrets }}
+imagePullSecrets:
+  {{- range . }}
+  - name: {{ quote . }}
+  {{- end }}
+{{- end }}
+{{- range $field := list "nodeSelector" "tolerations" "priorityClassName" }}
+{{- with get $.Values $field }}
+{{ toYaml (dict $field .) }}
+{{- end }}
+{{- end }}
+{{- end }}
+
+{{- define "murmur.containerSettings" -}}
+image: {{ include "murmur.image" . | quote }}
+imagePullPolicy: {{ .Values.image.pullPolicy }}
+terminationMessagePolicy: FallbackToLogsOnError
+securityContext:
+  allowPrivilegeEscalation: false
+  readOnlyRootFilesystem: true
+  capabilities:
+    drop: ["ALL"]
+{{- end }}
+
+{{/*
+The labels of a job's pod. Without the selector's label, the services, the disruption budget and the anti-affinity do
+not take it for a node. Takes a list of the root, the component and further labels.
+*/}}
+{{- define "murmur.jobLabels" -}}
+{{- $own := dict "app.kubernetes.io/instance" (first .).Release.Name "app.kubernetes.io/component" (index . 1) -}}
+{{- omit (merge $own (last .)) "app.kubernetes.io/name" | toYaml -}}
+{{- end }}
+
+{{/* The options with which a job finds the cluster. The first three nodes always exist. */}}
+{{- define "murmur.addressArgs" -}}
+{{- range until 3 }}
+- --address={{ include "murmur.name" $ }}-{{ . }}.{{ include "murmur.podDomain" $ }}:7380
+{{- end }}
+{{- end }}
+
+{{- define "murmur.passwordEnv" -}}
+{{- if and .Values.auth.enabled .Values.auth.passwordKey }}
+- name: DEFAULT_PASSWORD
+  valueFrom:
+    secretKeyRef:
+      name: {{ include "murmur.usersSecret" . | quote }}
+      key: {{ quote .Values.auth.passwordKey }}
+{{- end }}
+{{- end }}
+
+{{/* The variables that node.conf needs in a job, which reads it in the name of the first node. */}}
+{{- define "murmur.jobEnv" }}
+- name: MURMUR_NODE_NAME
+  value: {{ include "murmur.name" . }}-0
+{{- include "murmur.passwordEnv" . }}
+{{- end }}
+
+{{/* The further variables that murmur.conf needs. */}}
+{{- define "murmur.configEnv" }}
+- name: POD_NAMESPACE
+  valueFrom:
+    fieldRef:
+      fieldPath: metadata.namespace
+- name: MURMUR_NODE_MEMORY
+  valueFrom:
+    resourceFieldRef:
+      resource: limits.memory
+{{- if and .Values.monitoring.enabled .Values.auth.enabled }}
+- name: METRICS_PASSWORD
+  valueFrom:
+    secretKeyRef:
+      name: {{ include "murmur.metricsSecret" . | quote }}
+      key: password
+{{- end }}
+{{- end }}
+
+{{- define "murmur.mounts" }}
+- name: config
+  mountPath: /etc/murmur
+  readOnly: true
+{{- if .Values.tls.enabled }}
+- name: tls
+  mountPath: /etc/murmur-tls
+  readOnly: true
+{{- end }}
+{{- if and .Values.auth.enabled (not .Values.auth.passwordKey) }}
+- name: users
+  mountPath: /etc/murmur-users
+  readOnly: true
+{{- end }}
+- name: tmp
+  mountPath: /tmp
+{{- end }}
+
+{{/*
+The volumes for "murmur.mounts". Takes a dict with "root", with "config" as the suffix of the ConfigMap's name, and with
+"isNode". Only a node gets the private key.
+*/}}
+{{- define "murmur.volumes" }}
+- name: config
+  configMap:
+    name: {{ include "murmur.name" .root }}{{ .config }}
+{{- if .root.Values.tls.enabled }}
+- name: tls
+  secret:
+    secretName: {{ include "murmur.tlsSecret" .root | quote }}
+    defaultMode: 288 # 0440
+    {{- if not .isNode }}
+    items:
+      - key: ca.crt
+        path: ca.crt
+    {{- end }}
+{{- end }}
+{{- if and .root.Values.auth.enabled (not .root.Values.auth.passwordKey) }}
+- name: users
+  secret:
+    secretName: {{ include "murmur.usersSecret" .root | quote }}
+    defaultMode: 288 # 0440
+{{- end }}
+{{- /* RocksDB unpacks its native library into this directory. */}}
+- name: tmp
+  emptyDir:
+    sizeLimit: 256Mi
+{{- end }}

@@ -1,0 +1,61 @@
+{{- if .Values.backup.enabled -}}
+{{- $backup := .Values.backup -}}
+{{- $target := include "murmur.backupTarget" . -}}
+{{- $create := concat (list "backup" "create" $target) $backup.createArgs -}}
+{{- $prune := list "backup" "prune" $target (printf "--keep=%d" (int $backup.keep)) -}}
+{{- $restore := list "restore" (printf "--from=%s" $target) -}}
+# Backs up the running cluster, and then deletes the oldest backups. It stops no pod.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  {{- include "murmur.metadata" (list . "-online-backup") | nindent 2 }}
+spec:
+  schedule: {{ quote $backup.schedule }}
+  {{- with $backup.timeZone }}
+  timeZone: {{ quote . }}
+  {{- end }}
+  suspend: {{ $backup.suspend }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: {{ int $backup.deadlineSeconds }}
+      # A retry skips the data that an earlier attempt has already uploaded.
+      backoffLimit: 3
+      template:
+        {{- include "murmur.backupPod" (list . "backup") | nindent 8 }}
+          initContainers:
+            {{- $container := dict "root" . "name" "backup" "args" $create "connects" true }}
+            {{- include "murmur.backupContainer" $container | nindent 12 }}
+          containers:
+            {{- include "murmur.backupContainer" (dict "root" . "name" "prune" "args" $prune) | nindent 12 }}
+---
+# Restores the newest backup into the running cluster, and overwrites no key. Only "kubectl create job" starts it.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  {{- include "murmur.metadata" (list . "-restore") | nindent 2 }}
+spec:
+  suspend: true
+  # February 31 never comes, so resuming all CronJobs does not start a restore.
+  schedule: "0 0 31 2 *"
+  jobTemplate:
+    spec:
+      backoffLimit: 0
+      template:
+        {{- include "murmur.backupPod" (list . "restore") | nindent 8 }}
+          containers:
+            {{- $container = dict "root" . "name" "restore" "args" $restore "connects" true }}
+            {{- include "murmur.backupContainer" $container | nindent 12 }}
+{{- if not $backup.serviceAccount.existingName }}
+---
+apiVersion: v1
+kind: ServiceAccount
+metadata:
+  {{- include "murmur.metadata" (list . "-backup") | nindent 2 }}
+  {{- with $backup.serviceAccount.annotations }}
+  annotations:
+    {{- toYaml . | nindent 4 }}
+  {{- end }}
+automountServiceAccountToken: false
+{{- end }}
+{{- end }}

@@ -1,0 +1,135 @@
+{{- /* Creates no object. Refuses values that contradict each other, or that do not fit the existing cluster. */ -}}
+{{- $name := include "murmur.name" . -}}
+{{- $kubectl := printf "  kubectl -n %s" .Release.Namespace -}}
+{{- $nodes := int .Values.nodes -}}
+
+{{- /* The name of a CronJob has at most 52 characters. */ -}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,36}[a-z0-9])?$" $name) -}}
+  {{- include "murmur.refuse" (list
+    (printf "The objects cannot be named %s. Choose another release name, or set fullnameOverride." $name)
+    "The name must start with a letter, and have at most 38 letters, digits and dashes.") -}}
+{{- end -}}
+{{- if gt (int .Values.copies) $nodes -}}
+  {{- include "murmur.refuse" (list
+    (printf "copies is %d, so nodes must be at least that, but it is %d." (int .Values.copies) $nodes)) -}}
+{{- end -}}
+{{- if lt (include "murmur.mebibytes" .Values.memory | atoi) 512 -}}
+  {{- include "murmur.refuse" (list (printf "memory is %s, but a node needs at least 512Mi." .Values.memory)) -}}
+{{- end -}}
+{{- with .Values.auth -}}
+  {{- if and .password (or .existingSecret (not .enabled)) -}}
+    {{- include "murmur.refuse" (list "auth.password has no effect with auth.existingSecret or auth.enabled=false.") -}}
+  {{- else if and .passwordKey (not .existingSecret) -}}
+    {{- include "murmur.refuse" (list "auth.passwordKey needs auth.existingSecret.") -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.tls -}}
+  {{- if and .certManager.enabled (or .existingSecret (not .enabled)) -}}
+    {{- include "murmur.refuse" (list "tls.certManager has no effect with tls.existingSecret or tls.enabled=false.") -}}
+  {{- else if and .certManager.enabled (not .certManager.issuerRef.name) -}}
+    {{- include "murmur.refuse" (list "tls.certManager needs issuerRef.name.") -}}
+  {{- else if and .extraNames .existingSecret -}}
+    {{- include "murmur.refuse" (list "tls.extraNames cannot change the certificate in tls.existingSecret.") -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.backup -}}
+  {{- if and .s3.url .volume.existingClaim -}}
+    {{- include "murmur.refuse" (list "Set only one of backup.s3.url and backup.volume.existingClaim.") -}}
+  {{- else if and (not .s3.url) (or .s3.region .s3.endpoint .s3.existingSecret) -}}
+    {{- include "murmur.refuse" (list "The values in backup.s3 need backup.s3.url.") -}}
+  {{- else if and .serviceAccount.existingName .serviceAccount.annotations -}}
+    {{- include "murmur.refuse" (list "backup.serviceAccount.annotations cannot change an existing account.") -}}
+  {{- end -}}
+{{- end -}}
+
+{{- /* Helm would merge its fields into objects from kustomize, and their old variables would override the values. */ -}}
+{{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
+{{- $orphan := printf "%s delete statefulset %s --cascade=orphan" $kubectl $name -}}
+{{- if and $set (not (dig "metadata" "annotations" "murmur/nodes" "" $set)) -}}
+  {{- include "murmur.refuse" (list
+    (printf "The StatefulSet %s was not created by this chart. To adopt its cluster, read k8s/README.md." $name)
+    "Then delete only the StatefulSet, which keeps the pods running, and use --take-ownership:" $orphan) -}}
+{{- end -}}
+{{- range ternary (list "online-backup" "restore") list .Values.backup.enabled -}}
+  {{- $job := lookup "batch/v1" "CronJob" $.Release.Namespace (printf "%s-%s" $name .) -}}
+  {{- if and $job (not (dig "metadata" "labels" "helm.sh/chart" "" $job)) -}}
+    {{- include "murmur.refuse" (list
+      (printf "The CronJob %s was not created by this chart. Delete it, which keeps the backups:" $job.metadata.name)
+      (printf "%s delete cronjob %s" $kubectl $job.metadata.name)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- /* Other names would start an empty cluster, and Helm would delete the pods of the present one. */ -}}
+{{- range (lookup "apps/v1" "StatefulSet" .Release.Namespace "").items -}}
+  {{- $isOurs := eq (dig "metadata" "labels" "app.kubernetes.io/instance" "" .) $.Release.Name -}}
+  {{- $isOurChart := regexMatch (printf "^%s-[0-9]" $.Chart.Name) (dig "metadata" "labels" "helm.sh/chart" "" .) -}}
+  {{- if and $isOurs $isOurChart (ne .metadata.name $name) -}}
+    {{- include "murmur.refuse" (list
+      (printf "The nodes cannot be renamed. Set fullnameOverride=%s." .metadata.name)) -}}
+  {{- end -}}
+{{- end -}}
+
+{{- $existing := include "murmur.existing" . | fromJson -}}
+{{- $replicas := int $existing.replicas -}}
+{{- $pods := int $existing.pods -}}
+{{- $volumes := int $existing.volumes -}}
+{{- if $set -}}
+  {{- if and (gt $replicas $nodes) (ne $replicas (int $existing.installed)) -}}
+    {{- include "murmur.refuse" (list
+      (printf "The StatefulSet was scaled to %d pods without Helm, but nodes is %d." $replicas $nodes)
+      (printf "Upgrade with --set nodes=%d first. After that, you can lower nodes." $replicas)) -}}
+  {{- end -}}
+  {{- $claim := (first $set.spec.volumeClaimTemplates).spec -}}
+  {{- $size := $claim.resources.requests.storage -}}
+  {{- $class := $claim.storageClassName | default "" -}}
+  {{- if ne (include "murmur.mebibytes" $size) (include "murmur.mebibytes" .Values.storage.size) -}}
+    {{- $lines := list
+      (printf "storage.size is %s, but Kubernetes cannot change the %s of the StatefulSet." .Values.storage.size $size)
+      "Volumes cannot shrink. To grow them, run these commands, which keep the pods running, and upgrade again:" -}}
+    {{- $patch := dict "spec" (dict "resources" (dict "requests" (dict "storage" .Values.storage.size))) | toJson -}}
+    {{- range until $replicas -}}
+      {{- $lines = append $lines (printf "%s patch pvc data-%s-%d -p '%s'" $kubectl $name . $patch) -}}
+    {{- end -}}
+    {{- include "murmur.refuse" (append $lines $orphan) -}}
+  {{- else if ne $class .Values.storage.storageClass -}}
+    {{- include "murmur.refuse" (list
+      (printf "Kubernetes cannot change storage.storageClass, which was %q. Existing volumes keep their class." $class)
+      "To use another class for new volumes, run this command, which keeps the pods running, and upgrade again:"
+      $orphan) -}}
+  {{- end -}}
+{{- else if $pods -}}
+  {{- if or (lt $nodes $pods) (gt $nodes (max $pods $volumes)) -}}
+    {{- include "murmur.refuse" (list
+      (printf "The cluster has %d pods, but nodes is %d." $pods $nodes)
+      (printf "Use --set nodes=%d now, and change the number in a later upgrade." $pods)) -}}
+  {{- end -}}
+{{- else if gt $volumes $nodes -}}
+  {{- include "murmur.refuse" (list
+    (printf "The volume data-%s-%d exists and may hold replicas, but nodes is %d." $name (sub $volumes 1) $nodes)
+    (printf "Use --set nodes=%d now, and lower the number in a later upgrade." $volumes)
+    "If that node has left the cluster, you can delete its volume instead.") -}}
+{{- end -}}
+
+{{- if not .Values.hooks.enabled -}}
+  {{- if gt $replicas $nodes -}}
+    {{- $lines := list "With hooks.enabled=false, the nodes cannot leave by themselves. Run these commands first:" -}}
+    {{- $plan := printf "%s exec %s-0 -- murmur plan" $kubectl $name -}}
+    {{- range untilStep $nodes $replicas 1 -}}
+      {{- $lines = append $lines (printf "%s leave %s-%d" $plan $name .) -}}
+    {{- end -}}
+    {{- include "murmur.refuse" (concat $lines (list
+      (printf "%s commit" $plan)
+      (printf "%s scale statefulset/%s --replicas=%d" $kubectl $name $nodes))) -}}
+  {{- end -}}
+  {{- $old := (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-config" $name)).data -}}
+  {{- $new := include "murmur.configFiles" . | fromYaml -}}
+  {{- $isChanged := ne (dig "metadata" "annotations" "murmur/copies" "3" $set | atoi) (int .Values.copies) -}}
+  {{- range ternary (list "namespaces.conf" "extra.conf") list (not (empty $old)) -}}
+    {{- $isChanged = or $isChanged (ne (get $old .) (get $new .)) -}}
+  {{- end -}}
+  {{- if $isChanged -}}
+    {{- include "murmur.refuse" (list
+      "With hooks.enabled=false, a change to copies, namespaces or extraConfig might not take effect."
+      "Make that change in an upgrade with hooks.enabled=true.") -}}
+  {{- end -}}
+{{- end -}}

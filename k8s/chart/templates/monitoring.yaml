@@ -1,0 +1,49 @@
+{{- if .Values.monitoring.enabled -}}
+{{- $labels := merge (include "murmur.labels" . | fromYaml) .Values.monitoring.labels -}}
+{{- $metadata := dict "name" (include "murmur.name" .) "namespace" .Release.Namespace "labels" $labels -}}
+# Each pod reports only its own metrics, so Prometheus scrapes all pods, ready or not, through the headless service.
+apiVersion: monitoring.coreos.com/v1
+kind: ServiceMonitor
+metadata:
+  {{- toYaml $metadata | nindent 2 }}
+spec:
+  selector:
+    matchLabels:
+      {{- include "murmur.selector" . | nindent 6 }}
+      app.kubernetes.io/component: nodes
+  endpoints:
+    - port: http
+      path: /metrics
+      interval: {{ .Values.monitoring.interval }}
+      {{- if .Values.tls.enabled }}
+      scheme: https
+      tlsConfig:
+        ca:
+          secret:
+            name: {{ include "murmur.tlsSecret" . | quote }}
+            key: ca.crt
+        serverName: {{ include "murmur.name" . }}
+      {{- end }}
+      {{- if .Values.auth.enabled }}
+      basicAuth:
+        {{- range list "username" "password" }}
+        {{ . }}:
+          name: {{ include "murmur.metricsSecret" $ | quote }}
+          key: {{ . }}
+        {{- end }}
+      {{- end }}
+{{- if .Values.monitoring.alerts }}
+---
+{{ set (.Files.Get "monitoring/alerts.yaml" | fromYaml) "metadata" $metadata | toYaml }}
+{{- end }}
+{{- if .Values.monitoring.dashboard }}
+---
+apiVersion: v1
+kind: ConfigMap
+metadata:
+  {{- include "murmur.metadata" (list . "-dashboard") | nindent 2 }}
+    grafana_dashboard: "1"
+data:
+  {{- (.Files.Glob "monitoring/murmur.json").AsConfig | nindent 2 }}
+{{- end }}
+{{- end }}

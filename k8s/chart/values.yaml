@@ -1,0 +1,188 @@
+# All values of the chart, with their defaults. See k8s/README.md for the commands.
+
+image:
+  # The image that you have built and pushed, without its tag, such as registry.example.com/murmur.
+  repository: murmur
+  # Empty means the appVersion of the chart.
+  tag: ""
+  # A digest such as sha256:... takes precedence over the tag.
+  digest: ""
+  pullPolicy: IfNotPresent
+  # The names of secrets with credentials for the registry.
+  pullSecrets: []
+
+# The number of nodes, at least 3. If you lower it, the nodes with the highest numbers hand over their data first.
+nodes: 3
+# The number of copies of each key, from 3 to the number of nodes. It can be raised later, but not lowered.
+copies: 3
+
+# The memory request and limit of each node, at least 512Mi. The heap, the caches and the limits follow it.
+memory: 2Gi
+# The CPU request of each node, such as 2 or 500m. Thread counts follow it. There is no CPU limit, because a throttled
+# node looks like a failed node.
+cores: 1
+
+# The volume of each node. To change these values later, see k8s/README.md, "Grow the volumes".
+storage:
+  size: 20Gi
+  # Empty means the default storage class.
+  storageClass: ""
+
+# Whether nodes may share a machine if there are too few machines. One machine failure can then stop a majority.
+sharedMachines: false
+
+zones:
+  # Requires an even spread of the pods over three or more zones, and puts the copies of a key into different zones.
+  # It needs Kubernetes 1.28, and creates a ClusterRole that can read the zones of the machines.
+  enabled: false
+
+# Murmur's namespaces, with the keys of murmur.namespaces in reference.conf. For example:
+#   sessions: {protocol: active, conflict: last-writer}
+#   cache: {protocol: passive, size-max: 2 GiB, when-full: evict, expendable: on}
+namespaces:
+  default:
+    protocol: raft
+# Murmur cannot remove a namespace. If this is false, an upgrade is refused while the cluster has a namespace that the
+# values lack. If it is true, such a namespace stays as it is.
+keepUnlistedNamespaces: false
+
+# Further settings in HOCON, which override those of the chart. They are stored in a ConfigMap, so refer to variables
+# from extraEnv for passwords.
+extraConfig: ""
+
+selfRepair:
+  enabled: true
+  # How long a node must be absent before its replicas are rebuilt on the other nodes. "off" means never.
+  rebuildAfter: 30 minutes
+  # How long a node must have been back with an empty volume before it is replaced.
+  replaceAfter: 10 s
+
+auth:
+  # Without passwords, anyone who can reach the pods can read and write all data.
+  enabled: true
+  # The password of the user "default" for a new secret. Empty means a random one.
+  password: ""
+  # A secret of yours. Empty means <name>-users, which the chart creates if it is missing.
+  existingSecret: ""
+  # The key of existingSecret that holds only the password of "default". If this is empty, the secret must have the key
+  # users.conf, with murmur.access.users in HOCON.
+  passwordKey: ""
+
+tls:
+  enabled: true
+  # If false, clients and nodes may also connect without TLS. Use this only while you switch TLS on or off.
+  required: true
+  # A secret of yours with tls.crt, tls.key and ca.crt. Empty means <name>-tls, which cert-manager manages or the chart
+  # creates if it is missing.
+  existingSecret: ""
+  # Further DNS names for the certificate, such as that of a load balancer.
+  extraNames: []
+  certManager:
+    enabled: false
+    # The issuer must provide ca.crt, as the CA and Vault issuers do. For example: {name: my-ca, kind: ClusterIssuer}
+    issuerRef: {}
+    duration: 8760h
+    # Murmur warns from 30 days before the expiry, so renew earlier than that.
+    renewBefore: 1440h
+
+# The service for clients.
+service:
+  type: ClusterIP
+  annotations: {}
+
+# Needs the Prometheus operator.
+monitoring:
+  # Creates a ServiceMonitor, and the user "metrics" for it.
+  enabled: false
+  interval: 15s
+  # Labels for the ServiceMonitor and the alerts, by which your Prometheus selects them.
+  labels: {}
+  # A secret of yours with "username" (metrics) and "password". Empty means <name>-metrics, which the chart creates if
+  # it is missing.
+  existingSecret: ""
+  # The alerts and the Grafana dashboard cover all releases that Prometheus scrapes, so one release needs to have them.
+  alerts: true
+  dashboard: true
+
+backup:
+  # Creates a CronJob that backs up the running cluster, and a job template that restores the newest backup.
+  enabled: false
+  schedule: "17 2 * * *"
+  # Such as Europe/Berlin. Empty means the time zone of the Kubernetes controller manager.
+  timeZone: ""
+  # Stops the schedule. Jobs can still be started by hand.
+  suspend: false
+  # The number of backups to keep.
+  keep: 14
+  # A backup that hangs or stays pending is ended after this time, because it would prevent all later backups.
+  deadlineSeconds: 72000
+  memory: 1Gi
+  # The target, unless s3.url is set.
+  volume:
+    size: 50Gi
+    storageClass: ""
+    # A claim of yours. Empty means <name>-online-backup, which the chart creates and never deletes.
+    existingClaim: ""
+  s3:
+    # The target, as s3://BUCKET/PREFIX.
+    url: ""
+    region: ""
+    # The server, if it is not Amazon S3.
+    endpoint: ""
+    pathStyle: false
+    # A secret with variables such as AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY. Leave it empty to use the identity
+    # of the service account.
+    existingSecret: ""
+  # A secret with the key backup.key, which encrypts the backups.
+  encryptionSecret: ""
+  serviceAccount:
+    # An account of yours. Empty means <name>-backup, which the chart creates with these annotations.
+    existingName: ""
+    annotations: {}
+  # Further options for "backup create", "backup prune" and "restore", such as --s3-sse=aws:kms.
+  targetArgs: []
+  # Further options for "backup create" only, such as --require-existing or --skip-namespace=cache.
+  createArgs: []
+  # Additions to the pods that back up and restore.
+  podLabels: {}
+  podAnnotations: {}
+  extraEnv: []
+  extraVolumes: []
+  extraVolumeMounts: []
+
+# The jobs that check the new values, let nodes leave, and apply namespaces.
+hooks:
+  # Without the jobs, the chart refuses fewer nodes and changes to copies, namespaces and extraConfig.
+  enabled: true
+  # How long each job waits for the cluster. Keep it below Helm's --timeout, so that you see the job's message.
+  waitSeconds: 270
+  # For the pods of these jobs and of "helm test".
+  podAnnotations: {}
+
+# The name of the objects, <name> above. Empty means the name of the release if it contains "murmur", and otherwise
+# <release>-murmur. The nodes and their volumes are named after it, so it cannot be changed later.
+fullnameOverride: ""
+# Only the certificate uses the domain, for clients that connect to fully qualified names.
+clusterDomain: cluster.local
+
+# For all pods, including those of the jobs.
+nodeSelector: {}
+tolerations: []
+priorityClassName: ""
+podSecurityContext:
+  runAsNonRoot: true
+  runAsUser: 10001
+  runAsGroup: 10001
+  fsGroup: 10001
+  fsGroupChangePolicy: OnRootMismatch
+  seccompProfile:
+    type: RuntimeDefault
+
+# For the pods of the nodes.
+nodeAffinity: {}
+podLabels: {}
+podAnnotations: {}
+# For the nodes, and for the hooks, which read the same configuration.
+extraEnv: []
+extraVolumes: []
+extraVolumeMounts: []
