@@ -1,5 +1,7 @@
 package io.murmur.load.operator;
 
+import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 
 /// An action that the operator performs in one step of the drill.
@@ -20,7 +22,26 @@ enum Action {
     RESTORE_ALL(true),
     RECOVER(true),
     ONLINE_BACKUP(true),
-    INTERRUPTED_BACKUP(true);
+    INTERRUPTED_BACKUP(true),
+
+    // The actions from here on need self-repair.
+    EMPTY_DISK(true),
+    RETURN_DURING_REFILL(true),
+    ABSENCE(true),
+    LONG_PARTITION(true),
+    FLAPPING(true),
+    RETURN_DURING_REBUILD(true),
+    TWO_DISKS(true),
+    PAUSED_REPAIR(true),
+    NOT_EXPENDABLE(true),
+    TOO_FEW_NODES(true),
+    FULL_DISK(true);
+
+    /// The actions of a run without self-repair.
+    static final List<Action> ORDINARY = List.copyOf(EnumSet.range(KILL, INTERRUPTED_BACKUP));
+
+    /// The actions of a run with self-repair, unless it is mixed. `full-disk` is omitted because it takes long.
+    static final List<Action> SELF_REPAIR = List.copyOf(EnumSet.range(EMPTY_DISK, TOO_FEW_NODES));
 
     private final boolean movesData;
 
@@ -33,6 +54,15 @@ enum Action {
     /// checkpoint.
     boolean movesData() {
         return movesData;
+    }
+
+    boolean needsSelfRepair() {
+        return !ORDINARY.contains(this);
+    }
+
+    /// Returns whether this action changes the network or the mounts, which must then be private.
+    boolean needsEnclosure() {
+        return this == PARTITION || this == LONG_PARTITION || this == FULL_DISK;
     }
 
     /// Returns the name on the command line and in reports.

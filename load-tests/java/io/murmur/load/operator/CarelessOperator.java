@@ -68,11 +68,30 @@ public final class CarelessOperator implements Callable<Integer> {
     @Option(names = "--from", description = "Nodes at the start, 1 or 3 (default: 1 for an odd seed, else 3).")
     private @Nullable Integer firstNodes;
 
-    @Option(names = "--actions", split = ",", description = "To draw from (default: all): ${COMPLETION-CANDIDATES}.")
+    @Option(
+            names = "--actions",
+            split = ",",
+            description = "To draw from (default: all; from empty-disk on, they need --self-repair):"
+                    + " ${COMPLETION-CANDIDATES}.")
     private List<Action> actions = List.of();
 
     @Option(names = "--transactions", description = "Adds bank transfers across partitions, and locks with fencing.")
     private boolean hasTransactions;
+
+    @Option(
+            names = "--self-repair",
+            description = "Switches self-repair on, and by default runs each of its actions once. Implies"
+                    + " --transactions.")
+    private boolean hasSelfRepair;
+
+    @Option(names = "--mixed", description = "With --self-repair, draws from the ordinary actions and full-disk too.")
+    private boolean isMixed;
+
+    @Option(
+            names = "--rebuild-after",
+            paramLabel = "SECONDS",
+            description = "With --self-repair, the absence that starts a rebuild (default: ${DEFAULT-VALUE}).")
+    private int rebuildAfterSeconds = RepairSettings.DEFAULT_REBUILD_AFTER_SECONDS;
 
     @Option(names = "--elements", description = "Elements of each large collection (default: ${DEFAULT-VALUE}).")
     private int elements = OperatorPlan.DEFAULT_ELEMENTS;
@@ -142,11 +161,10 @@ public final class CarelessOperator implements Callable<Integer> {
             clock = new ShiftedClock(site, data, "");
             clock.applyTo(Set.of());
         }
-        String settings = Cluster.SETTINGS + (hasTransactions ? Bank.configuration() : "");
         // The start script may have to build the program first, which must not count against any timeout.
         Commands.succeed(List.of(options.program().toString(), "--version"));
         try (MurmurFleet fleet = new MurmurFleet(
-                        clock == null ? site : clock, options.program(), data, environment(data), settings);
+                        clock == null ? site : clock, options.program(), data, environment(data), plan.settings());
                 PrintWriter journal = new PrintWriter(Files.newBufferedWriter(data.resolve("operator.log")), true);
                 OperatorDrill drill = new OperatorDrill(plan, questionsTo(fleet), network, clock, line -> {
                     System.err.println(line);
@@ -171,9 +189,11 @@ public final class CarelessOperator implements Callable<Integer> {
 
     /// @param skipped receives a line for each action that this machine does not support
     private List<Action> possibleActions(List<String> skipped) {
-        List<Action> possible = new ArrayList<>(actions.isEmpty() ? List.of(Action.values()) : actions);
-        if (!networkObstacle.isEmpty() && possible.removeIf(Action.PARTITION::equals)) {
-            skipped.add("SKIPPED " + Action.PARTITION + ": " + networkObstacle);
+        List<Action> possible = new ArrayList<>(actions.isEmpty() ? defaultActions() : actions);
+        for (Action action : Action.values()) {
+            if (action.needsEnclosure() && !networkObstacle.isEmpty() && possible.removeIf(action::equals)) {
+                skipped.add("SKIPPED " + action + ": " + networkObstacle);
+            }
         }
         if (!ShiftedClock.isPossible() && possible.removeIf(Action.WRONG_CLOCKS::equals)) {
             skipped.add("SKIPPED " + Action.WRONG_CLOCKS + ": not installed: libfaketime");
@@ -181,17 +201,27 @@ public final class CarelessOperator implements Callable<Integer> {
         return possible;
     }
 
+    private List<Action> defaultActions() {
+        if (isMixed) {
+            return List.of(Action.values());
+        }
+        return hasSelfRepair ? Action.SELF_REPAIR : Action.ORDINARY;
+    }
+
     private OperatorPlan plan(List<Action> possible) {
-        Duration unlimited = steps == null ? Duration.ofMinutes(DEFAULT_MINUTES) : Duration.ofDays(365);
+        boolean runsEachOnce = hasSelfRepair && steps == null && minutes == null;
+        Duration unlimited =
+                steps == null && !runsEachOnce ? Duration.ofMinutes(DEFAULT_MINUTES) : Duration.ofDays(365);
         return new OperatorPlan(
                 seed,
                 Objects.requireNonNullElse(firstNodes, seed % 2 == 0 ? 3 : 1),
                 possible,
-                Objects.requireNonNullElse(steps, Integer.MAX_VALUE),
+                Objects.requireNonNullElse(steps, runsEachOnce ? possible.size() : Integer.MAX_VALUE),
                 minutes == null ? unlimited : Duration.ofMillis((long) (minutes * 60_000)),
-                hasTransactions,
+                hasTransactions || hasSelfRepair,
                 elements,
-                backupTarget);
+                backupTarget,
+                hasSelfRepair ? new RepairSettings(rebuildAfterSeconds) : null);
     }
 
     private Map<String, String> environment(Path data) throws IOException {

@@ -26,6 +26,11 @@ final class DiskLosses {
     /// The default of `murmur.formation.founder-wait`.
     private static final long FOUNDER_WAIT_MILLIS = 5_000;
 
+    /// A check that runs after nodes have started with empty disks, and before `murmur recover`.
+    interface BeforeRecovery {
+        void run(List<Integer> emptied) throws IOException;
+    }
+
     private final Cluster cluster;
     private final Ledgers ledgers;
     private final Writers writers;
@@ -191,7 +196,7 @@ final class DiskLosses {
     }
 
     /// Wipes two disks at once, and repairs the cluster with `murmur recover`.
-    void loseMajority(RandomGenerator random) throws IOException {
+    void loseMajority(RandomGenerator random, BeforeRecovery check) throws IOException {
         List<Integer> victims = cluster.shuffled(random).subList(0, 2);
         inspection.awaitWrites(Kind.all(), WRITES);
         victims.forEach(cluster::kill);
@@ -204,6 +209,7 @@ final class DiskLosses {
             oldLists.put(node, cluster.list(node, cluster.members()));
             cluster.start(node);
         }
+        check.run(victims);
         // The survivor may have been restored in an earlier step. Its newer data is what the operator wants here.
         recover(cluster.membersExcept(victims), "--keep-newer");
         cluster.awaitReady(victims);

@@ -27,6 +27,7 @@ final class Ledgers {
     private final Map<Kind, Ledger> ledgers = new EnumMap<>(Kind.class);
     private final List<Application> applications;
     private final Map<String, Integer> errors = new ConcurrentHashMap<>();
+    private volatile String expectedError = "";
 
     Ledgers() {
         this(List.of());
@@ -65,7 +66,16 @@ final class Ledgers {
     /// Counts an error by its code.
     void countError(IOException failed) {
         String code = failed instanceof RespClient.RefusedException refused ? refused.code() : "no answer";
-        errors.merge(code, 1, Integer::sum);
+        if (!code.equals(expectedError)) {
+            errors.merge(code, 1, Integer::sum);
+        }
+    }
+
+    /// Stops counting an error that the current step causes on purpose.
+    ///
+    /// @param code an empty string to count all errors again
+    void expectError(String code) {
+        expectedError = code;
     }
 
     Map<String, Integer> errors() {

@@ -31,8 +31,12 @@ final class OperatorDrill implements AutoCloseable {
     private final Outages outages;
     private final Plans plans;
     private final DiskLosses losses;
+    private final @Nullable RepairSteps repairs;
     private final Map<Action, Integer> done = new EnumMap<>(Action.class);
     private int steps;
+
+    /// Whether the last step has ended with a checkpoint.
+    private boolean isChecked;
 
     /// @param questions the access to the nodes, which must not be started yet
     /// @param network null if this machine cannot partition the network
@@ -54,6 +58,9 @@ final class OperatorDrill implements AutoCloseable {
         this.outages = new Outages(cluster, writers, inspection, hittable, clock);
         this.plans = new Plans(cluster, inspection);
         this.losses = new DiskLosses(cluster, ledgers, writers, inspection, plans, hittable);
+        RepairSettings selfRepair = plan.selfRepair();
+        this.repairs =
+                selfRepair == null ? null : new RepairSteps(cluster, ledgers, inspection, losses, hittable, selfRepair);
     }
 
     /// Returns the current time in the format of the nodes' logs.
@@ -91,7 +98,6 @@ final class OperatorDrill implements AutoCloseable {
             plans.formOfThree();
         }
         inspection.checkApplications();
-        boolean isChecked = false;
         while (steps < plan.steps() && (steps == 0 || System.nanoTime() - endNanos < 0)) {
             Schedule.Step step = schedule.next();
             if (step.action().movesData() && !isChecked) {
@@ -99,18 +105,32 @@ final class OperatorDrill implements AutoCloseable {
             }
             steps++;
             progress.accept("step " + steps + ": " + step.action());
-            perform(step.action(), step.random());
-            isChecked = step.action().movesData() || step.random().nextInt(3) == 0;
-            if (isChecked) {
-                inspection.checkpoint(checks);
+            if (repairs != null && repairs.needsResize(step.action())) {
+                runStep(Action.RESIZE, step.random(), checks);
             }
-            done.merge(step.action(), 1, Integer::sum);
+            runStep(step.action(), step.random(), checks);
         }
         progress.accept("reading everything");
         if (!isChecked) {
             inspection.checkpoint(checks);
         }
         inspection.readEverything();
+    }
+
+    private void runStep(Action action, RandomGenerator random, RandomGenerator checks) throws IOException {
+        if (repairs == null) {
+            perform(action, random);
+        } else if (action.needsSelfRepair()) {
+            repairs.perform(action, random);
+        } else {
+            repairs.surround(action, () -> perform(action, random));
+        }
+        isChecked = action.movesData() || random.nextInt(3) == 0;
+        if (isChecked) {
+            progress.accept("  checkpoint");
+            inspection.checkpoint(checks);
+        }
+        done.merge(action, 1, Integer::sum);
     }
 
     private void perform(Action action, RandomGenerator random) throws IOException {
@@ -129,16 +149,21 @@ final class OperatorDrill implements AutoCloseable {
             case ROLL_BACK -> losses.rollBack(random);
             case RESTORE -> losses.restoreOne(random);
             case RESTORE_ALL -> losses.restoreAll(random);
-            case RECOVER -> losses.loseMajority(random);
+            case RECOVER -> losses.loseMajority(random, _ -> {});
             case ONLINE_BACKUP ->
                 new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).backUpAndRestore(random);
             case INTERRUPTED_BACKUP ->
                 new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).interruptAndRerun(random);
+            default -> throw new IllegalArgumentException(action + " needs self-repair");
         }
     }
 
     private void report(Findings findings) {
         findings.say("steps completed: " + done);
+        if (repairs != null && !repairs.missed().isEmpty()) {
+            findings.say("NOT SHOWN, because the timing was never as intended: " + repairs.missed()
+                    + "; use a quieter machine, or a longer --rebuild-after");
+        }
         findings.say(inspection.summary());
         for (Kind kind : Kind.all()) {
             Ledger.Totals totals = ledgers.of(kind).totals();

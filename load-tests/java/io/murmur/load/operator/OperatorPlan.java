@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /// The parameters of one run of the operator drill.
 ///
@@ -13,6 +14,7 @@ import java.util.stream.Collectors;
 /// @param hasTransactions whether the bank and lock applications run too
 /// @param elements the usual number of elements in each of the [LargeCollections]
 /// @param backupTarget the target of online backups, followed by its options; empty to use a directory
+/// @param selfRepair null if self-repair is off
 record OperatorPlan(
         long seed,
         int firstNodes,
@@ -21,7 +23,8 @@ record OperatorPlan(
         Duration duration,
         boolean hasTransactions,
         int elements,
-        List<String> backupTarget) {
+        List<String> backupTarget,
+        @Nullable RepairSettings selfRepair) {
 
     static final int DEFAULT_ELEMENTS = 3_000;
 
@@ -33,6 +36,9 @@ record OperatorPlan(
         }
         if (actions.isEmpty()) {
             throw new IllegalArgumentException("none of the actions is possible on this machine");
+        }
+        if (selfRepair == null && actions.stream().anyMatch(Action::needsSelfRepair)) {
+            throw new IllegalArgumentException("these actions need --self-repair");
         }
         if (steps < 1 || !duration.isPositive()) {
             throw new IllegalArgumentException("--steps and --minutes must be greater than 0");
@@ -48,10 +54,18 @@ record OperatorPlan(
     String options(int done) {
         String names = actions.stream().map(Action::toString).collect(Collectors.joining(","));
         return "--seed " + seed + " --from " + firstNodes + " --steps " + Math.max(1, done)
-                + (actions.equals(List.of(Action.values())) ? "" : " --actions " + names)
+                + (selfRepair == null && actions.equals(Action.ORDINARY) ? "" : " --actions " + names)
+                + (selfRepair == null ? "" : " --self-repair --rebuild-after " + selfRepair.rebuildAfterSeconds())
                 + (hasTransactions ? " --transactions" : "")
                 + (elements == DEFAULT_ELEMENTS ? "" : " --elements " + elements)
                 + (backupTarget.isEmpty() ? "" : " --backup-to '" + String.join(",", backupTarget) + "'");
+    }
+
+    /// Returns the configuration lines of every node.
+    String settings() {
+        return Cluster.SETTINGS
+                + (hasTransactions ? Bank.configuration() : "")
+                + (selfRepair == null ? "" : selfRepair.configuration());
     }
 
     /// Creates the applications of a run.

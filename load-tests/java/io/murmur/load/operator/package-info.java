@@ -7,6 +7,9 @@
 /// [Ledger] checks the replies that clients got, and [Claims] checks command output and disks. [Inspection] runs both
 /// between steps. Each [Application] adds its own clients and checks: [LargeCollections] and [Caches] always, and the
 /// others with `--transactions`.
+///
+/// With `--self-repair`, [RepairSteps] adds the actions in [EmptyDisks], [Absences] and [Obstacles]. [RepairWatch]
+/// observes what the nodes report, and [Returns] checks how a missing node becomes a member again.
 @NullMarked
 package io.murmur.load.operator;
 

@@ -132,6 +132,11 @@ public final class MurmurFleet implements Fleet {
         return folder.resolve(name(node) + ".conf");
     }
 
+    /// Returns the file with the output of all starts of a node.
+    public Path logFile(int node) {
+        return folder.resolve(name(node) + ".log");
+    }
+
     /// Returns the name of a node in the cluster.
     public static String name(int node) {
         return "murmur-" + node;
@@ -180,7 +185,7 @@ public final class MurmurFleet implements Fleet {
                 "--config",
                 configurationFile(node).toString()));
         command.addAll(options);
-        processes.set(node, ServerProcess.start(command, environment, folder.resolve(name(node) + ".log")));
+        processes.set(node, ServerProcess.start(command, environment, logFile(node)));
     }
 
     @Override
