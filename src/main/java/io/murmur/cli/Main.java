@@ -19,6 +19,7 @@ import io.murmur.cli.node.NodeCommand;
 import io.murmur.cli.node.NodeLauncher;
 import io.murmur.cli.outages.OutagesCommand;
 import io.murmur.cli.plan.PlanCommand;
+import io.murmur.cli.probe.ProbeCommand;
 import io.murmur.cli.process.HostNames;
 import io.murmur.cli.process.ProcessControl;
 import io.murmur.cli.recover.RecoverCommand;
@@ -77,6 +78,7 @@ public final class Main {
                 .addSubcommand(new LabCommand(context))
                 .addSubcommand(new StatusCommand(environment))
                 .addSubcommand(new PlanCommand(environment, isTerminal()))
+                .addSubcommand(new ProbeCommand(environment))
                 .addSubcommand(new VerifyCommand(environment))
                 .addSubcommand(new ExplainCommand(environment))
                 .addSubcommand(new OutagesCommand(environment))

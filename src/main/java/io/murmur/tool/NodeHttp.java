@@ -49,7 +49,7 @@ public final class NodeHttp {
     }
 
     /// Returns the same credentials and TLS settings, for connecting to the Redis ports.
-    RedisLogin redisLogin() {
+    public RedisLogin redisLogin() {
         return redisLogin;
     }
 

@@ -7,12 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.typesafe.config.ConfigFactory;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.plan.PlanCommand;
+import io.murmur.cli.probe.ProbeCommand;
 import io.murmur.load.target.Ports;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -64,6 +66,7 @@ final class MembershipPathTest {
               cluster { nodes = [%s], partitions = 4, join-token = hello }
             }
             """.formatted(node, folder.resolve("n" + node), ports.get(node), addresses);
+        Files.writeString(folder.resolve("n" + node + ".conf"), configuration);
         nodes.add(MurmurNode.start(NodeSettings.read(ConfigFactory.parseString(configuration)), false, stops::add));
     }
 
@@ -79,9 +82,13 @@ final class MembershipPathTest {
 
     /// Runs `murmur plan` against the second node, and returns the output.
     private String plan(String line) {
+        return run(new PlanCommand(Map.of(), false), line);
+    }
+
+    private String run(Object command, String line) {
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
-        new CommandLine(new PlanCommand(Map.of(), false))
+        new CommandLine(command)
                 .setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorMessages())
@@ -107,9 +114,36 @@ final class MembershipPathTest {
         }
     }
 
+    /// Runs `murmur plan apply` with the file of n0 and further settings below `murmur`.
+    private void assertApplySays(String part, String settings, String options) throws IOException {
+        Path file = folder.resolve("wanted.conf");
+        Files.writeString(file, Files.readString(folder.resolve("n0.conf")) + "murmur { " + settings + " }");
+        assertSays(part, "apply " + file + " --wait 2m " + options);
+    }
+
+    /// Lets a fifth node join and leave again, as the hooks of the Helm chart would.
+    private void applyFilesAndNodeLists() throws Exception {
+        String led = "namespaces.led { protocol = raft, size-max = 1GiB }, databases.1.size-max = 1GiB";
+        String four = "--before-rollout --nodes n0,n1,n2,n3";
+        assertApplySays("the namespace led is not in the configuration", "", four);
+        assertApplySays("the namespace led has keys in database 0", "namespaces.led.protocol = paxos", four);
+        assertApplySays("keys that begin with \"old:\"", led + ", namespaces.old.sloppy = on", four);
+
+        start(1);
+        String five = "--nodes n0,n1,n2,n3,n4 --zone n4=west";
+        assertApplySays("Started: zone n4 west, join n4", led, five);
+        assertApplySays("The cluster matches the configuration.", led, five + " --check");
+
+        assertApplySays("The rollout can begin.", led, four);
+        assertSays("The last plan is done: leave n4.", "watch");
+        nodes.removeLast().close();
+        String probed = run(new ProbeCommand(Map.of()), "--prefix led: --wait 2m");
+        assertTrue(probed.startsWith("Wrote, read and deleted a key"), probed);
+    }
+
     @Test
     void keepsAllKeysWhileANodeJoinsANamespaceIsAddedAndANodeLeaves() throws Exception {
-        ports = Ports.free(FOUNDERS + 1);
+        ports = Ports.free(FOUNDERS + 2);
         for (int node = 0; node < FOUNDERS; node++) {
             start(FOUNDERS);
         }
@@ -121,6 +155,8 @@ final class MembershipPathTest {
         assertSays("there are keys that begin with \"old:\"", "namespace old protocol=raft");
         carryOut("namespace led protocol=raft", "namespace led protocol=raft");
         write("led:");
+
+        applyFilesAndNodeLists();
 
         assertSays("2 nodes would hold data", "leave n0 n2");
         carryOut("leave n0", "leave n0");

@@ -36,11 +36,23 @@ public final class NodeAddressOptions {
         this.login = new LoginOptions(environment);
     }
 
+    /// Returns the nodes to try, and the credentials.
+    ///
+    /// @throws CommandFailed if the configuration, the password or the certificates cannot be read
+    public LoginOptions.Target target() throws CommandFailed {
+        return login.resolveTarget(addresses);
+    }
+
+    /// Returns how long to wait for each response.
+    public Duration timeout() {
+        return timeout;
+    }
+
     /// Connects to the first node that responds.
     ///
     /// @throws CommandFailed if no node responds. The message has the result of each attempt
     public NodeClient connect() throws CommandFailed, InterruptedException {
-        LoginOptions.Target target = login.resolveTarget(addresses);
+        LoginOptions.Target target = target();
         return NodeClient.connectToFirst(
                 target.http(),
                 target.addressGroups().stream().flatMap(List::stream).toList(),
@@ -52,6 +64,6 @@ public final class NodeAddressOptions {
     /// @param requestTimeout how long to wait for each response
     /// @throws CommandFailed if the node does not respond
     public NodeClient connect(Address address, Duration requestTimeout) throws CommandFailed, InterruptedException {
-        return NodeClient.connectToFirst(login.resolveTarget(addresses).http(), List.of(address), requestTimeout);
+        return NodeClient.connectToFirst(target().http(), List.of(address), requestTimeout);
     }
 }

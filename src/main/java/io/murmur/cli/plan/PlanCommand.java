@@ -1,14 +1,17 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.node.configuration.BadSettings;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
+import io.murmur.tool.PathArgument;
 import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +19,7 @@ import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -61,13 +65,16 @@ import picocli.CommandLine.Spec;
             "  watch                        show the progress until the plan has ended",
             "  pause, resume                stop starting new moves, or continue",
             "  abort                        discard the draft; if none, end the running plan",
-            "  token                        print murmur.cluster.join-token for a new node"
+            "  token                        print murmur.cluster.join-token for a new node",
+            "  apply FILE                   make the cluster match a configuration file"
         })
 public final class PlanCommand implements Callable<Integer> {
 
+    static final String PATH = "/plan";
+    static final String APPLY = "apply";
+
     private static final Duration POLL_INTERVAL = Duration.ofMillis(250);
     private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
-    private static final String PATH = "/plan";
     private static final String COMMIT = "commit";
     private static final String WATCH = "watch";
 
@@ -91,22 +98,31 @@ public final class PlanCommand implements Callable<Integer> {
     @Option(names = "--json", description = "Print the plan as JSON.")
     private boolean isJson;
 
+    @ArgGroup(validate = false, heading = "%nOptions of apply:%n")
+    private @Nullable ApplyOptions applyOptions;
+
     @Mixin
     private final NodeAddressOptions nodeOptions;
 
+    private final Map<String, String> environment;
     private final boolean isTerminal;
 
     /// @param environment the environment variables
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
     public PlanCommand(Map<String, String> environment, boolean isTerminal) {
         this.nodeOptions = new NodeAddressOptions(environment);
+        this.environment = Map.copyOf(environment);
         this.isTerminal = isTerminal;
     }
 
     @Override
-    public Integer call() throws CommandFailed, InterruptedException {
+    public Integer call() throws BadSettings, CommandFailed, InterruptedException {
         requireArguments();
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        if (action.equals(APPLY)) {
+            apply(Objects.requireNonNullElseGet(applyOptions, ApplyOptions::new), out);
+            return ExitCode.OK;
+        }
         try (NodeClient client = nodeOptions.connect()) {
             PlanDocument plan = client.get(PATH, StatusJson::readPlan);
             if (action.equals("token")) {
@@ -126,6 +142,18 @@ public final class PlanCommand implements Callable<Integer> {
         }
     }
 
+    private void apply(ApplyOptions options, PrintWriter out) throws BadSettings, CommandFailed, InterruptedException {
+        Path file;
+        try {
+            file = PathArgument.parse(arguments.getFirst());
+        } catch (IllegalArgumentException invalid) {
+            throw usageError(String.valueOf(invalid.getMessage()));
+        }
+        Goal goal = options.goal(file, environment);
+        var connection = new ClusterConnection(nodeOptions.target(), nodeOptions.timeout(), goal::keeps);
+        new ApplyRun(goal, options, connection, options.kubernetes(environment), out).run();
+    }
+
     private void requireArguments() {
         boolean isCountValid = switch (action) {
             case "", COMMIT, WATCH, "pause", "resume", "abort", "token", "balance" -> arguments.isEmpty();
@@ -134,13 +162,17 @@ public final class PlanCommand implements Callable<Integer> {
             case "database" -> arguments.size() >= 2;
             case "replace" -> arguments.size() == 1 || arguments.size() == 2;
             case "weight", "zone", "address" -> arguments.size() == 2;
-            case "replicas" -> arguments.size() == 1;
+            case "replicas", APPLY -> arguments.size() == 1;
             default -> throw usageError("There is no action " + action + ".");
         };
         if (!isCountValid) {
             throw usageError("The action " + action + " takes other arguments.");
         } else if (isLost && !action.equals("leave")) {
             throw usageError("--lost can be used only with leave.");
+        } else if (applyOptions != null && !action.equals(APPLY)) {
+            throw usageError("The options of apply cannot be used with other actions.");
+        } else if (action.equals(APPLY) && (isJson || noWatch)) {
+            throw usageError("--json and --no-watch cannot be used with apply.");
         }
     }
 
@@ -149,9 +181,12 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     private String actionPath(PlanDocument plan) {
-        StringBuilder path =
-                // The HTTP API calls `leave --lost` the action `lose`.
-                new StringBuilder(PATH + "?cluster=" + plan.cluster() + "&action=" + (isLost ? "lose" : action));
+        // The HTTP API calls `leave --lost` the action `lose`.
+        return actionPath(plan.cluster(), isLost ? "lose" : action, arguments);
+    }
+
+    static String actionPath(String cluster, String action, List<String> arguments) {
+        StringBuilder path = new StringBuilder(PATH + "?cluster=" + cluster + "&action=" + action);
         arguments.forEach(
                 argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
         return path.toString();

@@ -97,6 +97,19 @@ public final class Orders {
         return nextEpoch.build();
     }
 
+    /// Drafts and commits changes in one epoch. A program therefore never leaves a draft behind, and never commits or
+    /// extends what an operator has begun.
+    public static FormedCluster commitAtOnce(
+            FormedCluster lastEpoch, Viewpoint viewpoint, List<Planning.Change> changes) {
+        if (!lastEpoch.planning().draft().isEmpty() || lastEpoch.planning().plan() != null) {
+            throw new PlanRefused("the cluster has a draft or a running plan; murmur plan shows it");
+        }
+        NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);
+        nextEpoch.draft.addAll(draft(lastEpoch, viewpoint, changes).planning().draft());
+        Changes.commit(nextEpoch);
+        return nextEpoch.build();
+    }
+
     /// Pauses or resumes the running plan. While it is paused, no further move begins.
     public static FormedCluster pause(FormedCluster lastEpoch, Viewpoint viewpoint, boolean shouldPause) {
         NextEpoch nextEpoch = new NextEpoch(lastEpoch, viewpoint);

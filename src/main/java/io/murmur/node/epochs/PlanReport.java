@@ -83,7 +83,8 @@ final class PlanReport {
                 formed.planning().outcome().startsWith(Steps.DONE),
                 Stream.of(host.warnings(), PreferredLeaders.warningsOf(preview), diskWarningsOf(preview))
                         .flatMap(List::stream)
-                        .toList());
+                        .toList(),
+                formed.rules().settings());
     }
 
     /// Returns a warning for the first node whose disk is too small for the size limits at the end of the plan.

@@ -13,6 +13,7 @@ import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.status.PlanDocument;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -75,25 +76,50 @@ public final class Plans implements PlanService {
     }
 
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
+        return switch (action) {
+            case "apply" -> immediateProposalOf(requireCount(arguments, 1, Integer.MAX_VALUE));
+            case "commit" -> Orders::commit;
+            case "abort" -> Orders::abort;
+            case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
+            default -> {
+                Planning.Kind kind = checkedKindOf(action, arguments);
+                yield (current, viewpoint) -> Orders.draft(current, viewpoint, parseChanges(kind, arguments, current));
+            }
+        };
+    }
+
+    /// Returns the proposal that starts a plan without a draft.
+    ///
+    /// @param lines the changes, each an action and its arguments, separated by spaces
+    private BiFunction<FormedCluster, Viewpoint, FormedCluster> immediateProposalOf(List<String> lines) {
+        List<Function<FormedCluster, List<Planning.Change>>> parsers = new ArrayList<>();
+        for (String line : lines) {
+            List<String> words = List.of(line.split(" ", -1));
+            List<String> arguments = words.subList(1, words.size());
+            Planning.Kind kind = checkedKindOf(words.getFirst(), arguments);
+            parsers.add(current -> parseChanges(kind, arguments, current));
+        }
+        return (current, viewpoint) -> Orders.commitAtOnce(
+                current,
+                viewpoint,
+                parsers.stream()
+                        .flatMap(parser -> parser.apply(current).stream())
+                        .toList());
+    }
+
+    /// Returns the kind of a change. A change of a namespace is also checked here, because the search for keys blocks
+    /// and must not run in the epoch actor.
+    private Planning.Kind checkedKindOf(String action, List<String> arguments) {
         Planning.Kind kind = Planning.Kind.fromLowercaseName(action);
-        // Check a namespace change here, because the search for keys blocks and must not run in the epoch actor.
-        if ((kind == Planning.Kind.NAMESPACE || kind == Planning.Kind.DATABASE) && !arguments.isEmpty()) {
+        if (kind == null) {
+            throw new PlanRefused("there is no such action; murmur plan --help lists them");
+        } else if ((kind == Planning.Kind.NAMESPACE || kind == Planning.Kind.DATABASE) && !arguments.isEmpty()) {
             FormedCluster.Rules planned = Objects.requireNonNull(
                     parseChanges(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
             requireNoHiddenKeys(planned);
         }
-        return switch (action) {
-            case "commit" -> Orders::commit;
-            case "abort" -> Orders::abort;
-            case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
-            default -> {
-                if (kind == null) {
-                    throw new PlanRefused("there is no such action; murmur plan --help lists them");
-                }
-                yield (current, viewpoint) -> Orders.draft(current, viewpoint, parseChanges(kind, arguments, current));
-            }
-        };
+        return kind;
     }
 
     private void requireNoHiddenKeys(FormedCluster.Rules planned) {

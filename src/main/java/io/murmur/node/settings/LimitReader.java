@@ -88,9 +88,11 @@ final class LimitReader {
         }
         // Allow this node's own host name, because the dashboards of the other nodes link to it.
         hosts.add(place.address().host());
+        boolean allowsRemotePlans = http.choice("remote-plans", NamespaceReader.SWITCHES);
         return place.bindHost().isEmpty()
                 ? null
-                : new HttpServerSettings(place.bindHost(), place.httpPort(), connectionsMax, idleMillis, hosts);
+                : new HttpServerSettings(
+                        place.bindHost(), place.httpPort(), connectionsMax, idleMillis, hosts, allowsRemotePlans);
     }
 
     int lanes() {

@@ -152,7 +152,12 @@ public record NodeSettings(
                 commands,
                 farLinkMillis,
                 new HttpServerSettings(
-                        http.bindHost(), http.port(), budget.httpConnections(), http.idleMillis(), http.browserHosts()),
+                        http.bindHost(),
+                        http.port(),
+                        budget.httpConnections(),
+                        http.idleMillis(),
+                        http.browserHosts(),
+                        http.allowsRemotePlans()),
                 tls,
                 protection,
                 new StorageSettings(

@@ -13,6 +13,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Function;
+import org.apache.pekko.http.javadsl.model.AttributeKey;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
 import org.apache.pekko.http.javadsl.model.HttpHeader;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
@@ -28,6 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// Redis command that is most similar to the page. The pages under `/health/` need no login. See "HTTP and
 /// bin/murmur" in `src/docs/security.md`.
 final class HttpAccess {
+
+    /// The attribute of a request whose client has proved to know a password. Its value is the name of the user.
+    static final AttributeKey<String> AUTHENTICATED_USER = AttributeKey.create("authenticated-user", String.class);
 
     private static final String HEALTH_PATH_PREFIX = "/health/";
     private static final String AUTHORIZATION = "Authorization";
@@ -72,10 +76,14 @@ final class HttpAccess {
                 : users.login(login.name(), login.password().getBytes(StandardCharsets.UTF_8));
         return authenticatedUser
                 .thenCompose(user -> {
-                    HttpResponse refusal = user == null
-                            ? unauthorized(request, header != null, login == null ? "" : login.name())
-                            : refusal(request, user);
-                    return refusal == null ? handler.apply(request) : CompletableFuture.completedFuture(refusal);
+                    if (user == null) {
+                        return CompletableFuture.completedFuture(
+                                unauthorized(request, header != null, login == null ? "" : login.name()));
+                    }
+                    HttpResponse refusal = refusal(request, user);
+                    HttpRequest admitted =
+                            user.needsNoPassword() ? request : request.addAttribute(AUTHENTICATED_USER, user.name());
+                    return refusal == null ? handler.apply(admitted) : CompletableFuture.completedFuture(refusal);
                 })
                 .exceptionally(HttpAccess::errorResponse);
     }

@@ -7,6 +7,7 @@ import io.murmur.access.Users;
 import io.murmur.machine.NodeId;
 import io.murmur.tls.HandshakeFailure;
 import io.murmur.tls.ServerTls;
+import io.murmur.tls.TlsMode;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -96,7 +97,10 @@ public final class HttpServer {
             ClassicActorSystemProvider system, HttpServerSettings settings, @Nullable ServerTls tls, Sources sources)
             throws IOException {
         HttpRoutes routes = new HttpRoutes(
-                sources.view(), sources.metrics(), new RecoverPage(sources.recovery()), new PlanPage(sources.plans()));
+                sources.view(),
+                sources.metrics(),
+                new RecoverPage(sources.recovery()),
+                new PlanPage(sources.plans(), settings.allowsRemotePlansWith(tls == null ? TlsMode.OFF : tls.mode())));
         HttpAccess access = new HttpAccess(sources.users(), sources.view(), new BrowserGuard(settings.browserHosts()));
         Flow<HttpRequest, HttpResponse, NotUsed> handler = Flow.<HttpRequest>create()
                 .mapAsync(1, request -> {

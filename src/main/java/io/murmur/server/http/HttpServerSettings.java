@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.tls.TlsMode;
 import java.util.List;
 
 /// The settings of the HTTP server, which are under `murmur.http` in the configuration.
@@ -9,8 +10,14 @@ import java.util.List;
 /// @param connectionsMax the maximum number of connections; further connections wait in the kernel's backlog
 /// @param idleMillis the time after which an idle connection is closed
 /// @param browserHosts the host names under which browsers may use a node that needs no password
+/// @param allowsRemotePlans whether other machines may change the cluster, with TLS and a password
 public record HttpServerSettings(
-        String bindHost, int port, int connectionsMax, long idleMillis, List<String> browserHosts) {
+        String bindHost,
+        int port,
+        int connectionsMax,
+        long idleMillis,
+        List<String> browserHosts,
+        boolean allowsRemotePlans) {
 
     private static final int DEFAULT_CONNECTIONS_MAX = 256;
     private static final long DEFAULT_IDLE_MILLIS = 30_000;
@@ -26,6 +33,12 @@ public record HttpServerSettings(
         requireInRange(idleMillis, 1_000, 3_600_000, "idle-timeout");
     }
 
+    /// Creates settings with which only the node's own machine may change the cluster.
+    public HttpServerSettings(
+            String bindHost, int port, int connectionsMax, long idleMillis, List<String> browserHosts) {
+        this(bindHost, port, connectionsMax, idleMillis, browserHosts, false);
+    }
+
     /// Creates settings with the default limits.
     public HttpServerSettings(String bindHost, int port) {
         this(bindHost, port, DEFAULT_CONNECTIONS_MAX, DEFAULT_IDLE_MILLIS, List.of());
@@ -34,6 +47,12 @@ public record HttpServerSettings(
     /// Returns settings for any free port on the loopback address.
     public static HttpServerSettings loopback() {
         return new HttpServerSettings("127.0.0.1", 0);
+    }
+
+    /// Returns whether other machines may change the cluster. While TLS is optional, they may not, because a request
+    /// does not show whether its connection is encrypted.
+    boolean allowsRemotePlansWith(TlsMode tls) {
+        return allowsRemotePlans && tls == TlsMode.REQUIRED;
     }
 
     private static void requireInRange(long value, long min, long max, String name) {

@@ -17,16 +17,20 @@ import org.jspecify.annotations.Nullable;
 /// Handles `/plan`. A GET request returns the members of the cluster and the planned changes. A POST request executes
 /// an action of `murmur plan`.
 ///
-/// A POST request must come from the node's own machine. It must also contain the cluster id, which a web page in a
-/// browser on that machine does not know.
+/// A POST request must come from the node's own machine, unless `murmur.http.remote-plans` admits it. It must also
+/// contain the cluster id, which a web page in a browser on that machine does not know.
 
 final class PlanPage {
 
     static final String PATH = "/plan";
 
     private final Supplier<@Nullable PlanService> planService;
+    private final boolean allowsRemotePlans;
 
-    PlanPage(Supplier<@Nullable PlanService> planService) {
+    /// @param allowsRemotePlans whether users with a password may POST from other machines. All connections must be
+    ///     encrypted then.
+    PlanPage(Supplier<@Nullable PlanService> planService, boolean allowsRemotePlans) {
+        this.allowsRemotePlans = allowsRemotePlans;
         this.planService = planService;
     }
 
@@ -42,10 +46,19 @@ final class PlanPage {
             return CompletableFuture.supplyAsync(() -> planResponse(service.currentPlan()), Thread::startVirtualThread);
         } else if (!request.method().equals(HttpMethods.POST)) {
             return textResponse(405, "Use GET to see the plan, POST to change it.");
-        } else if (!LocalRequests.isFromLocalMachine(request)) {
-            return textResponse(403, "A cluster is changed only from the machine of a node: run murmur plan there.");
+        } else if (!mayChangeCluster(request)) {
+            return textResponse(
+                    403,
+                    "A cluster is changed only from the machine of a node: run murmur plan there. Other machines need"
+                            + " murmur.http.remote-plans = on, murmur.tls.clients = required and a password.");
         }
         return executeAction(request.getUri().query(), service);
+    }
+
+    private boolean mayChangeCluster(HttpRequest request) {
+        return LocalRequests.isFromLocalMachine(request)
+                || (allowsRemotePlans
+                        && request.getAttribute(HttpAccess.AUTHENTICATED_USER).isPresent());
     }
 
     private static CompletionStage<HttpResponse> executeAction(Query query, PlanService service) {

@@ -15,6 +15,8 @@ import io.murmur.cluster.bootstrap.durable.Planning.Change;
 import io.murmur.cluster.bootstrap.durable.Planning.Kind;
 import io.murmur.machine.NodeId;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -287,6 +289,21 @@ final class OrdersTest {
                 IntStream.range(0, 255)
                         .mapToObj(i -> new Change(Kind.JOIN, "m" + i, "m:" + i))
                         .toArray(Change[]::new));
+    }
+
+    @Test
+    void commitsAtOnceInOneEpochButNeverBesideADraftOrPlan() {
+        List<Change> leave = List.of(change(Kind.LEAVE, "n4"));
+        Viewpoint viewpoint = new Viewpoint(_ -> true, _ -> false, Map.of(), 0);
+        var next = Orders.commitAtOnce(cluster.formed(), viewpoint, leave);
+        assertEquals(cluster.formed().epoch() + 1, next.epoch());
+        assertEquals(List.of(), next.planning().draft());
+        assertEquals(leave, Objects.requireNonNull(next.planning().plan()).changes());
+
+        List<Change> balance = List.of(change(Kind.BALANCE, ""));
+        assertRefused("a draft or a running plan", () -> Orders.commitAtOnce(next, viewpoint, balance));
+        cluster.draft(change(Kind.LEAVE, "n3"));
+        assertRefused("a draft or a running plan", () -> Orders.commitAtOnce(cluster.formed(), viewpoint, balance));
     }
 
     @Test

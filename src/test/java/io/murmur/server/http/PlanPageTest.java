@@ -1,14 +1,20 @@
 package io.murmur.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.ConfiguredUser;
+import io.murmur.access.TestUsers;
+import io.murmur.access.Users;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.StatusJson;
+import io.murmur.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.apache.pekko.http.javadsl.model.AttributeKeys;
@@ -16,6 +22,7 @@ import org.apache.pekko.http.javadsl.model.HttpEntity;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
 import org.apache.pekko.http.javadsl.model.RemoteAddress;
+import org.apache.pekko.http.javadsl.model.headers.RawHeader;
 import org.junit.jupiter.api.Test;
 
 /// Tests `/plan`. Requests are passed directly to the page, so that they can appear to come from another machine.
@@ -26,7 +33,7 @@ final class PlanPageTest {
     private static final InetAddress ELSEWHERE = InetAddress.ofLiteral("2001:db8::7");
 
     private final FakePlans plans = new FakePlans();
-    private final PlanPage page = new PlanPage(() -> plans);
+    private final PlanPage page = new PlanPage(() -> plans, false);
 
     /// Returns the status code and the body of the response.
     private static String answer(PlanPage page, HttpRequest request) {
@@ -77,7 +84,8 @@ final class PlanPageTest {
         assertRefused("400 The parameter word", answer(HttpRequest.POST(ORDER + "leave&word=a%0Ab"), HERE));
         assertRefused("405 Use GET", answer(HttpRequest.DELETE(ORDER + "commit"), HERE));
         assertRefused(
-                "503 This node belongs to no cluster yet", answer(new PlanPage(() -> null), HttpRequest.GET("/plan")));
+                "503 This node belongs to no cluster yet",
+                answer(new PlanPage(() -> null, false), HttpRequest.GET("/plan")));
     }
 
     @Test
@@ -86,5 +94,48 @@ final class PlanPageTest {
         assertEquals("409 Not done: no plan is running.", answer(HttpRequest.POST(ORDER + "pause"), HERE));
         plans.fails(new IllegalStateException("broken for a test"));
         assertThrows(CompletionException.class, () -> answer(HttpRequest.POST(ORDER + "pause"), HERE));
+    }
+
+    /// Returns the status of an action that comes from another machine, and passes the check of its login.
+    private int remoteStatus(boolean isAllowed, String login, String... rulesOfDefault) throws IOException {
+        Users users = TestUsers.of(List.of(
+                new ConfiguredUser("default", List.of(rulesOfDefault)),
+                new ConfiguredUser("hook", List.of("on", ">sesame", "+shutdown")),
+                new ConfiguredUser("reader", List.of("on", ">sesame", "+cluster|info")),
+                new ConfiguredUser("anyone", List.of("on", "nopass", "+shutdown"))));
+        HttpRequest request = HttpRequest.POST(ORDER + "commit")
+                .addAttribute(AttributeKeys.remoteAddress, RemoteAddress.create(ELSEWHERE));
+        String credentials = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
+        return new HttpAccess(users, new FakeNodeView(0), new BrowserGuard(List.of()))
+                .handle(
+                        login.isEmpty()
+                                ? request
+                                : request.addHeader(RawHeader.create("Authorization", "Basic " + credentials)),
+                        new PlanPage(() -> plans, isAllowed)::handle)
+                .toCompletableFuture()
+                .join()
+                .status()
+                .intValue();
+    }
+
+    @Test
+    void acceptsRemoteActionsOnlyWithTheSettingAPasswordAndThePermission() throws IOException {
+        assertEquals(403, remoteStatus(false, "hook:sesame", "off"));
+        assertEquals(401, remoteStatus(true, "hook:wrong", "off"));
+        assertEquals(403, remoteStatus(true, "reader:sesame", "off"));
+        assertEquals(403, remoteStatus(true, "anyone:anything", "off"));
+        assertEquals(403, remoteStatus(true, "", "on", "nopass", "+shutdown"));
+        assertEquals(403, remoteStatus(true, "default:anything", "on", "nopass", "allkeys", "allchannels", "+@all"));
+        assertEquals(List.of(), plans.orders);
+        assertEquals(200, remoteStatus(true, "hook:sesame", "off"));
+    }
+
+    @Test
+    void remoteActionsNeedRequiredTls() {
+        var settings = new HttpServerSettings("127.0.0.1", 0, 1, 1_000, List.of(), true);
+        for (TlsMode tls : TlsMode.values()) {
+            assertEquals(tls == TlsMode.REQUIRED, settings.allowsRemotePlansWith(tls));
+            assertFalse(HttpServerSettings.loopback().allowsRemotePlansWith(tls));
+        }
     }
 }

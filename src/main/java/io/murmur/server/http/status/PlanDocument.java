@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param outcome a message that says how the last plan ended; empty if there was no plan
 /// @param succeeded whether the last plan was executed completely
 /// @param warnings messages about configuration files that should be changed. Older releases do not send this field.
+/// @param settings the namespaces and size limits in effect, in the text that the cluster stores. It is null if the
+///     node runs an older release, which also lacks the action `apply`.
 public record PlanDocument(
         int format,
         String cluster,
@@ -27,7 +29,9 @@ public record PlanDocument(
         boolean succeeded,
 
         @JsonInclude(JsonInclude.Include.NON_EMPTY) @Nullable
-        List<String> warnings) {
+        List<String> warnings,
+
+        @Nullable String settings) {
 
     public PlanDocument {
         warnings = warnings == null ? List.of() : List.copyOf(warnings);

@@ -1,0 +1,33 @@
+package io.murmur.cli.plan;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import java.util.List;
+import java.util.Map;
+
+/// The state that `murmur plan apply` should bring a cluster into.
+///
+/// @param rules the number of replicas, the namespaces and the limits of the databases
+/// @param nodes the nodes that should hold data; empty if the members should stay as they are
+/// @param zones the zones by node name. Other nodes keep their zones.
+/// @param hasAllZones false if more zones will be known after the rollout
+/// @param keepsUnlisted whether the cluster may have namespaces that `rules` lacks
+/// @param isBeforeRollout whether the nodes have yet to be started, stopped or restarted to match the goal. In that
+///     case all changes are checked, but only surplus nodes leave.
+record Goal(
+        FormedCluster.Rules rules,
+        int partitions,
+        List<String> nodes,
+        Map<String, String> zones,
+        boolean hasAllZones,
+        boolean keepsUnlisted,
+        boolean isBeforeRollout) {
+
+    /// Returns whether the node should be a member in the end.
+    boolean keeps(String node) {
+        return nodes.isEmpty() || nodes.contains(node);
+    }
+
+    Goal withZones(Map<String, String> allZones) {
+        return new Goal(rules, partitions, nodes, allZones, true, keepsUnlisted, isBeforeRollout);
+    }
+}

@@ -1,0 +1,24 @@
+package io.murmur.cli.plan;
+
+import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/// The changes of one plan.
+///
+/// @param changes each change as it is typed after `murmur plan`
+/// @param previous the settings that the changes replace, each as `key=value`
+/// @param needsAllMembers whether the plan cannot end while a member is down
+record Step(List<String> changes, List<String> previous, boolean needsAllMembers) {
+
+    String describe() {
+        return String.join(", ", changes) + (previous.isEmpty() ? "" : " (was " + String.join(" ", previous) + ")");
+    }
+
+    /// Returns the commands with which an operator executes this step, each on a new, indented line.
+    String commands() {
+        return Stream.concat(changes.stream(), Stream.of("commit"))
+                .map(change -> "\n    murmur plan " + change)
+                .collect(Collectors.joining());
+    }
+}
