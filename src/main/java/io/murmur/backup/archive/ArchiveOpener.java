@@ -1,23 +1,29 @@
 package io.murmur.backup.archive;
 
 import io.murmur.backup.archive.store.DirectoryStore;
-import io.murmur.backup.archive.store.S3Credentials;
+import io.murmur.backup.archive.store.S3Encryption;
 import io.murmur.backup.archive.store.S3Location;
 import io.murmur.backup.archive.store.S3Store;
 import io.murmur.backup.archive.store.Store;
-import io.murmur.tls.Certificates;
-import io.murmur.tls.TlsFiles;
+import io.murmur.backup.aws.AwsHttp;
+import io.murmur.backup.aws.AwsSettings;
+import io.murmur.backup.aws.Endpoint;
+import io.murmur.backup.aws.Hosts;
+import io.murmur.backup.aws.Retries;
+import io.murmur.backup.aws.credentials.CredentialChain;
+import io.murmur.backup.aws.credentials.CredentialSource;
+import io.murmur.backup.aws.credentials.RenewingCredentials;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.PathArgument;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.InstantSource;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 
 /// Opens the [Archive] in a backup target, which the user names as a directory or as `s3://BUCKET/PREFIX`.
@@ -94,35 +100,38 @@ public final class ArchiveOpener {
     }
 
     private Store openBucketStore(String target) throws IOException, CommandFailed {
-        String region = optionOrEnvironment(settings.region(), "AWS_REGION", "AWS_DEFAULT_REGION")
-                .orElse("us-east-1");
-        if (!region.matches("[A-Za-z0-9_-]+")) {
+        AwsSettings aws = new AwsSettings(environment, settings.credentialsFile());
+        S3Store.Settings bucket = bucketSettings(target, aws);
+        AwsHttp http = new AwsHttp(aws, settings.caFile(), InstantSource.system());
+        try {
+            CredentialSource source = new CredentialChain(aws, bucket.region(), http).choose();
+            return new S3Store(bucket, new RenewingCredentials(source, bucket.retries(), System::nanoTime), http);
+        } catch (IOException failure) {
+            http.close();
+            throw failure;
+        }
+    }
+
+    /// Combines the options with the environment and the profile. An option takes precedence.
+    private S3Store.Settings bucketSettings(String target, AwsSettings aws) throws IOException, CommandFailed {
+        String region = Optional.ofNullable(settings.region()).or(aws::region).orElse(AwsSettings.DEFAULT_REGION);
+        if (!AwsSettings.isRegion(region)) {
             throw new CommandFailed(ExitCode.USAGE, "'" + region + "' is not the name of an S3 region");
         }
-        String endpoint = optionOrEnvironment(settings.endpoint(), "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL")
-                .orElse("https://s3." + region + ".amazonaws.com");
-        S3Location location;
         try {
-            location = S3Location.parse(target, endpoint, settings.pathStyle());
+            Endpoint endpoint = Endpoint.parse(
+                    "S3", Objects.requireNonNullElseGet(settings.endpoint(), () -> aws.endpoint("s3", region)));
+            S3Location location = S3Location.parse(target, endpoint, settings.pathStyle() || aws.usesPathStyle());
+            S3Encryption encryption =
+                    S3Encryption.of(settings.sseAlgorithm(), settings.sseKmsKey(), settings.sseCustomerKeyFile());
+            if (encryption.hasCustomerKey() && endpoint.scheme().equals("http") && !Hosts.isLocal(endpoint.host())) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "--s3-sse-customer-key-file needs an https:// endpoint, because requests contain the key");
+            }
+            return new S3Store.Settings(location, region, encryption, Retries.DEFAULT, S3Store.DEFAULT_TIMEOUT);
         } catch (IllegalArgumentException malformed) {
             throw new CommandFailed(ExitCode.USAGE, String.valueOf(malformed.getMessage()));
         }
-        Path caFile = settings.caFile();
-        SSLContext tls = caFile == null
-                ? null
-                // The client only verifies the server, so it has no certificate or private key of its own.
-                : Certificates.read(new TlsFiles(null, null, caFile)).context();
-        S3Credentials credentials = S3Credentials.find(settings.credentialsFile(), environment);
-        return new S3Store(location, region, credentials, tls, S3Store.Retries.DEFAULT);
-    }
-
-    /// Returns the value of the option if it is given, and otherwise the first of the environment variables that is
-    /// set.
-    private Optional<String> optionOrEnvironment(@Nullable String option, String... variables) {
-        return Optional.ofNullable(option)
-                .or(() -> Stream.of(variables)
-                        .map(name -> environment.getOrDefault(name, ""))
-                        .filter(value -> !value.isEmpty())
-                        .findFirst());
     }
 }

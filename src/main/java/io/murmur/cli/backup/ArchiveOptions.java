@@ -20,13 +20,14 @@ public final class ArchiveOptions {
     @Option(
             names = "--s3-endpoint",
             paramLabel = "URL",
-            description = "The S3 server. Default: AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL, or else Amazon S3.")
+            description = "The S3 server. Default: AWS_ENDPOINT_URL_S3, AWS_ENDPOINT_URL, the profile, or Amazon S3.")
     private @Nullable String endpoint;
 
     @Option(
             names = "--s3-region",
             paramLabel = "NAME",
-            description = "The region of the bucket. Default: AWS_REGION or AWS_DEFAULT_REGION, or else us-east-1.")
+            description =
+                    "The region of the bucket. Default: AWS_REGION, AWS_DEFAULT_REGION, the profile, or us-east-1.")
     private @Nullable String region;
 
     @Option(
@@ -37,15 +38,34 @@ public final class ArchiveOptions {
     @Option(
             names = "--s3-authorities",
             paramLabel = "FILE",
-            description = "The certificates (PEM) of the private authority that signed the S3 server's certificate.")
+            description = "The certificates (PEM) of the private authority that signed the S3 server's certificate."
+                    + " Default: AWS_CA_BUNDLE, the profile, or the authorities of the JDK.")
     private @Nullable Path caFile;
 
     @Option(
             names = "--s3-credentials-file",
             paramLabel = "FILE",
-            description = "A file in the format of ~/.aws/credentials. Default: the variables AWS_ACCESS_KEY_ID and"
-                    + " AWS_SECRET_ACCESS_KEY.")
+            description = "A file in the format of ~/.aws/credentials. Default: the keys, web identity,"
+                    + " profile or container credentials that the AWS_ variables name.")
     private @Nullable Path credentialsFile;
+
+    @Option(
+            names = "--s3-sse",
+            paramLabel = "KIND",
+            description = "Ask the S3 server to encrypt uploads: AES256, aws:kms or aws:kms:dsse.")
+    private @Nullable String sseAlgorithm;
+
+    @Option(
+            names = "--s3-sse-kms-key",
+            paramLabel = "ID",
+            description = "The id, alias or ARN of the KMS key for uploads. Implies --s3-sse aws:kms.")
+    private @Nullable String sseKmsKey;
+
+    @Option(
+            names = "--s3-sse-customer-key-file",
+            paramLabel = "FILE",
+            description = "Ask the S3 server to encrypt and decrypt with the key in FILE (SSE-C).")
+    private @Nullable Path sseCustomerKeyFile;
 
     private final Map<String, String> environment;
 
@@ -56,6 +76,16 @@ public final class ArchiveOptions {
 
     public ArchiveOpener opener() {
         return new ArchiveOpener(
-                new ArchiveSettings(keyFile, endpoint, region, pathStyle, caFile, credentialsFile), environment);
+                new ArchiveSettings(
+                        keyFile,
+                        endpoint,
+                        region,
+                        pathStyle,
+                        caFile,
+                        credentialsFile,
+                        sseAlgorithm,
+                        sseKmsKey,
+                        sseCustomerKeyFile),
+                environment);
     }
 }

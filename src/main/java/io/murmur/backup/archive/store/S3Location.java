@@ -1,7 +1,8 @@
 package io.murmur.backup.archive.store;
 
+import io.murmur.backup.aws.AwsSignature;
+import io.murmur.backup.aws.Endpoint;
 import java.net.URI;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -17,9 +18,6 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
     /// segment.
     private static final Pattern TARGET =
             Pattern.compile("s3://([A-Za-z0-9][A-Za-z0-9._-]*)((?:/(?!\\.\\.?(?:/|$))[^/]+)*)/?");
-    /// Matches `https://host:port`. The groups are the scheme, the host and the optional `:port`.
-    private static final Pattern ENDPOINT =
-            Pattern.compile("(https?)://([A-Za-z0-9.-]+|\\[[0-9A-Fa-f:]+])(:\\d{1,5})?/?");
     /// Matches an IP address or a name without dots, such as `localhost`. A bucket name cannot be put in front of
     /// such a host.
     private static final Pattern HOST_WITHOUT_SUBDOMAINS = Pattern.compile("[0-9.]+|\\[.*|[^.]+");
@@ -27,35 +25,27 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
     /// Parses a target of the form `s3://bucket/prefix`.
     ///
     /// @param pathStyle whether to put the bucket name into the path even if it could be part of the host name
-    /// @throws IllegalArgumentException if the target or the endpoint is malformed. The message is meant for the
-    ///     user.
-    public static S3Location parse(String target, String endpoint, boolean pathStyle) {
+    /// @throws IllegalArgumentException if the target is malformed. The message is meant for the user.
+    public static S3Location parse(String target, Endpoint endpoint, boolean pathStyle) {
         Matcher targetParts = TARGET.matcher(target);
         if (!targetParts.matches()) {
             throw new IllegalArgumentException(target + " does not have the form s3://BUCKET/PREFIX");
         }
-        Matcher endpointParts = ENDPOINT.matcher(endpoint);
-        if (!endpointParts.matches()
-                || URI.create(endpoint).getHost() == null
-                || URI.create(endpoint).getPort() > 0xFFFF) {
-            throw new IllegalArgumentException("the S3 endpoint must have the form https://HOST or http://HOST:PORT");
-        }
-        String scheme = endpointParts.group(1);
-        String port = Objects.requireNonNullElse(endpointParts.group(3), "");
-        // Omit a default port. The HTTP client omits it from the Host header, which the signature covers.
-        String host = endpointParts.group(2) + (port.equals(scheme.equals("https") ? ":443" : ":80") ? "" : port);
         String bucket = targetParts.group(1);
         boolean isBucketInPath = pathStyle
-                || HOST_WITHOUT_SUBDOMAINS.matcher(endpointParts.group(2)).matches()
+                || !endpoint.path().isEmpty()
+                || HOST_WITHOUT_SUBDOMAINS.matcher(endpoint.host()).matches()
                 || !bucket.matches("[a-z0-9-]*[a-z0-9]");
         String prefix =
                 targetParts.group(2).isEmpty() ? "" : targetParts.group(2).substring(1) + "/";
-        return new S3Location(
-                scheme + "://" + (isBucketInPath ? host + "/" + bucket : bucket + "." + host), bucket, prefix);
+        String bucketUrl = isBucketInPath
+                ? endpoint.url() + "/" + bucket
+                : endpoint.scheme() + "://" + bucket + "." + endpoint.host() + endpoint.port();
+        return new S3Location(bucketUrl, bucket, prefix);
     }
 
     URI fileUri(String name) {
-        return URI.create(bucketUrl + "/" + S3Signature.escape(prefix + name).replace("%2F", "/"));
+        return URI.create(bucketUrl + "/" + AwsSignature.escape(prefix + name).replace("%2F", "/"));
     }
 
     /// Returns the URL for one page of a listing.
@@ -63,9 +53,9 @@ public record S3Location(String bucketUrl, String bucket, String prefix) {
     /// @param token the continuation token of the previous page; empty for the first page
     URI listingUri(String directory, String token, int filesMax) {
         // The parameters are in alphabetical order, as the signature requires.
-        String tokenParameter = token.isEmpty() ? "" : "continuation-token=" + S3Signature.escape(token) + "&";
+        String tokenParameter = token.isEmpty() ? "" : "continuation-token=" + AwsSignature.escape(token) + "&";
         return URI.create(bucketUrl + "/?" + tokenParameter + "list-type=2&max-keys=" + filesMax + "&prefix="
-                + S3Signature.escape(prefix + directory));
+                + AwsSignature.escape(prefix + directory));
     }
 
     String locate(String name) {

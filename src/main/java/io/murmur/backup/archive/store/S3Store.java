@@ -1,29 +1,23 @@
 package io.murmur.backup.archive.store;
 
-import io.murmur.storage.failure.FileErrors;
-import io.murmur.tool.Pause;
+import io.murmur.backup.aws.AwsCredentials;
+import io.murmur.backup.aws.AwsHttp;
+import io.murmur.backup.aws.AwsReply;
+import io.murmur.backup.aws.AwsSignature;
+import io.murmur.backup.aws.Retries;
+import io.murmur.backup.aws.TransientFailure;
+import io.murmur.backup.aws.XmlElement;
+import io.murmur.backup.aws.credentials.RenewingCredentials;
 import java.io.IOException;
-import java.io.InterruptedIOException;
-import java.net.ConnectException;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
-import java.security.cert.CertificateException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.format.DateTimeParseException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
+import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.Future;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
-import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLException;
 import org.jspecify.annotations.Nullable;
 
 /// A [Store] in a bucket of Amazon S3 or a compatible server.
@@ -33,59 +27,69 @@ import org.jspecify.annotations.Nullable;
 /// jar of every node, and recent AWS SDKs send checksums that other servers reject.
 ///
 /// All four requests are idempotent. They are retried after network errors, timeouts, and replies that indicate a
-/// transient error.
+/// transient error. If the store refuses the credentials, the request is sent once more with renewed ones.
 public final class S3Store implements Store {
 
-    /// The retry policy for requests.
+    /// The bucket and the way to use it.
     ///
-    /// @param timeout the time limit for one attempt, including the transfer of the body
-    /// @param firstPause the delay before the second attempt. The delay doubles for each further attempt.
-    public record Retries(int attempts, Duration timeout, Duration firstPause) {
+    /// @param timeout the time limit for one attempt of a request, including the transfer of the body
+    public record Settings(
+            S3Location location, String region, S3Encryption encryption, Retries retries, Duration timeout) {}
 
-        public static final Retries DEFAULT = new Retries(7, Duration.ofSeconds(60), Duration.ofMillis(250));
-    }
+    public static final Duration DEFAULT_TIMEOUT = Duration.ofSeconds(60);
 
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
     private static final int FILES_PER_PAGE = 1000;
-    private static final Set<Integer> TRANSIENT_STATUS_CODES = Set.of(408, 429, 500, 502, 503, 504);
+    private static final int UNAUTHORIZED = 401;
+    private static final int FORBIDDEN = 403;
     private static final int NOT_FOUND = 404;
+    /// The errors of session tokens. S3 reports them with the status 400.
+    private static final Set<String> TOKEN_ERRORS = Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired");
 
+    /// A request without its body.
+    ///
+    /// @param action the verb for messages
+    /// @param name the file or directory, for messages
+    private record Request(String action, String name, String method, URI uri) {}
+
+    private final Settings settings;
     private final S3Location location;
-    private final S3Signature signature;
-    private final Retries retries;
-    private final HttpClient http;
+    private final AwsHttp.Server server;
+    private final RenewingCredentials credentials;
+    private final AwsHttp http;
     private volatile boolean isVersioned;
 
-    /// @param tls the TLS context; null to trust the JDK's certificate authorities
-    public S3Store(
-            S3Location location, String region, S3Credentials credentials, @Nullable SSLContext tls, Retries retries) {
-        this.location = location;
-        this.signature = new S3Signature(credentials, region);
-        this.retries = retries;
-        HttpClient.Builder client =
-                HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).connectTimeout(CONNECT_TIMEOUT);
-        this.http = (tls == null ? client : client.sslContext(tls)).build();
+    /// @param http the client for the requests. Closing the store closes it.
+    public S3Store(Settings settings, RenewingCredentials credentials, AwsHttp http) {
+        this.settings = settings;
+        this.location = settings.location();
+        this.server = new AwsHttp.Server(
+                "the S3 store at " + location.bucketUrl(), "--s3-endpoint and --s3-path-style", settings.timeout());
+        this.credentials = credentials;
+        this.http = http;
     }
 
     @Override
     public byte @Nullable [] read(String name) throws IOException {
-        HttpResponse<byte[]> reply = sendWithRetries("GET", location.fileUri(name), new byte[0]);
-        return isMissing(reply) ? null : requireSuccess(reply, "read", name);
+        Request request = new Request("read", name, "GET", location.fileUri(name));
+        AwsReply reply = send(request, settings.encryption().downloadHeaders(), new byte[0]);
+        return isMissing(reply) ? null : requireSuccess(request, reply);
     }
 
     @Override
     public void write(String name, byte[] content) throws IOException {
-        requireSuccess(sendWithRetries("PUT", location.fileUri(name), content), "write", name);
+        Request request = new Request("write", name, "PUT", location.fileUri(name));
+        requireSuccess(request, send(request, settings.encryption().uploadHeaders(), content));
     }
 
     @Override
     public void delete(String name) throws IOException {
-        HttpResponse<byte[]> reply = sendWithRetries("DELETE", location.fileUri(name), new byte[0]);
+        Request request = new Request("delete", name, "DELETE", location.fileUri(name));
+        AwsReply reply = send(request, Map.of(), new byte[0]);
         if (!isMissing(reply)) {
-            requireSuccess(reply, "delete", name);
+            requireSuccess(request, reply);
         }
         // A bucket with versioning keeps the object, and only adds a delete marker.
-        if (reply.headers().allValues("x-amz-delete-marker").contains("true")) {
+        if (reply.header("x-amz-delete-marker").orElse("").equals("true")) {
             isVersioned = true;
         }
     }
@@ -106,12 +110,12 @@ public final class S3Store implements Store {
     /// Visits the files on one page of a listing. Returns the token of the next page, or an empty string after the
     /// last page.
     private String listPage(String directory, String token, Consumer<FileInfo> visitor) throws IOException {
-        URI uri = location.listingUri(directory, token, FILES_PER_PAGE);
-        S3Document page = S3Document.parse(requireSuccess(sendWithRetries("GET", uri, new byte[0]), "list", directory));
+        Request request = new Request("list", directory, "GET", location.listingUri(directory, token, FILES_PER_PAGE));
+        XmlElement page = XmlElement.parse(requireSuccess(request, send(request, Map.of(), new byte[0])));
         if (page == null || !page.hasTag("ListBucketResult")) {
             throw invalidListing();
         }
-        for (S3Document file : page.findAll("Contents")) {
+        for (XmlElement file : page.findAll("Contents")) {
             // Web consoles create empty objects that represent directories.
             if (!file.text("Key").endsWith("/")) {
                 visitor.accept(toFileInfo(file));
@@ -126,7 +130,7 @@ public final class S3Store implements Store {
         return hasMore ? nextToken : "";
     }
 
-    private FileInfo toFileInfo(S3Document file) throws IOException {
+    private FileInfo toFileInfo(XmlElement file) throws IOException {
         String key = file.text("Key");
         if (!key.startsWith(location.prefix())) {
             throw invalidListing();
@@ -160,122 +164,85 @@ public final class S3Store implements Store {
 
     @Override
     public void close() {
-        http.shutdownNow();
+        http.close();
     }
 
-    private HttpResponse<byte[]> sendWithRetries(String method, URI uri, byte[] body) throws IOException {
-        try {
-            for (int attempt = 1; attempt < retries.attempts(); attempt++) {
-                HttpResponse<byte[]> reply = tryRequest(method, uri, body);
-                if (reply != null) {
-                    return reply;
-                }
-                Pause.millis(retries.firstPause().toMillis() << (attempt - 1));
-            }
-            // The last attempt passes on any reply or failure to the caller.
-            return sendOnce(method, uri, body);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-            throw new InterruptedIOException("interrupted while waiting for " + location.bucketUrl());
+    private AwsReply send(Request request, Map<String, String> headers, byte[] body) throws IOException {
+        AwsCredentials used = credentials.current();
+        AwsReply reply = sendWithRetries(request, headers, body, used);
+        if (!mayRefuseCredentials(reply)) {
+            return reply;
         }
-    }
-
-    /// Sends a request once. Returns the reply, or null if the request should be retried.
-    private @Nullable HttpResponse<byte[]> tryRequest(String method, URI uri, byte[] body)
-            throws IOException, InterruptedException {
+        AwsCredentials renewed;
         try {
-            HttpResponse<byte[]> reply = sendOnce(method, uri, body);
-            return TRANSIENT_STATUS_CODES.contains(reply.statusCode())
-                            || errorField(reply, "Code").equals("RequestTimeout")
-                    ? null
-                    : reply;
+            renewed = credentials.replace(used);
         } catch (IOException failure) {
-            if (isCertificateError(failure)) {
-                throw failure;
+            throw new IOException(
+                    describeRefusal(request, reply) + "; the renewal has failed: " + failure.getMessage(), failure);
+        }
+        return renewed.equals(used) ? reply : sendWithRetries(request, headers, body, renewed);
+    }
+
+    private AwsReply sendWithRetries(Request request, Map<String, String> headers, byte[] body, AwsCredentials key)
+            throws IOException {
+        AwsSignature signature = new AwsSignature(key, settings.region(), "s3");
+        Retries.Attempt<AwsReply> attempt = () -> {
+            AwsReply reply = http.sendSigned(server, signature, request.method(), request.uri(), headers, body);
+            if (reply.isTransient()) {
+                throw new TransientFailure(describeRefusal(request, reply), null);
             }
-            return null;
-        }
+            return reply;
+        };
+        return settings.retries().run(attempt, TransientFailure.class::isInstance);
     }
 
-    private HttpResponse<byte[]> sendOnce(String method, URI uri, byte[] body)
-            throws IOException, InterruptedException {
-        HttpRequest.Builder request =
-                HttpRequest.newBuilder(uri).method(method, HttpRequest.BodyPublishers.ofByteArray(body));
-        signature.headers(method, uri, body, Instant.now()).forEach(request::header);
-        // The HTTP client's timeout covers only the headers of the reply, so it would not detect a stalled body.
-        Future<HttpResponse<byte[]>> reply = http.sendAsync(request.build(), HttpResponse.BodyHandlers.ofByteArray());
-        try {
-            return reply.get(retries.timeout().toMillis(), TimeUnit.MILLISECONDS);
-        } catch (TimeoutException timedOut) {
-            throw unreachable("no reply within " + retries.timeout().toSeconds() + " s", timedOut);
-        } catch (ExecutionException failed) {
-            throw unreachable(describeFailure(Objects.requireNonNullElse(failed.getCause(), failed)), failed);
-        } finally {
-            // Abort the request if it is still running. This has no effect on a completed request.
-            reply.cancel(true);
-        }
+    /// Some stores report expired or revoked credentials only as `AccessDenied`, so every such status counts.
+    private static boolean mayRefuseCredentials(AwsReply reply) {
+        return reply.status() == UNAUTHORIZED
+                || reply.status() == FORBIDDEN
+                || TOKEN_ERRORS.contains(reply.errorField("Code"));
     }
 
-    private IOException unreachable(String reason, Exception cause) {
-        return new IOException("the S3 store at " + location.bucketUrl() + " cannot be reached: " + reason, cause);
-    }
-
-    private static String describeFailure(Throwable failure) {
-        if (isCertificateError(failure)) {
-            return "its certificate is not accepted (" + failure.getMessage()
-                    + "); name its authority with --s3-authorities";
-        } else if (failure instanceof ConnectException) {
-            return "the host is unknown or refuses connections; check --s3-endpoint and --s3-path-style";
-        } else if (failure instanceof SSLException) {
-            return "TLS has failed (" + failure.getMessage() + "); a server without TLS needs http://";
-        }
-        return FileErrors.describe(failure);
-    }
-
-    private static boolean isCertificateError(@Nullable Throwable failure) {
-        return failure != null && (failure instanceof CertificateException || isCertificateError(failure.getCause()));
-    }
-
-    private static boolean isMissing(HttpResponse<byte[]> reply) {
-        return reply.statusCode() == NOT_FOUND && !errorField(reply, "Code").equals("NoSuchBucket");
-    }
-
-    private static boolean isSuccess(HttpResponse<byte[]> reply) {
-        return reply.statusCode() / 100 == 2;
-    }
-
-    private static String errorField(HttpResponse<byte[]> reply, String field) {
-        S3Document error = isSuccess(reply) ? null : S3Document.parse(reply.body());
-        return error == null ? "" : error.text(field);
+    private static boolean isMissing(AwsReply reply) {
+        return reply.status() == NOT_FOUND && !reply.errorField("Code").equals("NoSuchBucket");
     }
 
     /// Returns the body of a successful reply, and throws for any other reply.
-    private byte[] requireSuccess(HttpResponse<byte[]> reply, String action, String name) throws IOException {
-        if (isSuccess(reply)) {
-            return reply.body();
+    private byte[] requireSuccess(Request request, AwsReply reply) throws IOException {
+        if (!reply.isSuccess()) {
+            throw new IOException(describeRefusal(request, reply));
         }
-        String code = errorField(reply, "Code");
-        String details = ("HTTP " + reply.statusCode() + " " + code + " " + errorField(reply, "Message")).strip();
-        throw new IOException("the S3 store refuses to " + action + " " + locate(name) + ": "
-                + explainError(reply, code) + " (" + details + ")");
+        return reply.body();
     }
 
-    private String explainError(HttpResponse<byte[]> reply, String code) {
-        String region = reply.headers().firstValue("x-amz-bucket-region").orElse(errorField(reply, "Region"));
-        if (!region.isEmpty() && !region.equals(signature.region())) {
+    private String describeRefusal(Request request, AwsReply reply) {
+        return "the S3 store refuses to " + request.action() + " " + locate(request.name()) + ": " + explainError(reply)
+                + " (" + reply.describeError(List.of()) + ")"
+                + (mayRefuseCredentials(reply) ? "; the credentials are from " + credentials.sourceName() : "");
+    }
+
+    private String explainError(AwsReply reply) {
+        String region = reply.header("x-amz-bucket-region").orElse(reply.errorField("Region"));
+        String code = reply.errorField("Code");
+        if (!region.isEmpty() && !region.equals(settings.region())) {
             return "the bucket is in another region; add --s3-region " + region;
+        } else if (TOKEN_ERRORS.contains(code)) {
+            return "the credentials are wrong: the session token is not valid any more";
+        } else if (code.startsWith("KMS.")) {
+            return "the KMS key cannot be used; check --s3-sse-kms-key and the key's state";
         }
         return switch (code) {
             case "InvalidAccessKeyId" -> "the credentials are wrong: it does not know the access key";
             case "SignatureDoesNotMatch" -> "the credentials are wrong: the secret does not belong to the access key";
-            case "ExpiredToken", "InvalidToken" -> "the credentials are wrong: the session token is not valid any more";
-            case "AccessDenied" -> "the credentials lack the permission, or are wrong";
+            case "AccessDenied" ->
+                "the credentials lack the permission, or are wrong"
+                        + (settings.encryption().hasCustomerKey() ? ", or the file has another customer key" : "");
             case "NoSuchBucket" -> "the bucket does not exist";
             case "RequestTimeTooSkewed" -> "the clock of this machine differs from that of the store";
             case "QuotaExceeded", "XMinioStorageFull", "XMinioAdminBucketQuotaExceeded", "InsufficientStorage" ->
                 "the target is full";
             default ->
-                reply.statusCode() >= 500 ? "the store has failed or is full; see its log" : "check the --s3 options";
+                reply.status() >= 500 ? "the store has failed or is full; see its log" : "check the --s3 options";
         };
     }
 }

@@ -8,15 +8,22 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
+import io.murmur.backup.aws.AwsCredentials;
+import io.murmur.backup.aws.AwsHttp;
+import io.murmur.backup.aws.AwsSettings;
+import io.murmur.backup.aws.AwsSignature;
+import io.murmur.backup.aws.Endpoint;
+import io.murmur.backup.aws.Retries;
+import io.murmur.backup.aws.credentials.CredentialChain;
+import io.murmur.backup.aws.credentials.RenewingCredentials;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.InstantSource;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -25,13 +32,10 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /// Tests the S3 client against a fake server that sends prepared replies. `load-tests/run backup-s3` uses a real
 /// server.
 final class S3StoreTest {
-
-    private static final S3Credentials CREDENTIALS = new S3Credentials("id", "secret", null);
 
     /// A prepared reply. With status 0, the server closes the connection. With status 1, it sends half of a reply
     /// and then stalls.
@@ -50,11 +54,21 @@ final class S3StoreTest {
         server.start();
     }
 
-    private S3Store store(Duration timeout, int attempts) {
-        S3Location location = S3Location.parse(
+    private S3Store store(Duration timeout, int attempts) throws IOException {
+        S3Location location = location(
                 "s3://bucket/a b", "http://127.0.0.1:" + server.getAddress().getPort(), false);
+        Retries retries = new Retries(attempts, Duration.ZERO);
+        AwsSettings aws = new AwsSettings(Map.of("AWS_ACCESS_KEY_ID", "id", "AWS_SECRET_ACCESS_KEY", "secret"), null);
+        AwsHttp http = new AwsHttp(aws, null, InstantSource.system());
         return new S3Store(
-                location, "us-east-1", CREDENTIALS, null, new S3Store.Retries(attempts, timeout, Duration.ZERO));
+                new S3Store.Settings(location, "us-east-1", S3Encryption.NONE, retries, timeout),
+                new RenewingCredentials(
+                        new CredentialChain(aws, "us-east-1", http).choose(), retries, System::nanoTime),
+                http);
+    }
+
+    private static S3Location location(String target, String endpoint, boolean pathStyle) {
+        return S3Location.parse(target, Endpoint.parse("S3", endpoint), pathStyle);
     }
 
     private void reply(HttpExchange exchange) throws IOException {
@@ -88,10 +102,10 @@ final class S3StoreTest {
     /// Uses the example "Get Bucket (List Objects)" from Amazon's specification.
     @Test
     void signsAsSpecified() {
-        S3Credentials example = new S3Credentials("EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", null);
+        AwsCredentials example = new AwsCredentials("EXAMPLE", "wJalrXUtnFEMI/K7MDENG/bPxRfiCYEXAMPLEKEY", null);
         URI uri = URI.create("https://examplebucket.s3.amazonaws.com/?max-keys=2&prefix=J");
-        String header = new S3Signature(example, "us-east-1")
-                .headers("GET", uri, new byte[0], Instant.parse("2013-05-24T00:00:00Z"))
+        String header = new AwsSignature(example, "us-east-1", "s3")
+                .sign("GET", uri, Map.of(), new byte[0], Instant.parse("2013-05-24T00:00:00Z"))
                 .getOrDefault("authorization", "");
         assertTrue(header.endsWith("=34b48302e7b5fa45bde8084f4b7868a86f0a534bc59db6670ed5711ef69dc6f7"), header);
     }
@@ -100,14 +114,30 @@ final class S3StoreTest {
     void putsBucketIntoHostOrPath() {
         assertEquals(
                 "https://b.s3.test/p/f",
-                S3Location.parse("s3://b/p/", "https://s3.test:443/", false)
+                location("s3://b/p/", "https://s3.test:443/", false)
                         .fileUri("f")
                         .toString());
         assertEquals(
                 "https://s3.test/b/f",
-                S3Location.parse("s3://b", "https://s3.test", true).fileUri("f").toString());
-        assertThrows(IllegalArgumentException.class, () -> S3Location.parse("s3://b/../c", "https://s3.test", true));
-        assertThrows(IllegalArgumentException.class, () -> S3Location.parse("s3://b", "s3.test", true));
+                location("s3://b", "https://s3.test", true).fileUri("f").toString());
+        assertThrows(IllegalArgumentException.class, () -> location("s3://b/../c", "https://s3.test", true));
+        assertThrows(IllegalArgumentException.class, () -> location("s3://b", "s3.test", true));
+    }
+
+    @Test
+    void putsBucketAfterThePathOfTheEndpoint() {
+        assertEquals(
+                "https://s3.test:8443/storage/v1/b/p/f",
+                location("s3://b/p", "https://s3.test:8443/storage/v1/", false)
+                        .fileUri("f")
+                        .toString());
+        for (String endpoint :
+                List.of("https://s3.test/a/../b", "https://s3.test/a?b", "https://me:password@s3.test")) {
+            Exception refusal = assertThrows(IllegalArgumentException.class, () -> location("s3://b", endpoint, false));
+            assertEquals(
+                    "the S3 endpoint must have the form https://HOST or http://HOST:PORT, with an optional /PATH",
+                    refusal.getMessage());
+        }
     }
 
     @Test
@@ -138,7 +168,7 @@ final class S3StoreTest {
     }
 
     @Test
-    void timesOutOnStalledReply() {
+    void timesOutOnStalledReply() throws IOException {
         replies.add(new Prepared(1, ""));
         try (S3Store impatient = store(Duration.ofMillis(200), 1)) {
             String message = String.valueOf(
@@ -179,23 +209,5 @@ final class S3StoreTest {
 
         replies.add(new Prepared(200, "<html>a web page</html>"));
         assertThrows(IOException.class, store::isEmpty);
-    }
-
-    @Test
-    void findsCredentialsInEnvironmentOrFile(@TempDir Path directory) throws IOException {
-        Path file = Files.writeString(directory.resolve("credentials"), """
-            [default]
-            aws_access_key_id = id
-            aws_secret_access_key = secret
-            [other]
-            aws_access_key_id=other
-            aws_secret_access_key=a=b
-            """);
-        Map<String, String> variables =
-                Map.of("AWS_ACCESS_KEY_ID", "e", "AWS_SECRET_ACCESS_KEY", "s", "AWS_SESSION_TOKEN", "t");
-        assertEquals(new S3Credentials("e", "s", "t"), S3Credentials.find(null, variables));
-        assertEquals(CREDENTIALS, S3Credentials.find(file, variables));
-        assertEquals(new S3Credentials("other", "a=b", null), S3Credentials.find(file, Map.of("AWS_PROFILE", "other")));
-        assertThrows(IOException.class, () -> S3Credentials.find(null, Map.of()));
     }
 }

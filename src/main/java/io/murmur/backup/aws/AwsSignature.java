@@ -1,4 +1,4 @@
-package io.murmur.backup.archive.store;
+package io.murmur.backup.aws;
 
 import java.net.URI;
 import java.net.URLEncoder;
@@ -21,26 +21,29 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 
 /// Signs requests with AWS Signature Version 4.
-record S3Signature(S3Credentials credentials, String region) {
+///
+/// @param service `s3` or `sts`
+public record AwsSignature(AwsCredentials credentials, String region, String service) {
 
     private static final String ALGORITHM = "AWS4-HMAC-SHA256";
     private static final DateTimeFormatter TIMESTAMP_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
-    /// Returns the headers that authorize a request.
+    /// Returns `ownHeaders` and the headers that authorize a request.
     ///
     /// @param uri the URL of the request. Its path and query must be escaped with [#escape], its query must be
     ///     sorted by name, and it must not contain a default port.
-    Map<String, String> headers(String method, URI uri, byte[] body, Instant now) {
+    /// @param ownHeaders further headers to sign, with names in lower case
+    public Map<String, String> sign(String method, URI uri, Map<String, String> ownHeaders, byte[] body, Instant now) {
         String timestamp = TIMESTAMP_FORMAT.format(now);
         String bodyHash = sha256Hex(body);
-        SortedMap<String, String> headers = new TreeMap<>();
+        SortedMap<String, String> headers = new TreeMap<>(ownHeaders);
         headers.put("host", uri.getRawAuthority());
         headers.put("x-amz-content-sha256", bodyHash);
         headers.put("x-amz-date", timestamp);
         if (method.equals("PUT")) {
             // A bucket with Object Lock rejects uploads that lack this header.
-            headers.put("content-md5", Base64.getEncoder().encodeToString(digest("MD5", body)));
+            headers.put("content-md5", md5Base64(body));
         }
         if (credentials.sessionToken() != null) {
             headers.put("x-amz-security-token", credentials.sessionToken());
@@ -53,7 +56,8 @@ record S3Signature(S3Credentials credentials, String region) {
         String canonicalRequest =
                 String.join("\n", method, uri.getRawPath(), query, canonicalHeaders, signedHeaders, bodyHash);
 
-        List<String> scopeParts = List.of(timestamp.substring(0, timestamp.indexOf('T')), region, "s3", "aws4_request");
+        List<String> scopeParts =
+                List.of(timestamp.substring(0, timestamp.indexOf('T')), region, service, "aws4_request");
         String scope = String.join("/", scopeParts);
         // Derive the signing key from the secret, with one HMAC for each part of the scope.
         byte[] key = utf8("AWS4" + credentials.secret());
@@ -71,12 +75,17 @@ record S3Signature(S3Credentials credentials, String region) {
     }
 
     /// Escapes all but the unreserved characters of RFC 3986.
-    static String escape(String text) {
+    public static String escape(String text) {
         // URLEncoder follows the rules of HTML forms, which differ for the space, `*` and `~`.
         return URLEncoder.encode(text, StandardCharsets.UTF_8)
                 .replace("+", "%20")
                 .replace("*", "%2A")
                 .replace("%7E", "~");
+    }
+
+    /// Returns the MD5 hash in the form that S3 expects in headers.
+    public static String md5Base64(byte[] bytes) {
+        return Base64.getEncoder().encodeToString(digest("MD5", bytes));
     }
 
     private static byte[] utf8(String text) {

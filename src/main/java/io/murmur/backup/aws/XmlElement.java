@@ -1,4 +1,4 @@
-package io.murmur.backup.archive.store;
+package io.murmur.backup.aws;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -14,11 +14,11 @@ import org.w3c.dom.NodeList;
 import org.xml.sax.SAXException;
 import org.xml.sax.helpers.DefaultHandler;
 
-/// An element of an XML reply from an S3 store.
-record S3Document(Element element) {
+/// An element of an XML reply from an S3 store or from STS.
+public record XmlElement(Element element) {
 
     /// Parses a reply and returns its root element. Returns null if the bytes are not valid XML.
-    static @Nullable S3Document parse(byte[] xml) {
+    public static @Nullable XmlElement parse(byte[] xml) {
         try {
             DocumentBuilderFactory factory = DocumentBuilderFactory.newDefaultInstance();
             factory.setFeature(XMLConstants.FEATURE_SECURE_PROCESSING, true);
@@ -27,7 +27,7 @@ record S3Document(Element element) {
             DocumentBuilder parser = factory.newDocumentBuilder();
             // The default error handler would print each error.
             parser.setErrorHandler(new DefaultHandler());
-            return new S3Document(parser.parse(new ByteArrayInputStream(xml)).getDocumentElement());
+            return new XmlElement(parser.parse(new ByteArrayInputStream(xml)).getDocumentElement());
         } catch (SAXException | IOException malformed) {
             return null;
         } catch (ParserConfigurationException impossible) {
@@ -35,20 +35,20 @@ record S3Document(Element element) {
         }
     }
 
-    boolean hasTag(String tag) {
+    public boolean hasTag(String tag) {
         return element.getTagName().equals(tag);
     }
 
     /// Returns the descendants with this tag, at any depth.
-    List<S3Document> findAll(String tag) {
+    public List<XmlElement> findAll(String tag) {
         NodeList nodes = element.getElementsByTagName(tag);
         return IntStream.range(0, nodes.getLength())
-                .mapToObj(index -> new S3Document((Element) nodes.item(index)))
+                .mapToObj(index -> new XmlElement((Element) nodes.item(index)))
                 .toList();
     }
 
     /// Returns the text of the first element with this tag, or an empty string if there is no such element.
-    String text(String tag) {
+    public String text(String tag) {
         return findAll(tag).stream()
                 .findFirst()
                 .map(first -> first.element.getTextContent())

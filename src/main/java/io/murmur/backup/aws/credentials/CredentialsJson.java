@@ -1,0 +1,43 @@
+package io.murmur.backup.aws.credentials;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.backup.aws.AwsCredentials;
+import java.io.IOException;
+import java.time.Instant;
+import org.jspecify.annotations.Nullable;
+
+/// The JSON object that a container agent or a credential process returns.
+final class CredentialsJson {
+
+    private static final JsonMapper MAPPER = new JsonMapper();
+
+    private final JsonNode object;
+
+    private CredentialsJson(JsonNode object) {
+        this.object = object;
+    }
+
+    /// Returns null if the bytes are not a JSON object. The parser's message is dropped, because it quotes the input.
+    static @Nullable CredentialsJson parse(byte[] json) {
+        try {
+            JsonNode root = MAPPER.readTree(json);
+            return root.isObject() ? new CredentialsJson(root) : null;
+        } catch (IOException malformed) {
+            return null;
+        }
+    }
+
+    /// Returns the value of a field, or an empty string if it is missing or null.
+    String text(String field) {
+        return object.path(field).asText("");
+    }
+
+    /// @param tokenField the name of the field with the session token
+    Issued toIssued(String tokenField, Instant now) throws IOException {
+        return Issued.until(
+                AwsCredentials.of(text("AccessKeyId"), text("SecretAccessKey"), text(tokenField)),
+                text("Expiration"),
+                now);
+    }
+}
