@@ -1,5 +1,6 @@
 package io.murmur.cli;
 
+import io.murmur.backup.aws.AwsHttp;
 import io.murmur.cli.backup.BackupCommand;
 import io.murmur.cli.certificates.CertificatesCommand;
 import io.murmur.cli.command.CommandContext;
@@ -54,6 +55,7 @@ public final class Main {
         // Turn off Netty's leak detection, which records a stack trace for every 128th buffer. Tests keep it on.
         System.getProperties().putIfAbsent("io.netty.leakDetection.level", "disabled");
         HostNames.shortenCacheTime();
+        AwsHttp.allowProxyPasswords();
         System.exit(new Main(new InProcessLauncher(), System.getenv())
                 .commandLine(Main.class)
                 .setExpandAtFiles(!takesKeys(arguments))
