@@ -4,7 +4,7 @@ kind: StatefulSet
 metadata:
   name: murmur
 spec:
-  # At least three. Before you lower this, make the highest-numbered pods leave the cluster. See k8s/README.md.
+  # At least three. Before you lower this, make the highest-numbered pods leave the cluster. See k8s/kustomize.md.
   replicas: 3
   serviceName: murmur-headless
   # Start all pods at once. Forming the cluster needs every node, so the first pod cannot become ready alone.
@@ -144,7 +144,7 @@ spec:
         - name: config
           configMap:
             name: murmur-config
-        # You must create both secrets yourself. See k8s/README.md.
+        # You must create both secrets yourself. See k8s/kustomize.md.
         - name: tls
           secret:
             secretName: murmur-tls

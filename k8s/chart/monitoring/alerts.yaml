@@ -91,6 +91,24 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} rejects new clients because it has too many connections"
+    - name: murmur-self-repair
+      rules:
+        - alert: MurmurSelfRepairNeedsOperator
+          expr: max by (namespace) (murmur_self_repair_state{state="needs-operator"}) > 0
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: "a node is missing, and the cluster cannot repair itself. Run bin/murmur status for the reason"
+            runbook: src/docs/self-repair.md#when-it-needs-an-operator
+        - alert: MurmurDataSetAside
+          expr: murmur_disk_set_aside_bytes > 0
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} keeps {{ $value | humanize1024 }}B from before it was declared lost: delete them"
+            runbook: src/docs/self-repair.md#old-data
     - name: murmur-sizes
       rules:
         - alert: MurmurSizeNearLimit

@@ -17,6 +17,11 @@ Text from the values is written with toJson, because a JSON string is also a HOC
 {{- if kindIs "bool" . }}{{ ternary "on" "off" . }}{{ else }}{{ toJson . }}{{ end -}}
 {{- end }}
 
+{{/* Is not empty if TLS and passwords are required. Only then do nodes accept plans from other pods. */}}
+{{- define "murmur.isSecure" -}}
+{{- if and .Values.auth.enabled .Values.tls.enabled .Values.tls.required }}yes{{ end -}}
+{{- end }}
+
 {{- define "murmur.file.murmur.conf" -}}
 include "node.conf"
 include "namespaces.conf"
@@ -33,7 +38,7 @@ murmur {
   # Jedis and redis-py use their client-side caches only if the server has this name.
   redis.server-name = redis
   {{- end }}
-  {{- if and .Values.tls.enabled .Values.auth.enabled }}
+  {{- if include "murmur.isSecure" . }}
   # The hooks commit their plans from pods of their own.
   http.remote-plans = on
   {{- end }}
@@ -90,7 +95,7 @@ murmur {
   {{- if and .Values.auth.enabled .Values.auth.passwordKey }}
   access.users.default.password = ${DEFAULT_PASSWORD}
   {{- end }}
-  {{- if not (and .Values.auth.enabled .Values.tls.enabled .Values.tls.required) }}
+  {{- if not (include "murmur.isSecure" .) }}
   access.dangerously-open-to-the-network = true
   {{- end }}
 }

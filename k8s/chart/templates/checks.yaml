@@ -42,7 +42,7 @@
   {{- end -}}
 {{- end -}}
 
-{{- /* Helm would merge its fields into objects from kustomize, and their old variables would override the values. */ -}}
+{{- /* Helm would merge its fields into objects from kustomize, whose old variables would override the values. */ -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}
 {{- $orphan := printf "%s delete statefulset %s --cascade=orphan" $kubectl $name -}}
 {{- if and $set (not (dig "metadata" "annotations" "murmur/nodes" "" $set)) -}}

@@ -87,7 +87,7 @@ spec:
             {{- if $.Values.zones.enabled }}
             - --zones-from-kubernetes
             {{- end }}
-            {{- if not (and $.Values.tls.enabled $.Values.auth.enabled) }}
+            {{- if not (include "murmur.isSecure" $) }}
             # Without TLS and a password, nodes accept no plans from other pods. The job prints the commands instead.
             - --check
             {{- end }}

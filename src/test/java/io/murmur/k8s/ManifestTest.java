@@ -76,7 +76,7 @@ final class ManifestTest {
     /// the remaining two pods to be evicted.
     @Test
     void documentedBackupForbidsEvictionWhileScaledDown() throws IOException {
-        String page = Files.readString(Path.of("k8s/README.md"));
+        String page = Files.readString(Path.of("k8s/kustomize.md"));
         List<String> steps = Pattern.compile("\"maxUnavailable\":[0-9]|--replicas=[0-9]|rollout status")
                 .matcher(page.substring(page.indexOf("## Backup"), page.indexOf("## Restore")))
                 .results()
@@ -93,10 +93,10 @@ final class ManifestTest {
                 steps);
     }
 
-    /// The certificates in the README are issued for this Kubernetes namespace.
+    /// The certificates on the page are issued for this Kubernetes namespace.
     @Test
     void documentedCommandsSpecifyNamespace() throws IOException {
-        String page = Files.readString(Path.of("k8s/README.md"));
+        String page = Files.readString(Path.of("k8s/kustomize.md"));
         assertTrue(page.contains("=*.murmur-headless.prod.svc,"));
         List<String> commands = Pattern.compile("(?m)(?:^|`|\\| )(kubectl .*)$")
                 .matcher(page)
