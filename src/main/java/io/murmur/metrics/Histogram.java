@@ -2,6 +2,7 @@ package io.murmur.metrics;
 
 import java.time.Duration;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.function.LongSupplier;
 
 /// A histogram of durations that is cheap enough to record every command several times. Not thread-safe.
@@ -74,6 +75,17 @@ final class Histogram {
 
     long count() {
         return count;
+    }
+
+    long sumMicros() {
+        return (long) (sumNanos / 1e3);
+    }
+
+    /// Adds the count of each bucket to `sums`, by the number of the bucket.
+    void addBucketsTo(Map<Integer, Long> sums) {
+        for (int bucket = 0; bucket < buckets.length; bucket++) {
+            sums.merge(bucket, buckets[bucket], Long::sum);
+        }
     }
 
     /// Adds the current values to a metric.

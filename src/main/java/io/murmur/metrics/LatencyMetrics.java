@@ -2,6 +2,7 @@ package io.murmur.metrics;
 
 import io.micrometer.core.instrument.FunctionTimer;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.murmur.cluster.load.Tally;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
@@ -76,6 +77,17 @@ public final class LatencyMetrics {
         return text.format(
                 "murmur_delay_seconds",
                 "Time of operations by part, from reading the command to delivering the outcome");
+    }
+
+    /// Returns the time that all reads or all writes have spent in each part since the node started.
+    synchronized Tally.Parts parts(boolean isWrite) {
+        EnumMap<TimeKind, Histogram> histograms = isWrite ? writes : reads;
+        Histogram network = Objects.requireNonNull(histograms.get(TimeKind.NETWORK));
+        return new Tally.Parts(
+                network.count(),
+                network.sumMicros(),
+                Objects.requireNonNull(histograms.get(TimeKind.PROCESSING)).sumMicros(),
+                Objects.requireNonNull(histograms.get(TimeKind.WAITING)).sumMicros());
     }
 
     /// Sets the name that the label `node` has for a node. A node without a name is labelled with its id.

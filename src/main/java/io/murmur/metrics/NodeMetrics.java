@@ -11,6 +11,7 @@ import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
+import io.murmur.cluster.load.RequestCounts;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.CommitMeter;
@@ -75,6 +76,12 @@ public final class NodeMetrics implements AutoCloseable {
     /// Returns the metrics for latency breakdowns, which [MeasuredOperations] records.
     public LatencyMetrics latencies() {
         return latencies;
+    }
+
+    /// Returns the client operations and their delays since the node started.
+    public RequestCounts requestCounts() {
+        return new RequestCounts(
+                operations.tally(false, latencies.parts(false)), operations.tally(true, latencies.parts(true)));
     }
 
     /// Updates the rates. Must be called once per second.

@@ -3,6 +3,8 @@ package io.murmur.metrics;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.Gauge;
 import io.micrometer.core.instrument.MeterRegistry;
+import io.murmur.cluster.load.DelayScale;
+import io.murmur.cluster.load.Tally;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import java.time.Duration;
@@ -22,23 +24,10 @@ public final class OperationMetrics {
 
     /// The upper bounds of the buckets of all histograms. There are three for each power of ten, up to the longest
     /// client timeout.
-    static final Duration[] BUCKET_BOUNDS = {
-        Duration.ofNanos(100_000),
-        Duration.ofNanos(200_000),
-        Duration.ofNanos(500_000),
-        Duration.ofMillis(1),
-        Duration.ofMillis(2),
-        Duration.ofMillis(5),
-        Duration.ofMillis(10),
-        Duration.ofMillis(20),
-        Duration.ofMillis(50),
-        Duration.ofMillis(100),
-        Duration.ofMillis(200),
-        Duration.ofMillis(500),
-        Duration.ofSeconds(1),
-        Duration.ofSeconds(2),
-        Duration.ofSeconds(5)
-    };
+    static final Duration[] BUCKET_BOUNDS =
+            DelayScale.COARSE.boundsNanos().stream().map(Duration::ofNanos).toArray(Duration[]::new);
+
+    private static final String NOT_APPLICABLE = "not_applicable";
 
     // The histograms are guarded by `this`.
     private final EnumMap<OperationKind, Histogram> successTimes = new EnumMap<>(OperationKind.class);
@@ -105,7 +94,7 @@ public final class OperationMetrics {
     /// the label `not_applicable`.
     private static String resultOf(Failure failure) {
         return switch (failure) {
-            case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> "not_applicable";
+            case NO_SUCH_KEY, NOT_A_NUMBER, OUT_OF_RANGE, WRONG_TYPE, TOO_MANY_ELEMENTS -> NOT_APPLICABLE;
             default -> nameOf(failure);
         };
     }
@@ -118,6 +107,27 @@ public final class OperationMetrics {
     /// Returns the number of operations in progress.
     public long inFlight() {
         return inFlight.sum();
+    }
+
+    /// Returns all reads or all writes since the node started. A command that does not fit its key's value is not
+    /// counted as an error.
+    synchronized Tally tally(boolean isWrite, Tally.Parts parts) {
+        TreeMap<Integer, Long> buckets = new TreeMap<>();
+        long errors = 0;
+        for (OperationKind kind : OperationKind.values()) {
+            if (kind.isWrite() != isWrite) {
+                continue;
+            }
+            getRequired(successTimes, kind).addBucketsTo(buckets);
+            for (Map.Entry<String, Histogram> failed :
+                    getRequired(failureTimes, kind).entrySet()) {
+                failed.getValue().addBucketsTo(buckets);
+                errors += failed.getKey().equals(NOT_APPLICABLE)
+                        ? 0
+                        : failed.getValue().count();
+            }
+        }
+        return new Tally(buckets, errors, parts);
     }
 
     /// Returns the number of successful reads since the node started.

@@ -19,6 +19,7 @@ import io.murmur.cluster.gossip.GossipSettings;
 import io.murmur.cluster.gossip.GossipTable;
 import io.murmur.cluster.gossip.Members;
 import io.murmur.cluster.gossip.message.NodeCondition;
+import io.murmur.cluster.load.LoadMessage;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorMachine;
@@ -130,11 +131,13 @@ final class DataPath {
     /// @param users receives messages about users
     /// @param capacity receives messages about sizes and uses of keys
     /// @param shardReceiver receives the frames for the shard, which runs the `raft` and `paxos` namespaces
+    /// @param loadReceiver receives messages about the load of nodes
     MessageDispatcher newDispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
             Inbox<CapacityActor.Command> capacity,
             BiConsumer<NodeId, ShardFrame> shardReceiver,
+            BiConsumer<NodeId, LoadMessage> loadReceiver,
             Broker broker,
             KeyStatistics keys) {
         return new MessageDispatcher(
@@ -147,6 +150,7 @@ final class DataPath {
                 users,
                 capacity,
                 shardReceiver,
+                loadReceiver,
                 broker,
                 keys,
                 replicas.clock());

@@ -4,30 +4,38 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.metrics.NodeMetrics;
-import io.murmur.storage.DataDirectory;
+import io.murmur.storage.DurableFile;
 import io.murmur.storage.StateFile;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
-/// Records when `bin/murmur backup` last notified this node of a completed backup of the cluster. Thread-safe.
+/// Records when the last backup of the cluster was complete. `bin/murmur backup` notifies the nodes that it reaches,
+/// and the others learn the time from them. Thread-safe.
 final class LastBackup {
+
+    static final String FILE = "last-backup";
 
     private static final int FORMAT = 1;
     private static final long NEVER = 0;
+    private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
     private final StateFile<Long> file;
     private final NodeMetrics metrics;
-    private final AtomicLong lastBackupMillis = new AtomicLong(NEVER);
+    private final LongSupplier wallMillis;
+    private volatile long lastMillis = NEVER;
 
-    LastBackup(DataDirectory data, NodeMetrics metrics) {
+    /// @param wallMillis provides the cluster's time
+    LastBackup(DurableFile stored, NodeMetrics metrics, LongSupplier wallMillis) {
         this.metrics = metrics;
+        this.wallMillis = wallMillis;
         this.file = new StateFile<>(
-                data.file("last-backup"),
+                stored,
                 new StateFile.Codec<>(
                         NEVER,
                         millis -> new BytesWriter(0).u8(FORMAT).i64(millis).toByteArray(),
                         LastBackup::decode,
                         "this node does not know the time of the last backup"));
-        updateMetric(file.read());
+        publish(file.read());
     }
 
     private static long decode(byte[] bytes) {
@@ -38,18 +46,51 @@ final class LastBackup {
         return in.i64();
     }
 
+    /// Records that a backup has just been completed.
     void recordCompletion() {
-        long nowMillis = System.currentTimeMillis();
-        file.storeAsync(nowMillis);
-        updateMetric(nowMillis);
+        store(wallMillis.getAsLong());
     }
 
-    /// Publishes the time for the metric of the backup's age. The metric is registered only once a backup exists, so
-    /// that an alert can distinguish a missing backup from an old one.
-    private void updateMetric(long millis) {
-        // Stores the time. The previous value is `NEVER` only for the first backup, so the metric is registered once.
-        if (millis != NEVER && lastBackupMillis.getAndSet(millis) == NEVER) {
-            metrics.bindBackup(() -> Math.max(0, System.currentTimeMillis() - lastBackupMillis.get()) / 1e3);
+    /// Adopts the time that another node knows, if it is later. A time in the future comes from a wrong clock. It is
+    /// never adopted, and any other time replaces it, because it would hide missing backups.
+    synchronized void learn(long millis) {
+        if (millis > NEVER && !isInFuture(millis) && (millis > lastMillis || isInFuture(lastMillis))) {
+            store(millis);
+        }
+    }
+
+    /// Returns the cluster's time of the last backup, or 0 if none is known.
+    long millis() {
+        return lastMillis;
+    }
+
+    /// Returns the time since the last backup, or null if none is known or its time is in the future.
+    @Nullable
+    Double ageSeconds() {
+        long millis = lastMillis;
+        return millis == NEVER || isInFuture(millis) ? null : secondsSince(millis);
+    }
+
+    private boolean isInFuture(long millis) {
+        return millis > wallMillis.getAsLong() + CLOCK_TOLERANCE_MILLIS;
+    }
+
+    private double secondsSince(long millis) {
+        return Math.max(0, wallMillis.getAsLong() - millis) / 1e3;
+    }
+
+    private synchronized void store(long millis) {
+        file.storeAsync(millis);
+        publish(millis);
+    }
+
+    /// Publishes the time. The metric of the backup's age is registered only once a backup exists, so that an alert
+    /// can distinguish a missing backup from an old one.
+    private void publish(long millis) {
+        boolean isFirst = lastMillis == NEVER && millis != NEVER;
+        lastMillis = millis;
+        if (isFirst) {
+            metrics.bindBackup(() -> secondsSince(lastMillis));
         }
     }
 }

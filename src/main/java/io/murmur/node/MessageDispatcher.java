@@ -14,6 +14,7 @@ import io.murmur.actor.replica.ReaderActor;
 import io.murmur.actor.transport.TransferActor;
 import io.murmur.capacity.CapacityFrame;
 import io.murmur.cluster.gossip.message.GossipMessage;
+import io.murmur.cluster.load.LoadMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.message.BrokerFrame;
@@ -47,6 +48,7 @@ record MessageDispatcher(
         Inbox<UserActor.Command> users,
         Inbox<CapacityActor.Command> capacity,
         BiConsumer<NodeId, ShardFrame> shardFrames,
+        BiConsumer<NodeId, LoadMessage> loadMessages,
         Broker broker,
         KeyStatistics keyStatistics,
         NodeClock clock)
@@ -78,6 +80,10 @@ record MessageDispatcher(
             }
             case BrokerFrame frame -> {
                 broker.receive(from, frame);
+                yield true;
+            }
+            case LoadMessage received -> {
+                loadMessages.accept(from, received);
                 yield true;
             }
             case SyncMessage received -> background.offer(new BackgroundActor.Command.SyncReceived(from, received));

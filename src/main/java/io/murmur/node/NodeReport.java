@@ -52,6 +52,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -134,9 +135,11 @@ final class NodeReport implements NodeView {
     private final FrameStatistics frameStatistics;
     private final @Nullable CertificateWatch certificates;
     private final NodeMetrics metrics;
+    private final String version = Release.ofThisProgram().version();
     private final long startedNanos = System.nanoTime();
     private volatile @Nullable Membership membership;
     private volatile Supplier<Activity> activity = () -> Activity.NONE;
+    private volatile @Nullable Function<Boolean, ClusterFigures> figures;
     private volatile int httpPort;
     private volatile int singlePort;
 
@@ -333,12 +336,7 @@ final class NodeReport implements NodeView {
     @Override
     public Identity identity() {
         var peer = localIdentity.self();
-        return new Identity(settings.place().name(), peer.node(), peer.incarnation(), peer.boot(), version());
-    }
-
-    private static String version() {
-        String version = NodeReport.class.getPackage().getImplementationVersion();
-        return version == null ? "unpackaged" : version;
+        return new Identity(settings.place().name(), peer.node(), peer.incarnation(), peer.boot(), version);
     }
 
     @Override
@@ -375,6 +373,17 @@ final class NodeReport implements NodeView {
     @Override
     public Activity activity() {
         return activity.get();
+    }
+
+    /// Sets the source of [#clusterFigures], once the Redis server is bound.
+    void setFiguresSource(Function<Boolean, ClusterFigures> source) {
+        figures = source;
+    }
+
+    @Override
+    public @Nullable ClusterFigures clusterFigures(boolean wantsSamples) {
+        Function<Boolean, ClusterFigures> source = figures;
+        return source == null ? null : source.apply(wantsSamples);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.gossip.DatedReport;
+import io.murmur.cluster.load.LoadExchange;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterState;
@@ -58,6 +59,7 @@ import io.murmur.node.watch.SizeWatch;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Loop;
 import io.murmur.pubsub.RelayedService;
+import io.murmur.server.http.NodeView;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.http.status.Sizes;
@@ -122,6 +124,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final Broker broker;
     private final Tracking tracking;
     private final Monitors monitors;
+    private final LastBackup lastBackup;
+    private final LoadHost load;
     private final CapacityHost capacityHost;
     private final Capacities capacities;
     private final KnownFunctions functions;
@@ -191,6 +195,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.broker = openBroker();
         this.tracking = openTracking();
         this.monitors = openMonitors();
+        this.lastBackup = new LastBackup(data.file(LastBackup.FILE), metrics, tracker::wallMillis);
+        this.load = new LoadHost(
+                settings.place().name(),
+                clock,
+                new Outbox(actors.routes(), settings.frames()),
+                metrics::requestCounts,
+                lastBackup);
         this.capacityHost = new CapacityHost(
                 actors.self().boot(),
                 formed.partitionMap().partitions(),
@@ -323,6 +334,22 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 : OptionalLong.of(known.report().condition().freeDiskBytes());
     }
 
+    private void exchangeLoad() {
+        load.tick(formed.members().stream()
+                .filter(member -> !member.node().equals(actors.self().node()))
+                .map(member ->
+                        new LoadExchange.Member(member.node(), member.name(), tracker.isReachable(member.node())))
+                .toList());
+    }
+
+    private NodeView.ClusterFigures clusterFigures(boolean wantsSamples) {
+        Map<String, Integer> levels = new TreeMap<>();
+        namesOfOtherMembers().forEach((node, name) -> levels.put(name, features.supportedBy(node)));
+        levels.values().removeIf(level -> level == 0);
+        levels.put(settings.place().name(), Feature.ownLevel());
+        return new NodeView.ClusterFigures(load.snapshot(wantsSamples), levels, lastBackup.ageSeconds());
+    }
+
     private SizeSummary sizeSummary() {
         return SizeSummary.of(cluster.current(), capacities);
     }
@@ -447,6 +474,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         users.inbox(),
                         capacityHost.inbox(),
                         consensus::receive,
+                        load::receive,
                         broker,
                         metrics.keys()));
         rebuildWatch.poll();
@@ -489,12 +517,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                                 capacityHost::findIdleTime,
                                 actors.statistics()::bytesIn,
                                 actors.statistics()::bytesOut),
-                        new LastBackup(opened.dataDirectory(), metrics)::recordCompletion,
+                        lastBackup::recordCompletion,
                         tls,
                         consensusServices()),
                 new SecureRandom());
         server = redisServer;
         report.setActivitySource(redisServer::activity);
+        report.setFiguresSource(this::clusterFigures);
         metrics.bindAccess(users.users().audit().counts());
         redisServer.onTermination(() -> {
             if (!departure.hasStartedDrain()) {
@@ -537,7 +566,10 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         watchClocks();
         watchSizes();
         watchSelfRepair();
-        actors.schedulePeriodically(Duration.ofSeconds(1), () -> metrics.setLinkTimes(tracker.roundTripSeconds()));
+        actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
+            metrics.setLinkTimes(tracker.roundTripSeconds());
+            exchangeLoad();
+        });
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
         lookForDuplicate();
         MembershipSettings membershipSettings = settings.membership();
@@ -550,6 +582,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         prepareUsers();
         if (!departure.hasStartedDrain()) {
             redisServer.open();
+            load.onServerOpened(redisServer);
         }
     }
 

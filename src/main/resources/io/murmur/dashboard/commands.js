@@ -54,7 +54,7 @@ function slow({ slowCommands }) {
 
 const content = (found, node) => [
   card("Hot keys", `Estimated from a sample of the commands that ${node.name} got in the last seconds.`, hot(found)),
-  card("Slow commands", "The newest entries of SLOWLOG GET.", slow(found)),
+  card("Slow commands", `The newest entries of SLOWLOG GET at ${node.name}.`, slow(found)),
 ];
 
 export const commandsView = () =>

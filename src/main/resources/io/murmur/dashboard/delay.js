@@ -22,12 +22,3 @@ export function delayBar(delay, longest) {
     PARTS.map(([part], at) => [part, longest > 0 ? seconds[at] / longest : 0]),
   );
 }
-
-export const rateOf = (loads) => loads.reduce((sum, load) => sum + load.perSecond, 0);
-
-/** Returns the mean of each part over several loads, or null if they have no commands. */
-export function meanPartsOf(loads) {
-  const total = rateOf(loads);
-  const mean = (at) => loads.reduce((sum, load) => sum + partsOf(load.mean)[at] * load.perSecond, 0) / total;
-  return total > 0 ? PARTS.map((_, at) => mean(at)) : null;
-}

@@ -1,7 +1,10 @@
 // Polls the node, shows its health, and passes the results to the view that the URL selects.
 //
 // A view is a function of the URL's parameters. It returns its `element`, and an `update` function that is
-// called after each poll with the overview and the earlier loads. It may also return a `close` function.
+// called after each poll with the overview and the time of its arrival. It may also return a `close` function, and a
+// `query` function that asks the next poll for optional parts of the overview.
+//
+// Each poll may reach another node, so the page never combines the figures of several polls.
 
 import { commandsView } from "./commands.js";
 import { html, show } from "./dom.js";
@@ -15,9 +18,6 @@ import { regionsView } from "./regions.js";
 import { ringView } from "./ring.js";
 
 const POLL_MILLIS = 2000;
-const HISTORY_POINTS = 150;
-/** If two polls are further apart than this, the charts show a gap. */
-const GAP_SECONDS = 8;
 
 const VIEWS = new Map([
   ["overview", overviewView],
@@ -29,7 +29,6 @@ const VIEWS = new Map([
   ["commands", commandsView],
 ]);
 
-const history = [];
 let overview = null;
 let heardAt = null;
 let view = null;
@@ -63,31 +62,23 @@ function showSilence(error) {
   document.title = "No data · Murmur";
 }
 
-function remember({ sampledSeconds, loads }) {
-  const now = Date.now() / 1000;
-  if (history.length > 0 && now - history.at(-1).time > GAP_SECONDS) history.push({ time: now - 1, loads: null });
-  history.push({ time: now, loads: sampledSeconds > 0 ? loads : null });
-  history.splice(0, history.length - HISTORY_POINTS);
-}
-
 /** Updates the current view. A slow request of the view delays neither the polls nor the next view. */
 async function updateView() {
   const current = view;
   if (!overview || updating === current) return;
   updating = current;
   try {
-    await current.update(overview, history);
+    await current.update(overview, heardAt);
   } finally {
     if (updating === current) updating = null;
   }
 }
 
 async function poll() {
-  setTimeout(poll, POLL_MILLIS);
   if (document.hidden || isPolling) return;
   isPolling = true;
   try {
-    overview = await get("overview");
+    overview = await get(`overview${view.query?.() ?? ""}`);
   } catch (error) {
     document.body.classList.add("stale");
     showSilence(error);
@@ -97,7 +88,6 @@ async function poll() {
   }
   heardAt = Date.now();
   document.body.classList.remove("stale");
-  remember(overview);
   showHealth(overview);
   await updateView();
 }
@@ -112,6 +102,7 @@ function navigate() {
   view = VIEWS.get(name)(new URLSearchParams(query));
   document.getElementById("view").replaceChildren(view.element);
   updateView();
+  if (view.query) poll();
 }
 
 // Only the page that `murmur dev` serves has this link.
@@ -121,3 +112,4 @@ if (document.querySelector('nav a[href="#playground"]')) {
 addEventListener("hashchange", navigate);
 navigate();
 poll();
+setInterval(poll, POLL_MILLIS);

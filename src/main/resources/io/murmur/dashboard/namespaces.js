@@ -20,9 +20,20 @@ function leadersOf(namespace, { led, members }) {
   return leaders.length > 0 ? leaders.sort().join("; ") : muted("none known; a command starts an election");
 }
 
-function delays({ loads, sampledSeconds, status }) {
-  if (sampledSeconds === 0) return empty("Measuring …");
-  if (loads.length === 0) return empty(`The clients of ${status.node.name} have sent no commands in the last seconds.`);
+/** Returns the loads, and the nodes that they cover. A node of an older release knows only its own. */
+const sampledOf = ({ cluster, loads, sampledSeconds, status }) =>
+  cluster?.namespaces ?? { loads, nodes: sampledSeconds > 0 ? [status.node.name] : [] };
+
+function coverageOf({ nodes }, members) {
+  const missing = members.map((member) => member.name).filter((name) => !nodes.includes(name));
+  return missing.length === 0 || nodes.length === 0
+    ? "Commands of the clients of all nodes in the last seconds."
+    : `Commands of the clients of ${nodes.join(", ")} in the last seconds. No figures from ${missing.join(", ")}.`;
+}
+
+function delays({ loads, nodes }) {
+  if (nodes.length === 0) return empty("Measuring …");
+  if (loads.length === 0) return empty("These clients have sent no commands in the last seconds.");
   const nameOf = (load) => load.namespace ?? "~";
   const sorted = loads.toSorted((a, b) => nameOf(a).localeCompare(nameOf(b)) || a.writes - b.writes);
   const longest = Math.max(...loads.map((load) => totalOf(load.mean)));
@@ -45,8 +56,10 @@ export function namespacesView() {
   const element = html("div", { class: "stack" });
   return {
     element,
+    query: () => "?namespaces=true",
     update(overview) {
       const { status } = overview;
+      const sampled = sampledOf(overview);
       const rows = (status.cluster?.namespaces ?? []).map((namespace) => [
         html("strong", {}, namespace.name),
         [badge("plain", namespace.protocol), " ", muted(rulesOf(namespace))],
@@ -56,13 +69,13 @@ export function namespacesView() {
         element,
         card(
           "Delay by namespace",
-          `Commands of the clients of ${status.node.name} in the last seconds. Blocking commands are left out.`,
-          delays(overview),
+          `${coverageOf(sampled, status.members)} Blocking commands are left out.`,
+          delays(sampled),
         ),
         sizeCards(status),
         card(
           "Protocols",
-          "Leaders are those that the replicas on this node follow.",
+          `Leaders are those that the replicas on ${status.node.name} follow.`,
           table(["namespace", "protocol", "leader"], rows),
         ),
       );

@@ -1,11 +1,13 @@
-// Shows the nodes, the links between them, and the load of this node.
+// Shows the nodes, their load, the last backup, self-repair, and the links between the nodes.
 
-import { Chart } from "./chart.js";
-import { meanPartsOf, PARTS, rateOf } from "./delay.js";
 import { badge, card, html, muted, show, table, tile } from "./dom.js";
-import { age, bytes, count, duration, plural, rate } from "./format.js";
+import { age, bytes, count, duration, plural, rate, time } from "./format.js";
+import { historyCharts } from "./history.js";
 import { dashboardOf } from "./node.js";
 
+/** The history gains a point only every ten seconds, so not every poll asks for it. */
+const HISTORY_MILLIS = 5000;
+const REPAIR_LEVELS = { idle: "healthy", waiting: "warning", repairing: "warning", "needs-operator": "failing" };
 /** Gossip that is older than this counts as stale. */
 const FRESH_SECONDS = 15;
 /** A larger cluster gets no link matrix: it would be unreadable, and gossip has only some of its round trips. */
@@ -13,42 +15,101 @@ const MATRIX_NODES_MAX = 12;
 
 const isStale = (member) => !member.self && (!member.reachable || member.heard.ageSeconds > FRESH_SECONDS);
 
-function tiles({ members, cluster, partitions, keys, traffic, node }) {
-  const reachable = members.filter((member) => member.reachable).length;
+/** Returns the members with their figures. A node that is starting or runs an older release sends no figures. */
+function nodesOf({ status, cluster }) {
+  return status.members.map((member) => {
+    const figures = cluster?.nodes.find((node) => node.name === member.name) ?? {};
+    const gossiped = member.heard && !isStale(member) ? member.heard.operationsPerSecond : undefined;
+    return { ...member, ...figures, perSecond: figures.perSecond ?? gossiped };
+  });
+}
+
+function requestsTile(nodes) {
+  const known = nodes.filter((node) => node.perSecond !== undefined);
+  const total = known.reduce((sum, node) => sum + node.perSecond, 0);
+  const note = known.length === nodes.length ? "at all nodes" : `at only ${known.length} of ${nodes.length} nodes`;
+  return tile("Requests per second", known.length > 0 ? rate(total) : "?", note);
+}
+
+function keysTile({ sizes, keys, node }) {
+  if (node.state !== "ready") return tile("Keys", "?", "not known yet");
+  if (!sizes) return tile("Keys", count(keys.owned), `on ${node.name}`);
+  return tile("Keys", count(sizes.namespaces.reduce((sum, size) => sum + size.keys, 0)), "in the cluster");
+}
+
+function backupTile(cluster) {
+  const seconds = cluster?.lastBackupAgeSeconds;
+  if (seconds === undefined) return tile("Last backup", cluster ? "none" : "?", cluster ? "on record" : "not known");
+  return tile("Last backup", age(seconds), `ago, at ${time(Date.now() - 1000 * seconds).slice(0, -3)}`);
+}
+
+function tiles(overview, nodes) {
+  const { cluster, partitions, node } = overview.status;
+  const reachable = nodes.filter((member) => member.reachable).length;
   const complete = cluster ? (partitions.byOwnersAvailable[cluster.owners] ?? 0) : 0;
   return [
-    tile("Reachable nodes", `${reachable} of ${members.length}`, `Murmur ${node.version}`),
+    tile("Reachable nodes", `${reachable} of ${nodes.length}`, `from ${node.name}`),
     tile(
       "Fully replicated",
       cluster ? `${count(complete)} of ${count(cluster.partitions)}` : "?",
       cluster ? `partitions with ${plural(cluster.owners, "replica")}` : "not known yet",
     ),
-    tile("Keys", node.state === "ready" ? count(keys.owned) : "?", `on ${node.name}`),
-    tile("Connections", count(traffic.connections), `to ${node.name}`),
+    requestsTile(nodes),
+    keysTile(overview.status),
+    backupTile(overview.cluster),
   ];
+}
+
+function selfRepair({ state, message, last }) {
+  return html(
+    "p",
+    { class: "repair" },
+    html("strong", {}, "Self-repair"),
+    [" ", badge(REPAIR_LEVELS[state] ?? "plain", state.replace("-", " ")), " "],
+    message,
+    last && html("small", {}, `${age(last.ageSeconds)} ago, it ${last.message}.`),
+  );
 }
 
 function stateOf(member, node) {
   if (member.self && node.state !== "ready") return badge("warning", node.state);
-  if (!member.reachable) return [badge("failing", "unreachable"), " ", muted(`for ${age(member.forSeconds)}`)];
+  if (!member.reachable) return [badge("failing", "unreachable"), html("small", {}, `for ${age(member.forSeconds)}`)];
   return member.answers ? badge("healthy", member.self ? "ready" : "reachable") : badge("warning", "rebuilding");
+}
+
+function releaseOf({ version, commit, featureLevel, reachable }) {
+  const name = version ? [version, commit && ` (${commit})`] : muted("unknown");
+  const level = featureLevel && html("small", {}, `feature level ${featureLevel}`);
+  return html("span", { class: reachable ? null : "old" }, name, level);
 }
 
 function nodeRow(member, node) {
   const { heard } = member;
   const url = member.self ? null : dashboardOf(member);
-  const figure = (text) => (isStale(member) ? html("span", { class: "old" }, text) : text);
-  const report = heard && [
-    figure(count(heard.operationsPerSecond)),
-    figure(bytes(heard.freeDiskBytes)),
-    member.self ? muted("this node") : `${age(heard.ageSeconds)} ago${isStale(member) ? ", stale" : ""}`,
-  ];
+  const figure = (value, format) => (value === undefined ? muted("?") : format(value));
+  const heardAge = heard && `${age(heard.ageSeconds)} ago${isStale(member) ? ", stale" : ""}`;
   return [
-    url ? html("a", { href: url }, member.name) : html("strong", {}, member.name),
+    [
+      url ? html("a", { href: url }, member.name) : html("strong", {}, member.name),
+      html("small", {}, member.redisDoor || "address unknown"),
+    ],
     stateOf(member, node),
-    member.redisDoor || muted("unknown"),
-    ...(report ?? [muted("?"), muted("?"), muted("none")]),
+    releaseOf(member),
+    figure(member.perSecond, rate),
+    member.perSecond === 0 ? muted("–") : figure(member.p99Seconds, duration),
+    figure(member.connections, count),
+    heard ? html("span", { class: isStale(member) ? "old" : null }, bytes(heard.freeDiskBytes)) : muted("?"),
+    member.self ? muted("this node") : (heardAge ?? muted("none")),
   ];
+}
+
+function nodeTable(nodes, { node, selfRepair: repair }) {
+  const element = table(
+    ["node", "state", "release", "requests/s#", "p99#", "connections#", "free disk#", "last report#"],
+    nodes.map((member) => nodeRow(member, node)),
+  );
+  element.classList.add("nodes");
+  return card("Nodes", null, element, repair && selfRepair(repair));
 }
 
 function link(from, to) {
@@ -78,40 +139,24 @@ function links(members) {
 
 export function overviewView() {
   const figures = html("div", { class: "tiles" });
-  const tables = html("div", { class: "columns wide-first" });
-  const rates = new Chart(
-    [
-      ["reads", "reads"],
-      ["writes", "writes"],
-    ],
-    rate,
-    false,
-  );
-  const delays = new Chart(PARTS, duration, true);
-  const charts = html(
-    "div",
-    { class: "columns" },
-    card("Commands per second", "From the clients of this node.", rates.element),
-    card("Where the time goes", "Mean delay of those commands.", delays.element),
-  );
+  const members = html("div");
+  const charts = historyCharts();
+  const matrix = html("div");
+  let latest = null;
   return {
-    element: html("div", { class: "stack" }, figures, tables, charts),
-    update({ status }, history) {
-      show(figures, tiles(status));
-      const titles = ["node", "state", "address", "requests/s#", "free disk#", "last report#"];
-      const rows = status.members.map((member) => nodeRow(member, status.node));
-      show(
-        tables,
-        card("Nodes", "Click a name to open the dashboard of that node.", table(titles, rows)),
-        links(status.members),
-      );
-      const byKind = (loads) => [false, true].map((writes) => rateOf(loads.filter((load) => load.writes === writes)));
-      rates.set(history.map(({ time, loads }) => ({ time, values: loads && byKind(loads) })));
-      delays.set(history.map(({ time, loads }) => ({ time, values: loads && meanPartsOf(loads) })));
+    element: html("div", { class: "stack" }, figures, members, charts.element, matrix),
+    query: () => (latest && performance.now() - latest.drawnAt < HISTORY_MILLIS ? "" : "?history=true"),
+    update(overview, receivedAt) {
+      const { status, cluster } = overview;
+      const nodes = nodesOf(overview);
+      if (cluster?.history) {
+        latest = { history: cluster.history, node: status.node.name, receivedAt, drawnAt: performance.now() };
+      }
+      show(figures, tiles(overview, nodes));
+      show(members, nodeTable(nodes, status));
+      charts.update(latest);
+      show(matrix, links(status.members));
     },
-    close() {
-      rates.close();
-      delays.close();
-    },
+    close: charts.close,
   };
 }

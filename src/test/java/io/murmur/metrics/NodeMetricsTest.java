@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.load.DelayScale;
+import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.load.Tally;
 import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
@@ -122,6 +125,23 @@ final class NodeMetricsTest {
         assertEquals(0, page().sample(OPERATION, OPERATION + "_bucket" + tags + ",le=\"0.001\"}"));
         assertEquals(1, page().sample(OPERATION, OPERATION + "_bucket" + tags + ",le=\"0.002\"}"));
         assertEquals(1, page().sample(OPERATION, OPERATION + "_bucket" + tags + ",le=\"+Inf\"}"));
+    }
+
+    @Test
+    void countsRequestsInTheBucketsOfTheHistory() {
+        OperationMetrics operations = metrics.operations();
+        operations.recordEnd(OperationKind.LIST, new Outcome.Counted(1), 1_000_000);
+        operations.recordEnd(OperationKind.PUT, new Outcome.Failed(Failure.WRONG_TYPE), 1_000_001);
+        operations.recordEnd(OperationKind.DELETE, new Outcome.Failed(Failure.UNKNOWN), 9_000_000_000L);
+
+        RequestCounts counts = metrics.requestCounts();
+
+        assertEquals(
+                Map.of(DelayScale.COARSE.bucketOf(1_000_000), 1L),
+                counts.reads().buckets());
+        assertEquals(Map.of(4, 1L, 15, 1L), counts.writes().buckets());
+        assertEquals(1, counts.writes().errors());
+        assertEquals(new Tally.Parts(1, 3_000, 2_500, 1_000), counts.writes().parts());
     }
 
     @Test

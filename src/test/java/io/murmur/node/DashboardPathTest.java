@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
@@ -27,7 +28,11 @@ final class DashboardPathTest {
     private final HttpClient client = HttpClient.newHttpClient();
 
     private JsonNode get(OperatedNodes nodes, String path) throws IOException, InterruptedException {
-        URI page = URI.create("http://127.0.0.1:" + nodes.node(1).httpPort() + path);
+        return get(nodes, 1, path);
+    }
+
+    private JsonNode get(OperatedNodes nodes, int node, String path) throws IOException, InterruptedException {
+        URI page = URI.create("http://127.0.0.1:" + nodes.node(node).httpPort() + path);
         return new JsonMapper()
                 .readTree(client.send(HttpRequest.newBuilder(page).build(), HttpResponse.BodyHandlers.ofString())
                         .body());
@@ -80,7 +85,37 @@ final class DashboardPathTest {
                             .at("/health/sentence")
                             .asText()
                             .endsWith("the cluster can lose one node."));
+            showsAnotherNodesLoadAfterARestart(nodes);
             assertEquals(List.of(), nodes.stops);
         }
+    }
+
+    /// Only n1 has clients. The node n2 is down during a backup.
+    private void showsAnotherNodesLoadAfterARestart(OperatedNodes nodes) throws Exception {
+        Clients.await("n3 shows the namespaces of all nodes, and n1 and n2 have measured an interval", () -> {
+            useEachNamespace(nodes);
+            JsonNode cluster =
+                    get(nodes, 3, "/overview?namespaces=true&history=true").path("cluster");
+            return cluster.at("/namespaces/nodes").size() == 3
+                    && cluster.at("/namespaces/loads").size() == 2 * NAMESPACES.size()
+                    && hasRequests(cluster, "n1")
+                    && cluster.at("/history/perSecondByNode/n2").valueStream().anyMatch(JsonNode::isNumber);
+        });
+        nodes.stop(2);
+        assertEquals("OK", nodes.ask(1, "KV.BACKUP", "DONE"));
+        nodes.start(2);
+        Clients.await("n2 knows the backup, all releases, and the history", () -> {
+            JsonNode cluster = get(nodes, 2, "/overview?history=true").path("cluster");
+            return cluster.has("lastBackupAgeSeconds")
+                    && cluster.findValues("version").size() == 3
+                    && cluster.findValues("featureLevel").size() == 3
+                    && hasRequests(cluster, "n1");
+        });
+        JsonNode cluster = get(nodes, 2, "/overview?history=true").path("cluster");
+        assertFalse(hasRequests(cluster, "n2") || hasRequests(cluster, "n3"), "a forwarded command counts once");
+    }
+
+    private static boolean hasRequests(JsonNode cluster, String node) {
+        return cluster.at("/history/perSecondByNode/" + node).valueStream().anyMatch(rate -> rate.asDouble() > 0);
     }
 }

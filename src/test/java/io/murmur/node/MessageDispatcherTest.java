@@ -42,6 +42,7 @@ final class MessageDispatcherTest {
             new Inbox<>(1),
             new Inbox<>(1),
             (_, _) -> {},
+            (_, _) -> {},
             MemoryHost.alone(BrokerSettings.DEFAULT),
             new KeyStatistics(),
             NodeClock.SYSTEM);

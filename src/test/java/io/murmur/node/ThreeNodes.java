@@ -284,6 +284,7 @@ final class ThreeNodes {
                 new Inbox<>(1),
                 new Inbox<>(1),
                 (_, _) -> {},
+                (_, _) -> {},
                 MemoryHost.alone(BrokerSettings.DEFAULT),
                 keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);

@@ -136,6 +136,7 @@ final class GoldenSamples {
         GossipSamples.golden().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         UserSamples.golden().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         CapacitySamples.golden().forEach((name, message) -> samples.put(name, List.of(asked(message))));
+        LoadSamples.golden().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         GoldenGreetings.all().forEach((name, message) -> samples.put(name, List.of(answered(message))));
         List<FramedMessage> batch = new ArrayList<>();
         for (String name : BATCH) {

@@ -1,7 +1,6 @@
 package io.murmur.cli.command;
 
-import com.typesafe.config.Config;
-import com.typesafe.config.ConfigFactory;
+import io.murmur.node.Release;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -28,8 +27,6 @@ import picocli.CommandLine.Spec;
         subcommands = CommandLine.HelpCommand.class)
 public final class MurmurCommand implements Callable<Integer> {
 
-    private static final String COMMIT_PROPERTY = "git.commit.id.abbrev";
-
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -43,14 +40,13 @@ public final class MurmurCommand implements Callable<Integer> {
     static final class Version implements CommandLine.IVersionProvider {
         @Override
         public String[] getVersion() {
-            String version = MurmurCommand.class.getPackage().getImplementationVersion();
-            Config buildProperties = ConfigFactory.parseResources(MurmurCommand.class, "/git.properties");
-            String versionLine = "murmur " + (version == null ? "unpackaged" : version);
-            if (version == null || !buildProperties.hasPath(COMMIT_PROPERTY)) {
+            Release release = Release.ofThisProgram();
+            String versionLine = "murmur " + release.version();
+            if (release.commit().isEmpty()) {
                 return new String[] {versionLine};
             }
-            String dirtySuffix = buildProperties.getString("git.dirty").equals("true") ? ", changed since" : "";
-            return new String[] {versionLine, "commit " + buildProperties.getString(COMMIT_PROPERTY) + dirtySuffix};
+            String changedSuffix = release.isChanged() ? ", changed since" : "";
+            return new String[] {versionLine, "commit " + release.commit() + changedSuffix};
         }
     }
 }

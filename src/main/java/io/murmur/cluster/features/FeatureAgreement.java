@@ -76,6 +76,12 @@ public final class FeatureAgreement {
         others.computeIfPresent(node, (_, reported) -> new MemberLevels(boot, reported.level(), supported.level()));
     }
 
+    /// Returns the highest level that the current process of another member supports, or 0 if it has reported none.
+    public int supportedBy(NodeId member) {
+        MemberLevels reported = others.get(member);
+        return reported == null ? 0 : reported.supported();
+    }
+
     /// Returns the level that all members support. This node's data directory should be raised to it.
     public int supportedByAll() {
         int lowest =

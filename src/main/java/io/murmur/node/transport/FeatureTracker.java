@@ -87,6 +87,11 @@ public final class FeatureTracker implements CommonFeatures {
         persistIfChanged();
     }
 
+    /// Returns the highest level that the release of another member supports, or 0 if that is unknown.
+    public synchronized int supportedBy(NodeId member) {
+        return agreement.supportedBy(member);
+    }
+
     /// Returns the level that this node reports with each heartbeat.
     synchronized LevelAnnouncement own() {
         return agreement.announcement();

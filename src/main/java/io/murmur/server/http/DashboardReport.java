@@ -12,12 +12,17 @@ final class DashboardReport {
 
     private DashboardReport() {}
 
-    static Overview overview(NodeView view) {
+    static Overview overview(NodeView view, boolean withNamespaces, boolean withHistory) {
         // The overview omits the list of all partitions.
         NodeStatus status = StatusReport.of(view, false);
         Activity activity = view.activity();
         return new Overview(
-                Overview.FORMAT, HealthReport.of(view, status), status, activity.seconds(), activity.loads());
+                Overview.FORMAT,
+                HealthReport.of(view, status),
+                status,
+                activity.seconds(),
+                activity.loads(),
+                ClusterReport.of(view, withNamespaces, withHistory));
     }
 
     static CommandsDocument commands(NodeView view) {

@@ -2,10 +2,12 @@ package io.murmur.server.http;
 
 import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.ClusterHealth;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;
@@ -63,7 +65,23 @@ final class HealthReport {
             String summary = "Not ready: " + node.name() + " is " + node.state() + ".";
             return new ClusterHealth(FAILING, summary, node.detail(), warningsOf(status));
         }
-        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view)).assess();
+        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view))
+                .assessWithSelfRepair();
+    }
+
+    private ClusterHealth assessWithSelfRepair() {
+        ClusterHealth health = assess();
+        SelfRepair repair = status.selfRepair();
+        if (repair == null || !repair.isIn(SelfRepairStatus.State.NEEDS_OPERATOR)) {
+            return health;
+        }
+        String advice = ("Self-repair waits: " + repair.message() + ". " + health.advice()).strip();
+        if (health.level().equals(HEALTHY)) {
+            String sentence = "Needs attention: self-repair needs an operator; " + describeFaultTolerance() + ".";
+            return new ClusterHealth(WARNING, sentence, advice, health.warnings());
+        }
+        return new ClusterHealth(
+                health.level(), health.sentence() + " Self-repair needs an operator.", advice, health.warnings());
     }
 
     private ClusterHealth assess() {
@@ -182,6 +200,7 @@ final class HealthReport {
             status.blockedTransactions().forEach(blocked -> warnings.add(NodeWarnings.of(blocked)));
         }
         warnings.addAll(NodeWarnings.of(List.of(status)));
+        warnings.addAll(NodeWarnings.ofSetAside(List.of(status)));
         if (status.sizes() != null) {
             SizeWarning.ofLimits(status.sizes()).forEach(warning -> warnings.add(warning.text()));
         }

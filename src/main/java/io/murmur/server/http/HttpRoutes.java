@@ -21,6 +21,7 @@ import org.apache.pekko.http.javadsl.model.HttpEntities;
 import org.apache.pekko.http.javadsl.model.HttpMethods;
 import org.apache.pekko.http.javadsl.model.HttpRequest;
 import org.apache.pekko.http.javadsl.model.HttpResponse;
+import org.apache.pekko.http.javadsl.model.Query;
 import org.apache.pekko.http.javadsl.model.StatusCodes;
 import org.apache.pekko.http.javadsl.model.headers.Allow;
 import org.apache.pekko.http.javadsl.model.headers.RawHeader;
@@ -114,6 +115,7 @@ final class HttpRoutes {
                     withAgreement(agreement -> view.outagesWithConflicts()
                             .thenApply(outages ->
                                     jsonResponse(200, StatusJson.write(OutageReport.of(view, agreement, outages)))));
+                case OVERVIEW -> overview(request.getUri().query());
                 case REGIONS -> withRegionFacts(facts -> StatusJson.write(RegionAnalysis.of(List.of(facts))));
                 case REGION_FACTS -> withRegionFacts(StatusJson::write);
                 default -> CompletableFuture.completedFuture(routeInMemory(request));
@@ -144,7 +146,6 @@ final class HttpRoutes {
             case STATUS -> status(request);
             case METRICS ->
                 HttpResponse.create().withEntity(HttpEntities.create(PROMETHEUS_CONTENT_TYPE, bytes(metrics.get())));
-            case OVERVIEW -> jsonResponse(200, StatusJson.write(DashboardReport.overview(view)));
             case COMMANDS -> jsonResponse(200, StatusJson.write(DashboardReport.commands(view)));
             default ->
                 Objects.requireNonNullElseGet(
@@ -174,6 +175,21 @@ final class HttpRoutes {
             case "false" -> jsonResponse(200, StatusJson.write(StatusReport.of(view, false)));
             default -> textResponse(400, "The parameter partitions must be true or false.");
         };
+    }
+
+    /// Responds with the dashboard's overview. It is computed on a thread of its own, because the history takes a while
+    /// in a large cluster.
+    private CompletionStage<HttpResponse> overview(Query query) {
+        try {
+            boolean withNamespaces = VerifyQuery.parseFlag("namespaces", query.getOrElse("namespaces", "false"));
+            boolean withHistory = VerifyQuery.parseFlag("history", query.getOrElse("history", "false"));
+            return CompletableFuture.supplyAsync(
+                    () -> jsonResponse(
+                            200, StatusJson.write(DashboardReport.overview(view, withNamespaces, withHistory))),
+                    Thread::startVirtualThread);
+        } catch (IllegalArgumentException invalid) {
+            return CompletableFuture.completedFuture(textResponse(400, String.valueOf(invalid.getMessage())));
+        }
     }
 
     /// Runs a handler that needs the cluster's settings. Responds with 503 if this node is not in a cluster yet, and

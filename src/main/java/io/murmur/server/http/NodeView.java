@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.load.ClusterLoad;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterId;
@@ -241,6 +242,21 @@ public interface NodeView {
 
     /// Returns the recent activity of clients. Each call starts command sampling or keeps it running.
     Activity activity();
+
+    /// What this node knows of all nodes, for the dashboard.
+    ///
+    /// @param featureLevels the highest level that each member's release supports, by name, as far as known
+    /// @param lastBackupAgeSeconds the time since the last complete backup; null if none is known
+    record ClusterFigures(
+            ClusterLoad load,
+            Map<String, Integer> featureLevels,
+            @Nullable Double lastBackupAgeSeconds) {}
+
+    /// Returns the figures of all nodes, or null while this node is not in a cluster.
+    ///
+    /// @param wantsSamples whether all nodes should start command sampling or keep it running
+    @Nullable
+    ClusterFigures clusterFigures(boolean wantsSamples);
 
     /// Returns the number of frames dropped since the node started, by reason. Every reason has an entry, even if its
     /// count is 0.

@@ -2,6 +2,7 @@ package io.murmur.server.redis;
 
 import io.murmur.access.Users;
 import io.murmur.actor.coordinator.ClientOperations;
+import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.link.LinkThread;
 import io.murmur.machine.trace.Activity;
@@ -299,6 +300,11 @@ public final class RedisServer {
     /// running.
     public Activity activity() {
         return dependencies.sampler().readActivity(System.nanoTime());
+    }
+
+    /// Like [#activity], but returns only the loads, in a form that can be added to those of other nodes.
+    public Samples samples() {
+        return dependencies.sampler().readSamples(System.nanoTime());
     }
 
     /// Returns the number of open connections.

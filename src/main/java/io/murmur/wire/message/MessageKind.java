@@ -21,6 +21,7 @@ import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.features.LevelSupported;
 import io.murmur.cluster.gossip.message.GossipMessage;
+import io.murmur.cluster.load.LoadMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
@@ -190,7 +191,10 @@ public enum MessageKind {
             SentinelPortAnnouncement::writeTo,
             SentinelPortAnnouncement::readFrom),
 
-    CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom);
+    CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom),
+
+    LOAD_REQUEST(129, MEMBER, LoadMessage.Request.class, LoadMessage.Request::writeTo, LoadMessage.Request::readFrom),
+    LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -249,6 +253,8 @@ public enum MessageKind {
             case MERGE_CHANGE,
                     BROKER,
                     CAPACITY,
+                    LOAD_REQUEST,
+                    LOAD_REPLY,
                     USERS_COMPARED,
                     USERS_TOLD,
                     LINK_OFFERED,

@@ -104,6 +104,12 @@ public final class Browser implements AutoCloseable {
         post("/url", Map.of("url", url));
     }
 
+    /// Sets the size of the page, in CSS pixels. Unlike a window, it can be as narrow as a phone.
+    public void resize(int width, int height) throws IOException, InterruptedException {
+        Map<String, Object> size = Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false);
+        post("/goog/cdp/execute", Map.of("cmd", "Emulation.setDeviceMetricsOverride", "params", size));
+    }
+
     /// Returns the value of a JavaScript expression in the page. Fails if the page has opened a dialog.
     public JsonNode evaluate(String expression) throws IOException, InterruptedException {
         return post("/execute/sync", Map.of("script", "return " + expression, "args", List.of()));

@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.cluster.load.LoadCluster;
 import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
@@ -22,6 +23,7 @@ import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import java.util.List;
 import java.util.Map;
@@ -60,7 +62,8 @@ final class DashboardTest {
     }
 
     @BeforeEach
-    void startHealthy() {
+    void startHealthy() throws Exception {
+        browser().resize(1_360, 800);
         view = new FakeNodeView(0);
         view.know(FakeNodeView.ledKey(Key.of("orders:" + MARKUP), ComparedReplicas.State.COMPARED));
         for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
@@ -92,10 +95,7 @@ final class DashboardTest {
     @Test
     void reportsMissingDataDuringPartitionAndAfterNodeStops() throws Exception {
         HttpServer server = open("");
-        browser().awaitText("Healthy: the cluster can lose one node.", "3 of 3", "49.0 ms", "1,234");
-        assertEquals(
-                2,
-                browser().evaluate("document.querySelectorAll('canvas').length").asInt());
+        browser().awaitText("Healthy: the cluster can lose one node.", "3 of 3", "49.0 ms", "1,234", "No history");
 
         browser().evaluate("getSelection().selectAllChildren(document.querySelector('h1'))");
         view.see(1, false, 4_000, "up", "127.0.0.1:1");
@@ -104,6 +104,66 @@ final class DashboardTest {
 
         servers.stop(server);
         browser().awaitText("No data from a.", "Try another node: b c", "1 of 3");
+    }
+
+    /// Returns the figures of a cluster in which `c` has been down for a minute, and `b` runs another build.
+    private static NodeView.ClusterFigures figuresWithoutC() {
+        LoadCluster cluster = new LoadCluster(1);
+        cluster.node("b").commit = MARKUP;
+        cluster.run(600);
+        cluster.node("c").stop();
+        cluster.run(55);
+        cluster.node("a").watch();
+        cluster.run(5);
+        return new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "b", 15, "c", 15), 7_500.0);
+    }
+
+    @Test
+    void showsTheLoadOfAllNodesAndANodeThatIsDownAsUnknown() throws Exception {
+        view.have(figuresWithoutC());
+        view.see(2, false, 60_000, "up", "");
+        view.selfRepair(
+                new SelfRepair("needs-operator", "c", MARKUP, new SelfRepair.Last("replace", "b", "replaced b", 90)));
+        open("");
+
+        browser()
+                .awaitText(
+                        "300\nat only 2 of 3 nodes",
+                        "2 h 5 min\nago",
+                        "0.1.0 (" + MARKUP + ")\nfeature level 15\n\t200\t",
+                        "feature level 15\n\t?\t?\t?",
+                        "reads 300\nwrites 0\nerrors 0\nonly 2 of 3 nodes",
+                        "a 100\nb 200\nc ?",
+                        "Self-repair needs operator " + MARKUP + "\n1 min 30 s ago, it replaced b.",
+                        "as a knows it");
+        assertEquals(
+                4,
+                browser().evaluate("document.querySelectorAll('canvas').length").asInt());
+
+        browser().click("a[href='#namespaces']");
+        browser().awaitText("clients of a, b in the last seconds. No figures from c.", "orders\treads\t300\t");
+    }
+
+    @Test
+    void showsAllColumnsOfTheNodesWhenANodeIsDown() throws Exception {
+        view.have(figuresWithoutC());
+        view.serveAt("murmur-production-0.murmur-production-headless.payments-europe.svc.cluster.local");
+        for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
+            view.see(node, node != 2, 3_599_000, "up", "127.0.0.1:1");
+        }
+        open("");
+        browser().awaitText("for 59 min 59 s", "as a knows it");
+
+        for (int width : List.of(375, 1_024, 1_360)) {
+            browser().resize(width, 800);
+            assertEquals(
+                    "",
+                    browser()
+                            .evaluate("[...document.querySelectorAll('html, .scroll')].filter(box => box.scrollWidth"
+                                    + " > box.clientWidth).map(box => box.tagName + ' ' + box.className).join()")
+                            .asText(),
+                    "cut off at " + width + " pixels");
+        }
     }
 
     @Test
@@ -116,7 +176,7 @@ final class DashboardTest {
                 List.of()));
         open("#namespaces");
 
-        browser().awaitText("orders\twrites\t1,500\t0\t200 ms\t750 ms", "paxos", "W=2 R=2");
+        browser().awaitText("orders\twrites\t1,500\t0\t200 ms\t750 ms", "No figures from b, c.", "paxos", "W=2 R=2");
         assertEquals(
                 "network 60%,processing 10%,waiting 30%",
                 browser()

@@ -76,9 +76,11 @@ public final class FakeNodeView implements NodeView {
     private volatile @Nullable Sizes sizes;
     private volatile @Nullable SelfRepair selfRepair;
     private volatile List<NodeStatus.SetAsideData> setAside = List.of();
+    private volatile String clientHost = "127.0.0.1";
     private volatile boolean broken;
     private volatile int fetching;
     private volatile Activity activity = Activity.NONE;
+    private volatile @Nullable ClusterFigures figures;
     private volatile Geography geography = Geography.UNKNOWN;
 
     @Override
@@ -116,7 +118,7 @@ public final class FakeNodeView implements NodeView {
                             id(node),
                             name,
                             "127.0.0.1:" + (7201 + node),
-                            "127.0.0.1:" + (7001 + node),
+                            clientHost + ":" + (7001 + node),
                             httpServer,
                             reachable,
                             !lost.contains(node),
@@ -124,6 +126,11 @@ public final class FakeNodeView implements NodeView {
                             pekko,
                             heard.get(node)));
         }
+    }
+
+    /// Sets the host in the members' addresses for clients. It takes effect with the next call of [#see].
+    public void serveAt(String host) {
+        clientHost = host;
     }
 
     /// Sets the latest report of a member, or of this node itself. It takes effect with the next call of [#see].
@@ -405,6 +412,16 @@ public final class FakeNodeView implements NodeView {
 
     public void have(Activity changed) {
         activity = changed;
+    }
+
+    @Override
+    public @Nullable ClusterFigures clusterFigures(boolean wantsSamples) {
+        return figures;
+    }
+
+    /// Sets the figures of all nodes. By default the node reports none, like a node of an older release.
+    public void have(ClusterFigures changed) {
+        figures = changed;
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.ClusterHealth;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.SelfRepair;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -42,6 +43,25 @@ final class HealthReportTest {
 
         assertEquals(
                 "", expect("healthy", "Healthy: the cluster can lose one node.").advice());
+    }
+
+    @Test
+    void mentionsSelfRepairOnlyIfItNeedsAnOperator() {
+        useMajorities();
+        view.selfRepair(new SelfRepair("paused", null, "an operator has paused it", null));
+        expect("healthy", "Healthy: the cluster can lose one node.");
+
+        view.selfRepair(new SelfRepair("needs-operator", "c", "c may hold the only copy", null));
+        assertEquals(
+                "Self-repair waits: c may hold the only copy.",
+                expect("warning", "Needs attention: self-repair needs an operator; the cluster can lose one node.")
+                        .advice());
+
+        lose(2);
+        expect(
+                "warning",
+                "Degraded: a cannot reach c; if one more node fails, requests fail in namespaces default,"
+                        + " orders and locks. Self-repair needs an operator.");
     }
 
     @Test

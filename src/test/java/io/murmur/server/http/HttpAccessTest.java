@@ -74,6 +74,8 @@ final class HttpAccessTest {
         "metrics:a:b,   /,                      403",
         "reader:sesame, /overview,              200",
         "metrics:a:b,   /overview,              403",
+        "metrics:a:b,   /overview?history=true, 403",
+        "reader:sesame, /overview?history=all,  400",
         "reader:sesame, /regions,               200",
         "metrics:a:b,   /regions,               403",
         "reader:sesame, /regions/facts,         200",

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.trace;
 
+import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.machine.Key;
@@ -15,12 +16,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Samples finished commands, so that the dashboard can show load, latencies and hot keys. Thread-safe.
 ///
-/// Sampling runs only while [#readActivity] is being called regularly. The sampled fraction shrinks as the rate of
-/// commands grows, so the CPU time and memory for sampling do not grow with the load.
+/// Sampling runs only while [#readActivity] or [#readSamples] is being called regularly. The sampled fraction shrinks
+/// as the rate of commands grows, so the CPU time and memory for sampling do not grow with the load.
 public final class CommandSampler {
 
     private static final long PERIOD_NANOS_MIN = 1_500_000_000L;
-    /// The time after the last call of [#readActivity] at which sampling stops.
+    /// The time after the last read at which sampling stops.
     private static final long IDLE_TIMEOUT_NANOS = 10_000_000_000L;
 
     /// The target number of samples per period. Whenever a period has collected twice this number of further samples,
@@ -127,6 +128,14 @@ public final class CommandSampler {
                         .map(CommandSampler::toSlowCommand)
                         .toList(),
                 medians(nowNanos));
+    }
+
+    /// Returns the loads of the last complete period as histograms. Also starts sampling, or keeps it running.
+    public Samples readSamples(long nowNanos) {
+        FinishedPeriod lastPeriod = advance(nowNanos);
+        return new Samples(
+                (int) Math.round(lastPeriod.seconds() * 1e3),
+                lastPeriod.period().tallies(namespaces.current()));
     }
 
     private synchronized List<Activity.Median> medians(long nowNanos) {

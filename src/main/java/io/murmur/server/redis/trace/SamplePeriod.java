@@ -1,5 +1,8 @@
 package io.murmur.server.redis.trace;
 
+import io.murmur.cluster.load.DelayScale;
+import io.murmur.cluster.load.Samples;
+import io.murmur.cluster.load.Tally;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.machine.Key;
 import io.murmur.machine.trace.Activity;
@@ -8,6 +11,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -53,15 +57,47 @@ final class SamplePeriod {
 
     /// Returns the rate and latency of the reads and of the writes in each namespace.
     List<Activity.Load> loads(Namespaces namespaces, double seconds) {
+        return byNamespace(namespaces).entrySet().stream()
+                .map(row -> loadOf(row.getKey(), row.getValue(), seconds))
+                .toList();
+    }
+
+    /// Returns the same as [#loads] in the form of histograms, which can be added to those of other nodes.
+    List<Samples.Row> tallies(Namespaces namespaces) {
+        return byNamespace(namespaces).entrySet().stream()
+                .map(row ->
+                        new Samples.Row(row.getKey().namespace(), row.getKey().isWrite(), tallyOf(row.getValue())))
+                .toList();
+    }
+
+    private static Tally tallyOf(List<Sample> group) {
+        TreeMap<Integer, Long> buckets = new TreeMap<>();
+        Activity.Delay spent = Activity.Delay.ZERO;
+        for (Sample sample : group) {
+            int bucket = DelayScale.FINE.bucketOf(Math.round(sample.delay().total() * 1e9));
+            buckets.merge(bucket, (long) sample.weight(), Long::sum);
+            spent = spent.plus(sample.delay(), sample.weight());
+        }
+        Tally.Parts parts = new Tally.Parts(
+                totalWeight(group, _ -> true),
+                microsOf(spent.networkSeconds()),
+                microsOf(spent.processingSeconds()),
+                microsOf(spent.waitingSeconds()));
+        return new Tally(buckets, totalWeight(group, Sample::hasFailed), parts);
+    }
+
+    private static long microsOf(double seconds) {
+        return Math.max(0, Math.round(seconds * 1e6));
+    }
+
+    private Map<LoadKey, List<Sample>> byNamespace(Namespaces namespaces) {
         Map<LoadKey, List<Sample>> rows = new LinkedHashMap<>();
         for (Sample sample : samples) {
             Key key = sample.key();
             LoadKey row = new LoadKey(key == null ? null : namespaces.of(key).name(), sample.isWrite());
             rows.computeIfAbsent(row, _ -> new ArrayList<>()).add(sample);
         }
-        return rows.entrySet().stream()
-                .map(row -> loadOf(row.getKey(), row.getValue(), seconds))
-                .toList();
+        return rows;
     }
 
     private static Activity.Load loadOf(LoadKey row, List<Sample> group, double seconds) {

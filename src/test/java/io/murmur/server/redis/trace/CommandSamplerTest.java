@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.access.Users;
+import io.murmur.cluster.load.DelayScale;
+import io.murmur.cluster.load.Samples;
+import io.murmur.cluster.load.Tally;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.Partitions;
@@ -22,7 +25,9 @@ import io.murmur.server.redis.fixture.MutableView;
 import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 final class CommandSamplerTest {
@@ -112,6 +117,15 @@ final class CommandSamplerTest {
                         new Activity.HotKey(Key.of("other"), "default", 0.5, 0)),
                 activity.hotKeys());
         assertEquals(activity, sampler.readActivity(3 * SECOND), "a second viewer does not shorten the period");
+
+        Samples samples = sampler.readSamples(3 * SECOND);
+        var buckets = new TreeMap<>(
+                Map.of(DelayScale.FINE.bucketOf(2 * SECOND), 1L, DelayScale.FINE.bucketOf(4 * SECOND), 1L));
+        assertEquals(2_000, samples.millis());
+        assertEquals(
+                new Samples.Row("carts", true, new Tally(buckets, 0, new Tally.Parts(2, 4_000_000, 0, 2_000_000))),
+                samples.rows().getFirst());
+        assertEquals(1, samples.rows().getLast().tally().errors());
     }
 
     @Test

@@ -1,0 +1,79 @@
+package io.murmur.cluster.load;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Message;
+import java.util.ArrayList;
+import java.util.List;
+
+/// The messages of the [LoadExchange]. They are optional, so older releases skip them.
+public sealed interface LoadMessage extends Message {
+
+    /// Asks a node for its load.
+    ///
+    /// @param sentMillis the time on the sender's monotonic clock
+    /// @param periodMillis the sender wants the intervals that ended within this time
+    /// @param wantsSamples whether the receiver should sample its commands, and send the result
+    record Request(long sentMillis, int periodMillis, boolean wantsSamples) implements LoadMessage {
+
+        public void writeTo(BytesWriter out) {
+            out.i64(sentMillis).varint(periodMillis).u8(wantsSamples ? 1 : 0);
+        }
+
+        public static Request readFrom(BytesReader in) {
+            return new Request(in.i64(), in.count(Integer.MAX_VALUE), in.count(1) == 1);
+        }
+    }
+
+    /// The reply to a [Request].
+    ///
+    /// @param requestMillis the `sentMillis` of the request
+    record Reply(long requestMillis, NodeSummary summary, Samples samples, List<Series> history)
+            implements LoadMessage {
+
+        public Reply {
+            history = List.copyOf(history);
+        }
+
+        public void writeTo(BytesWriter out) {
+            summary.writeTo(out.i64(requestMillis));
+            samples.writeTo(out);
+            out.varint(history.size());
+            history.forEach(series -> series.writeTo(out));
+        }
+
+        public static Reply readFrom(BytesReader in) {
+            long requestMillis = in.i64();
+            NodeSummary summary = NodeSummary.readFrom(in);
+            Samples samples = Samples.readFrom(in);
+            List<Series> history = new ArrayList<>();
+            for (int left = in.count(in.remaining()); left > 0; left--) {
+                history.add(Series.readFrom(in));
+            }
+            return new Reply(requestMillis, summary, samples, history);
+        }
+    }
+
+    /// The intervals of one node, oldest first.
+    record Series(String node, List<Interval> intervals) {
+
+        public Series {
+            intervals = List.copyOf(intervals);
+        }
+
+        private void writeTo(BytesWriter out) {
+            Names.write(node, out);
+            out.varint(intervals.size());
+            intervals.forEach(interval -> interval.writeTo(out));
+        }
+
+        private static Series readFrom(BytesReader in) {
+            String node = Names.read(in);
+            List<Interval> intervals = new ArrayList<>();
+            for (int left = in.count(in.remaining()); left > 0; left--) {
+                intervals.add(Interval.readFrom(in));
+            }
+            return new Series(node, intervals);
+        }
+    }
+}

@@ -1,0 +1,17 @@
+/// The load of the whole cluster, for the dashboard: the requests of each node in the last hour, and samples of its
+/// current commands by namespace.
+///
+/// Every node keeps the history of all nodes. Start with [LoadExchange], which records this node's intervals and
+/// fetches those of the others. [Timeline] puts them on one time axis, and [Rates] adds them up.
+///
+/// Invariants:
+///
+/// - An interval exists only if its node has measured it. Missing data is never replaced with zeros.
+/// - Intervals are placed by their age on monotonic clocks, so a wrong wall clock does not move them.
+/// - Nodes exchange histograms, and percentiles are computed only from their sum.
+///
+/// No guarantee of Murmur depends on these figures.
+@NullMarked
+package io.murmur.cluster.load;
+
+import org.jspecify.annotations.NullMarked;
