@@ -1,5 +1,6 @@
 package io.murmur.cli.status;
 
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
@@ -62,9 +63,13 @@ final class StatusText {
         return "";
     }
 
-    /// Returns a line with the state of self-repair and one with its last repair, or nothing if it is off.
+    /// Returns a line with the state of self-repair and one with its last repair, or nothing if it is switched
+    /// off. It is also off during an upgrade, which is shown.
     private static String selfRepair(@Nullable SelfRepair selfRepair) {
-        if (selfRepair == null || selfRepair.isIn(SelfRepairStatus.State.OFF)) {
+        if (selfRepair == null
+                || selfRepair
+                        .message()
+                        .equals(SelfRepairStatus.off(RepairRecord.NONE).message())) {
             return "";
         }
         SelfRepair.Last last = selfRepair.last();

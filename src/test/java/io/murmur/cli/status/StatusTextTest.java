@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.namespace.FakeCapacities;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
@@ -49,7 +51,7 @@ final class StatusTextTest {
 
     @Test
     void showsSelfRepairUnlessItIsOff() {
-        a.selfRepair(new SelfRepair("off", null, "it is off", null));
+        a.selfRepair(SelfRepair.of(SelfRepairStatus.off(RepairRecord.NONE), 0));
         assertFalse(StatusText.text(picture(told(a), told(b), told(c))).contains("Self-repair"));
         b.selfRepair(new SelfRepair("idle", null, "all is well", new SelfRepair.Last("replace", "c", "replaced c", 7)));
         ClusterOverview picture = picture(told(a), told(b), told(c));

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.ClusterId;
@@ -43,17 +44,21 @@ final class AddressBookTest {
 
     /// Returns the address book of n1, which is the first of `nodes`.
     private static AddressBook started(FormedCluster formed, String... nodes) {
+        AddressBook book = configured(nodes);
+        book.applyEpoch(formed);
+        return book;
+    }
+
+    private static AddressBook configured(String... nodes) {
         List<NodeAddress> addresses = Stream.of(nodes)
                 .map(text -> Objects.requireNonNull(NodeAddress.parse(text)))
                 .toList();
         var terms = new ClusterTerms(addresses.stream().map(NodeAddress::name).toList(), List.of(), 1, 4, "w=1");
-        AddressBook book = new AddressBook(
+        return new AddressBook(
                 new ClusterSettings(terms, addresses),
                 addresses.getFirst(),
                 new PeerAddresses(addresses, Network.SYSTEM, _ -> {}),
                 null);
-        book.applyEpoch(formed);
-        return book;
     }
 
     @Test
@@ -102,5 +107,18 @@ final class AddressBookTest {
         AddressBook book = started(GROWN, "n1=prod1:1");
         book.recordReportedAddress(N2, "trial2:1", 0);
         assertEquals(PRODUCTION, book.current().targets());
+    }
+
+    @Test
+    void lostNodeAsksItsFormerMembersUnlessItIsACopy() {
+        var view = new Viewpoint(node -> !node.equals(N2), _ -> false, Map.of(), 0);
+        FormedCluster withoutN2 = Orders.commit(
+                Orders.draft(GROWN, view, List.of(new Planning.Change(Planning.Kind.LOSE, "n2", ""))), view);
+        assertEquals(
+                List.of("prod1:1", "prod2:1", "prod3:1"),
+                configured("n2=prod2:1").trustFormerMembers(withoutN2).stream()
+                        .map(NodeAddress::target)
+                        .toList());
+        assertEquals(List.of(), configured("n2=trial2:1").trustFormerMembers(withoutN2));
     }
 }
