@@ -78,9 +78,8 @@ function stateOf(member, node) {
 }
 
 function releaseOf({ version, commit, featureLevel, reachable }) {
-  const name = version ? [version, commit && ` (${commit})`] : muted("unknown");
-  const level = featureLevel && html("small", {}, `feature level ${featureLevel}`);
-  return html("span", { class: reachable ? null : "old" }, name, level);
+  const build = [commit, featureLevel && `level ${featureLevel}`].filter(Boolean).join(", ");
+  return html("span", { class: reachable ? null : "old" }, version ?? muted("unknown"), html("small", {}, build));
 }
 
 function nodeRow(member, node) {

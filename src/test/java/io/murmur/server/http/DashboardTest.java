@@ -107,9 +107,9 @@ final class DashboardTest {
     }
 
     /// Returns the figures of a cluster in which `c` has been down for a minute, and `b` runs another build.
-    private static NodeView.ClusterFigures figuresWithoutC() {
+    private static NodeView.ClusterFigures figuresWithoutC(String commitOfB) {
         LoadCluster cluster = new LoadCluster(1);
-        cluster.node("b").commit = MARKUP;
+        cluster.node("b").commit = commitOfB;
         cluster.run(600);
         cluster.node("c").stop();
         cluster.run(55);
@@ -120,7 +120,7 @@ final class DashboardTest {
 
     @Test
     void showsTheLoadOfAllNodesAndANodeThatIsDownAsUnknown() throws Exception {
-        view.have(figuresWithoutC());
+        view.have(figuresWithoutC(MARKUP));
         view.see(2, false, 60_000, "up", "");
         view.selfRepair(
                 new SelfRepair("needs-operator", "c", MARKUP, new SelfRepair.Last("replace", "b", "replaced b", 90)));
@@ -130,8 +130,8 @@ final class DashboardTest {
                 .awaitText(
                         "300\nat only 2 of 3 nodes",
                         "2 h 5 min\nago",
-                        "0.1.0 (" + MARKUP + ")\nfeature level 15\n\t200\t",
-                        "feature level 15\n\t?\t?\t?",
+                        "0.1.0\n" + MARKUP + ", level 15\n\t200\t",
+                        "1234567, level 15\n\t?\t?\t?",
                         "reads 300\nwrites 0\nerrors 0\nonly 2 of 3 nodes",
                         "a 100\nb 200\nc ?",
                         "Self-repair needs operator " + MARKUP + "\n1 min 30 s ago, it replaced b.",
@@ -146,7 +146,7 @@ final class DashboardTest {
 
     @Test
     void showsAllColumnsOfTheNodesWhenANodeIsDown() throws Exception {
-        view.have(figuresWithoutC());
+        view.have(figuresWithoutC("520e539+"));
         view.serveAt("murmur-production-0.murmur-production-headless.payments-europe.svc.cluster.local");
         for (int node = 0; node < FakeNodeView.NAMES.size(); node++) {
             view.see(node, node != 2, 3_599_000, "up", "127.0.0.1:1");
