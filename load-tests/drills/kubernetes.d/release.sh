@@ -1,0 +1,39 @@
+# shellcheck shell=bash
+# The steps that several parts run on a release of the chart.
+
+# Logs in with the secrets that the chart has generated.
+log_in_to_release() {
+  secret murmur-tls ca.crt >authority.pem
+  log_in "$(secret murmur-users password)" authority.pem
+}
+
+# Upgrades the release with the page's command for adding nodes, but with other values: upgrade_with VALUES
+upgrade_with() {
+  follow 'Add nodes' 1 nodes=4 "$1"
+}
+
+# Deletes murmur-1 with its volume, and then only watches: lose_volume_and_wait COUNT
+lose_volume_and_wait() {
+  local lost started=$SECONDS
+  lost=$(volume_of murmur-1)
+  follow Self-repair 1
+  await ready murmur-1
+  echo "murmur-1 was ready after $((SECONDS - started)) s."
+  [ "$(volume_of murmur-1)" != "$lost" ] || fail 'murmur-1 still has its old volume'
+  check "$1"
+  await reports_repair_of murmur-1
+  cat awaited
+}
+
+reports_repair_of() {
+  murmur status --json | python3 -c '
+import json, sys
+repair = json.load(sys.stdin)["selfRepair"]
+print("Self-repair:", repair)
+sys.exit(repair["state"] != "idle" or sys.argv[1] not in str(repair["last"]))' "$1"
+}
+
+# Fails unless the running cluster has a namespace with a protocol: expect_protocol NAMESPACE PROTOCOL
+expect_protocol() {
+  [[ $(redis kv.topology | xargs) = *"name $1 protocol $2 "* ]] || fail "the namespace $1 does not use $2"
+}
