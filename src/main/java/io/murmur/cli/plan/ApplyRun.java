@@ -6,8 +6,10 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
 import java.io.PrintWriter;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +23,7 @@ final class ApplyRun {
 
     private static final long ROUND_MILLIS = 250;
     private static final long RETRY_MILLIS = 1_000;
-    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(5);
+    private static final Duration PROGRESS_INTERVAL = Duration.ofSeconds(15);
 
     /// How long errors are retried before a rollout, when nothing is expected to restart.
     private static final Duration RETRY_BEFORE_ROLLOUT = Duration.ofSeconds(10);
@@ -34,7 +36,7 @@ final class ApplyRun {
     private final long startNanos = System.nanoTime();
     private long lastSuccessNanos = startNanos;
     private long nextProgressNanos = startNanos;
-    private String lastLine = "";
+    private final Set<String> printedLines = new HashSet<>();
 
     /// The namespaces in which the last search found no keys.
     private List<String> emptyNamespaces = List.of();
@@ -80,7 +82,7 @@ final class ApplyRun {
             if (!isAllowedOutage()) {
                 throw failed;
             }
-            print("No node is ready, so nothing was checked: " + failed.getMessage());
+            print("No node is ready, so nothing was checked.");
         } finally {
             connection.disconnect();
         }
@@ -103,7 +105,8 @@ final class ApplyRun {
                 if (!shouldRetry()) {
                     throw new CommandFailed(failed.exitCode(), failed.getMessage() + adviceAfterError());
                 }
-                print("Retrying: " + failed.getMessage());
+                // The details of an outage change with each node that starts. They are shown if it lasts.
+                print(connection.isDown() ? "Waiting for a node to become ready." : "Retrying: " + failed.getMessage());
                 Pause.millis(RETRY_MILLIS);
             }
         }
@@ -206,10 +209,9 @@ final class ApplyRun {
         return steps.stream().map(Step::commands).collect(Collectors.joining());
     }
 
-    /// Prints a line, unless it repeats the previous one.
+    /// Prints a line, unless this run has printed it before.
     private void print(String line) {
-        if (!line.equals(lastLine)) {
-            lastLine = line;
+        if (printedLines.add(line)) {
             out.println(line);
             out.flush();
         }

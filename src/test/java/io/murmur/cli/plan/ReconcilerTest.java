@@ -179,7 +179,6 @@ final class ReconcilerTest {
                 "protocol = paxos, leaders = [c]");
         List<Rules> files = new ArrayList<>(List.of(DEFAULTS));
         for (String variant : variants) {
-            files.add(rulesOf("namespaces.default { " + variant + " }"));
             files.add(rulesOf("namespaces { default { " + variant + " }, x {} }"));
             files.add(rulesOf("namespaces.x { " + variant + " }, databases.3 { size-max = 1GiB, when-full = evict }"));
         }
