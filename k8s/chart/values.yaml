@@ -150,6 +150,9 @@ backup:
   extraVolumes: []
   extraVolumeMounts: []
 
+# Allows an upgrade that stops a pod while another one is not ready. Keys with replicas on both are then unavailable.
+restartWhileUnready: false
+
 # The jobs that check the new values, let nodes leave, and apply namespaces.
 hooks:
   # Without the jobs, the chart refuses fewer nodes and changes to copies, namespaces and extraConfig.

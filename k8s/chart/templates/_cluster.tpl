@@ -1,18 +1,21 @@
 {{/*
 Describes what exists in Kubernetes, as JSON. Without a connection, as in "helm template", nothing exists.
 - pods, volumes: the highest number of a node's pod or volume, plus one
-- isReady: whether the pod of any node is ready
+- ready: the names of the pods that are ready
 - replicas: the count of the StatefulSet
 - installed: the value "nodes" of the last install, upgrade or rollback
 */}}
 {{- define "murmur.existing" -}}
 {{- $name := include "murmur.name" . -}}
-{{- $found := dict "pods" 0 "volumes" 0 "isReady" false -}}
+{{- $found := dict "pods" 0 "volumes" 0 "ready" list -}}
 {{- range (lookup "v1" "Pod" .Release.Namespace "").items -}}
   {{- if and (regexMatch (printf "^%s-[0-9]+$" $name) .metadata.name) (not .metadata.deletionTimestamp) -}}
     {{- $_ := set $found "pods" (regexFind "[0-9]+$" .metadata.name | atoi | add1 | max $found.pods) -}}
+    {{- $pod := .metadata.name -}}
     {{- range dig "status" "conditions" list . -}}
-      {{- if and (eq .type "Ready") (eq .status "True") }}{{ $_ := set $found "isReady" true }}{{ end -}}
+      {{- if and (eq .type "Ready") (eq .status "True") -}}
+        {{- $_ := set $found "ready" (append $found.ready $pod) -}}
+      {{- end -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}

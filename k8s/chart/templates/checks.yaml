@@ -110,6 +110,22 @@
     "If that node has left the cluster, you can delete its volume instead.") -}}
 {{- end -}}
 
+{{- /* Kubernetes restarts pods from the highest number down, and waits only for those that it has restarted. */ -}}
+{{- $checksum := dig "metadata" "annotations" "murmur/pod-checksum" "" $set -}}
+{{- if and (ne $checksum (include "murmur.nodePod" . | sha256sum)) (not .Values.restartWhileUnready) -}}
+  {{- $unready := "" -}}
+  {{- range until $nodes -}}
+    {{- $pod := printf "%s-%d" $name . -}}
+    {{- if not (has $pod $existing.ready) -}}
+      {{- $unready = $pod -}}
+    {{- else if $unready -}}
+      {{- include "murmur.refuse" (list
+        (printf "This upgrade would restart %s while %s is not ready, so some keys would be unavailable." $pod $unready)
+        "Wait until all pods are ready. If the upgrade is meant to fix that pod, set restartWhileUnready=true.") -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+
 {{- if not .Values.hooks.enabled -}}
   {{- if gt $replicas $nodes -}}
     {{- $lines := list "With hooks.enabled=false, the nodes cannot leave by themselves. Run these commands first:" -}}

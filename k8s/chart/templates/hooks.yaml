@@ -13,7 +13,7 @@ depend on what exists now.
 
 {{- /* An upgrade may be the cure for a cluster that is down. But nodes can only leave a cluster that runs. */ -}}
 {{- $shrinks := lt (len $nodes) (max $existing.replicas $existing.installed) -}}
-{{- $mayBeDown := not (or $existing.isReady $shrinks) -}}
+{{- $mayBeDown := not (or $existing.ready $shrinks) -}}
 {{- /* cert-manager creates its secret only after the release is installed. */ -}}
 {{- $secret := lookup "v1" "Secret" .Release.Namespace (include "murmur.tlsSecret" .) -}}
 {{- $before := ternary "pre-upgrade" "pre-install,pre-upgrade" (and .Values.tls.certManager.enabled (not $secret)) -}}
@@ -43,7 +43,7 @@ metadata:
   annotations:
     helm.sh/hook: {{ .events }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    helm.sh/hook-output-log-policy: hook-failed,hook-succeeded
+    helm.sh/hook-output-log-policy: hook-failed
 spec:
   backoffLimit: 0
   # A pod that stays pending must not start its work long after Helm has given up.

@@ -5,7 +5,6 @@ the chart's own certificate, which the same authority issues again if its names 
 */ -}}
 {{- $name := include "murmur.name" . -}}
 {{- $namespace := .Release.Namespace -}}
-{{- $hasPods := gt (int (include "murmur.existing" . | fromJson).pods) 0 -}}
 {{- $secrets := list -}}
 
 {{- if and .Values.auth.enabled (not .Values.auth.existingSecret) -}}
@@ -40,7 +39,7 @@ the chart's own certificate, which the same authority issues again if its names 
     {{- with (lookup "v1" "Secret" $namespace (printf "%s-ca" $name)).data -}}
       {{- $authority = buildCustomCert (get . "tls.crt") (get . "tls.key") -}}
     {{- else -}}
-      {{- if or $old (and $hasPods .Values.tls.required) -}}
+      {{- if or $old (and .Values.tls.required (include "murmur.existing" . | fromJson).ready) -}}
         {{- include "murmur.refuse" (list
           (printf "The nodes need a new certificate, but its authority, the secret %s-ca, does not exist." $name)
           "Running nodes would not trust a new authority. Restore the secrets, or set tls.existingSecret."
