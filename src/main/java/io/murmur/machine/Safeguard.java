@@ -527,6 +527,32 @@ public enum Safeguard {
     /// A Paxos proposer reads the group's version of the functions from a majority before each call. Protects: a call
     /// sees every acknowledged change of the functions.
     PROPOSER_READS_FUNCTIONS_VERSION,
+    /// Self-repair needs a report from every other member that holds data. Protects: durability.
+    REPAIR_NEEDS_ALL_REPORTS,
+    /// A report counts for self-repair only in its epoch, and only for seconds. Protects: durability.
+    REPAIR_NEEDS_FRESH_REPORTS,
+    /// Self-repair waits while another member lacks data or has corrupt rows. Protects: durability.
+    REPAIR_NEEDS_INTACT_MEMBERS,
+    /// Self-repair waits if a namespace that is not expendable has writes with W = 1. Protects: durability.
+    REPAIR_SPARES_SOLE_COPIES,
+    /// No member may have heard the missing member during the whole wait. Protects: a running node keeps its data.
+    REPAIR_NEEDS_SILENCE,
+    /// Silence does not count while a node is stalled, reaches no majority, or self-repair is paused. Protects: a
+    /// running node keeps its data.
+    REPAIR_RESTARTS_TIMERS,
+    /// An empty node that ran beside the member of its name never replaces it. Protects: identity.
+    REPAIR_IGNORES_SECOND_PROCESS,
+    /// Self-repair waits for a draft, for an operator's plan, and for the repair of another node. Protects: durability.
+    REPAIR_YIELDS_TO_PLANS,
+    /// Self-repair does not spread replicas over fewer zones. Protects: availability.
+    REPAIR_KEEPS_ZONES_APART,
+    /// Self-repair gives no replicas to a node whose disk may be too small. Protects: availability.
+    REPAIR_NEEDS_DISK_SPACE,
+    /// A proposer withdraws a repair whose reports no longer hold. Protects: durability.
+    WITHDRAW_OUTDATED_REPAIR,
+    /// A steward whose promise stays undecided proposes an empty epoch, so that no old repair is chosen later.
+    /// Protects: durability.
+    SETTLE_ABANDONED_REPAIR,
     /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
     WRITE_FOLLOWS_LOCAL_READS,
     /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.

@@ -108,6 +108,13 @@ final class ConsensusModel implements ReplicationModel {
     }
 
     @Override
+    public boolean isIntact() {
+        return isRebuilt()
+                && groups.queryShard(
+                        shard -> !shard.isDamaged() && shard.statistics().fetching() == 0, true);
+    }
+
+    @Override
     public @Nullable String describeCatchUp() {
         String obstacle = groups.startObstacle();
         if (obstacle != null) {

@@ -142,6 +142,11 @@ final class LeaderlessModel implements ReplicationModel {
         return !data.isRebuilding() || rebuild.isDone(cluster.get());
     }
 
+    @Override
+    public boolean isIntact() {
+        return isRebuilt() && background().scrub().restoringCount() == 0;
+    }
+
     /// Reports only a rebuild after data loss. A replica that has merely missed writes counts towards quorums
     /// immediately.
     @Override

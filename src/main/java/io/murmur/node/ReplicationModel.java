@@ -45,6 +45,10 @@ interface ReplicationModel extends AutoCloseable {
     /// return true.
     boolean isRebuilt();
 
+    /// Returns whether the local replicas still have every write that they have acknowledged, as far as is known.
+    /// Self-repair gives up no other node while this is false.
+    boolean isIntact();
+
     /// Describes what the local replicas must still fetch before they count towards a quorum. The text is a verb
     /// phrase whose subject is the node. Returns null if the replicas are up to date, or if too few other replicas
     /// are available to fetch from. A starting node is not ready until all models return null.

@@ -54,6 +54,10 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
         return models.stream().allMatch(ReplicationModel::isRebuilt);
     }
 
+    boolean isIntact() {
+        return models.stream().allMatch(ReplicationModel::isIntact);
+    }
+
     @Nullable
     String describeCatchUp() {
         return joinDescriptions(ReplicationModel::describeCatchUp);

@@ -23,6 +23,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.selfrepair.NodeHealth;
 import io.murmur.consensus.steward.Promise;
 import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.leaderless.outage.OutageLog;
@@ -44,6 +45,7 @@ import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.epochs.KnownFunctions;
 import io.murmur.node.epochs.Plans;
 import io.murmur.node.epochs.PrefixSearch;
+import io.murmur.node.epochs.WeakWrites;
 import io.murmur.node.recovery.RecoveryHandler;
 import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.rejoin.Refill;
@@ -117,6 +119,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final RebuildWatch rebuildWatch;
     private final DataPath dataPath;
     private final ClientOperations unmeasuredOperations;
+    private final WeakWrites weakWrites;
     private final MeasuredOperations operations;
     private final ClusterClock clock = new ClusterClock();
     private final ClusterTracker tracker;
@@ -252,8 +255,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
         this.rebuildWatch = new RebuildWatch(data, models, this::knowsLatestEpoch, this::hasWaitedForMembers);
         this.unmeasuredOperations = models.operations();
-        this.operations = new MeasuredOperations(
-                unmeasuredOperations, metrics.operations(), metrics.latencies(), System::nanoTime);
+        this.weakWrites = new WeakWrites(unmeasuredOperations, cluster);
+        this.operations =
+                new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);
         this.prefixSearch = new PrefixSearch(
                 unmeasuredOperations,
                 cluster,
@@ -703,6 +707,20 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     @Override
     public long storedBytes() {
         return models.status().storedBytes();
+    }
+
+    @Override
+    public NodeHealth health() {
+        return new NodeHealth(
+                mayServe() && !opened.dataDirectory().isRebuilding() && models.isIntact(),
+                storedBytes(),
+                Math.max(0, spareDiskBytesOf(actors.self().node()).orElse(0)),
+                weakWrites.namespaces());
+    }
+
+    @Override
+    public Set<Integer> largePartitions() {
+        return consensus.plan().homesOfTogether();
     }
 
     /// Returns the service for `murmur plan`, or null until [#open] has started the heartbeats.

@@ -374,6 +374,11 @@ public final class Shard implements AutoCloseable {
         return disk.startObstacle();
     }
 
+    /// Returns whether rows are known to be corrupt. May be called from any thread.
+    public boolean isDamaged() {
+        return disk.isDamaged();
+    }
+
     /// Returns whether message handling is paused until the disk has caught up.
     public boolean isWaitingForDisk() {
         return batches.isWaitingForDisk();

@@ -11,6 +11,7 @@ import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.EpochStep;
 import io.murmur.consensus.steward.Promise;
+import io.murmur.consensus.steward.RepairProposer;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.time.Duration;
@@ -27,8 +28,9 @@ import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
 import org.jspecify.annotations.Nullable;
 
 /// The actor that takes part in deciding epochs, which are the versions of the cluster's configuration. It also
-/// proposes epochs: for an operator's change, for a node that wants to join, for the next step of a plan, and to place
-/// leaders. A requested change is called an *order*. Orders are queued, and proposed one at a time.
+/// proposes epochs: for an operator's change, for a node that wants to join, for the next step of a plan, for
+/// self-repair, and to place leaders. A requested change is called an *order*. Orders are queued, and proposed one at a
+/// time.
 ///
 /// The actor writes to disk, so its dispatcher must allow blocking. If a write fails, the node must stop.
 public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Command> {
@@ -115,6 +117,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private final TimerScheduler<Command> timers;
     private final NodeId self;
     private final EpochAgreement agreement;
+    private final RepairProposer repairs;
     private final Host host;
     private final EpochStep effects = new Effects();
     private final ArrayDeque<PendingOrder> orders = new ArrayDeque<>();
@@ -127,10 +130,10 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private long batchingEndNanos = nextStepCheckNanos;
     private boolean ticksSlowly;
 
-    public static Behavior<Command> create(NodeId self, EpochAgreement agreement, Host host) {
+    public static Behavior<Command> create(NodeId self, EpochAgreement agreement, RepairProposer repairs, Host host) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startSingleTimer(new TickDue(), TICK);
-            return new EpochActor(context, timers, self, agreement, host);
+            return new EpochActor(context, timers, self, agreement, repairs, host);
         }));
     }
 
@@ -139,12 +142,14 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             TimerScheduler<Command> timers,
             NodeId self,
             EpochAgreement agreement,
+            RepairProposer repairs,
             Host host) {
         super(context);
         this.context = context;
         this.timers = timers;
         this.self = self;
         this.agreement = agreement;
+        this.repairs = repairs;
         this.host = host;
     }
 
@@ -197,6 +202,8 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                 }
             }
             case EpochMessage.Join join -> admit(from, join);
+            case EpochMessage.Inquire(var inquiry) -> repairs.onInquiry(from, inquiry, effects);
+            case EpochMessage.Report(var report) -> repairs.policy().onReport(from, report);
             case EpochMessage.Rejected _, EpochMessage.NamesOnlyItself _ -> {}
         }
     }
@@ -210,7 +217,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
                     join.address(),
                     new EpochMessage.Rejected(
                             join.name() + " runs a version that lacks features which the cluster uses; upgrade it"));
-        } else if (orders.isEmpty() && isMember()) {
+        } else if (!isLeftToSelfRepair(node, join) && orders.isEmpty() && isMember()) {
             // The applicant keeps retrying, so its request does not have to be queued while another order is pending.
             var applicant = new Orders.Applicant(
                     join.name(), node, join.address(), host.isJoinToken(join.token()), join.atOnce());
@@ -223,6 +230,18 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             enqueue(new Command.Order(
                     (lastEpoch, viewpoint) -> Orders.admit(lastEpoch, viewpoint, applicant), decided));
         }
+    }
+
+    /// Tells self-repair of a node that has the name and the address of a member. Returns whether self-repair deals
+    /// with the node, which is then told why it waits.
+    private boolean isLeftToSelfRepair(NodeId node, EpochMessage.Join join) {
+        String reason = join.address().equalsIgnoreCase(host.addressOf(join.name()))
+                ? repairs.policy().onJoinRequest(join.name(), node, agreement.formed(), effects.now())
+                : null;
+        if (reason != null) {
+            host.send(join.address(), new EpochMessage.Rejected(reason));
+        }
+        return reason != null;
     }
 
     private void enqueue(Command.Order order) {
@@ -263,6 +282,9 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
     private void tick() {
         while (!orders.isEmpty() && effects.now().hasReached(orders.getFirst().deadlineNanos())) {
             failAfterTimeout(orders.removeFirst().order());
+        }
+        if (isMember()) {
+            repairs.tick(orders.isEmpty() && host.obstacle() == null, effects);
         }
         agreement.tick(effects);
         host.guardFounder();

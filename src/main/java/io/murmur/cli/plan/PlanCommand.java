@@ -57,6 +57,7 @@ import picocli.CommandLine.Spec;
             "  namespace NAME leaders=A,B   prefer zones or nodes as leaders; [] resets",
             "  namespace NAME size-max=2GiB limit its size; unlimited removes the limit",
             "    when-full=POLICY           refuse (default), evict or evict-expiring",
+            "  namespace NAME expendable=on let self-repair give up writes with one copy",
             "  database NUMBER KEY=VALUE... set size-max and when-full of a database",
             "  balance                      give each node its share again",
             "",
@@ -65,6 +66,7 @@ import picocli.CommandLine.Spec;
             "  watch                        show the progress until the plan has ended",
             "  pause, resume                stop starting new moves, or continue",
             "  abort                        discard the draft; if none, end the running plan",
+            "  self-repair pause|resume     keep self-repair from starting, or allow it",
             "  token                        print murmur.cluster.join-token for a new node",
             "  apply FILE                   make the cluster match a configuration file"
         })
@@ -162,7 +164,7 @@ public final class PlanCommand implements Callable<Integer> {
             case "database" -> arguments.size() >= 2;
             case "replace" -> arguments.size() == 1 || arguments.size() == 2;
             case "weight", "zone", "address" -> arguments.size() == 2;
-            case "replicas", APPLY -> arguments.size() == 1;
+            case "replicas", "self-repair", APPLY -> arguments.size() == 1;
             default -> throw usageError("There is no action " + action + ".");
         };
         if (!isCountValid) {

@@ -109,6 +109,7 @@ final class NextEpoch {
                                 new PartitionMap.ReplicaSet(1, withReplacements(replicaSet.nodesAfterMove())))
                         .toList());
         PartitionMap target = Placement.nextMap(base, dataNodes, targetRules.replicas());
+        repairs = repairs.notRunning();
         Planning.Plan previous = plan;
         List<Planning.Change> allChanges = new ArrayList<>(previous == null ? List.of() : previous.changes());
         allChanges.addAll(changes);
@@ -145,6 +146,7 @@ final class NextEpoch {
                 lostNode -> map.involves(lostNode.member().node()) ? lostNode : new Lost(lostNode.member(), ""));
         plan = null;
         outcome = outcomeMessage;
+        repairs = repairs.notRunning();
     }
 
     FormedCluster build() {
@@ -158,9 +160,18 @@ final class NextEpoch {
                 new FormedCluster.Stewards(
                         chooseStewards(map.nodes()), 0, lastEpoch.stewards().recovery()),
                 lost,
-                new Planning(draft, plan, outcome, repairs),
+                new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved())),
                 lastEpoch.placement(),
                 lastEpoch.functions());
+    }
+
+    /// Returns the nodes that self-repair has removed, without those whose name a member has again.
+    private List<NodeId> stillRemoved() {
+        return lost.stream()
+                .map(Lost::member)
+                .filter(member -> repairs.removed().contains(member.node()) && !members.containsKey(member.name()))
+                .map(Member::node)
+                .toList();
     }
 
     /// Chooses the stewards of the next epoch. The current stewards stay if they can. New stewards are reachable

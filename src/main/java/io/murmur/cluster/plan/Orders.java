@@ -57,8 +57,9 @@ public final class Orders {
         }
     }
 
-    /// Returns whether the rules may change although a plan runs. Size limits may, unless that plan changes the rules
-    /// too. Otherwise a namespace that refuses writes would have to wait for all moves before its limit can rise.
+    /// Returns whether the rules may change although a plan runs. Size limits and `expendable` may, unless that plan
+    /// changes the rules too. Otherwise a namespace that refuses writes would have to wait for all moves before its
+    /// limit can rise.
     public static boolean mayChangeDuringPlan(FormedCluster lastEpoch, FormedCluster.Rules rules) {
         return lastEpoch.nextRules() == null && lastEpoch.rules().differsOnlyInLimits(rules);
     }
@@ -171,7 +172,8 @@ public final class Orders {
                 .findFirst()
                 .orElse(null);
         requireNewNode(applicant, lastEpoch);
-        if (predecessor == null && !applicant.hasToken()) {
+        Member removed = Repairs.removedMemberFor(applicant, lastEpoch, viewpoint);
+        if (predecessor == null && removed == null && !applicant.hasToken()) {
             throw new PlanRefused("murmur.cluster.join-token of " + name + " is missing, or not that of this cluster;"
                     + " murmur plan token shows it");
         }
@@ -184,6 +186,8 @@ public final class Orders {
             nextEpoch.put(member.withPlacement(
                     predecessor.member().zone(), predecessor.member().weight()));
             nextEpoch.planTowards(List.of(), Objects.requireNonNullElse(lastEpoch.nextRules(), nextEpoch.rules));
+        } else if (removed != null) {
+            Repairs.readmit(nextEpoch, member, removed);
         } else if (applicant.joinsAtOnce() && lastEpoch.nextRules() == null) {
             nextEpoch.put(member);
             nextEpoch.planTowards(List.of(new Planning.Change(Planning.Kind.JOIN, name, "")), nextEpoch.rules);

@@ -91,6 +91,11 @@ public final class EpochAgreement {
         return attempt != null;
     }
 
+    /// Returns whether this node has replied as an acceptor to a proposal whose outcome it does not know.
+    boolean hasOpenPromise() {
+        return promise.epoch() > formed.epoch();
+    }
+
     /// Returns whether this node should propose an epoch even if nothing has changed. There are three reasons:
     ///
     /// - After a recovery, the stewards must be replaced by surviving nodes.

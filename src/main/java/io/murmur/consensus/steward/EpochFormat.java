@@ -5,6 +5,8 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Texts;
+import io.murmur.cluster.selfrepair.AbsenceReport;
+import io.murmur.cluster.selfrepair.Inquiry;
 import io.murmur.consensus.register.Acceptor;
 import io.murmur.consensus.register.Ballot;
 import io.murmur.consensus.register.RegisterMessage;
@@ -24,6 +26,8 @@ public final class EpochFormat {
     private static final int JOIN = 5;
     private static final int REJECTED = 6;
     private static final int NAMES_ONLY_ITSELF = 7;
+    private static final int INQUIRE = 8;
+    private static final int REPORT = 9;
     // The types of the Paxos messages within them.
     private static final int PREPARE = 1;
     private static final int ACCEPT = 2;
@@ -48,6 +52,8 @@ public final class EpochFormat {
                 write(token, write(address, write(name, out.u8(JOIN)))).u8(atOnce ? 1 : 0);
             case EpochMessage.Rejected(var reason) -> write(reason, out.u8(REJECTED));
             case EpochMessage.NamesOnlyItself() -> out.u8(NAMES_ONLY_ITSELF);
+            case EpochMessage.Inquire(var inquiry) -> inquiry.writeTo(out.u8(INQUIRE));
+            case EpochMessage.Report(var report) -> report.writeTo(out.u8(REPORT));
         }
         return out.toByteArray();
     }
@@ -68,6 +74,8 @@ public final class EpochFormat {
                         readSingleLineText(in), readSingleLineText(in), readSingleLineText(in), in.count(1) == 1);
             case REJECTED -> new EpochMessage.Rejected(readSingleLineText(in));
             case NAMES_ONLY_ITSELF -> new EpochMessage.NamesOnlyItself();
+            case INQUIRE -> new EpochMessage.Inquire(Inquiry.readFrom(in));
+            case REPORT -> new EpochMessage.Report(AbsenceReport.readFrom(in));
             default -> throw new MalformedBytes("a message about epochs has the unknown type " + kind);
         };
         in.expectEnd();

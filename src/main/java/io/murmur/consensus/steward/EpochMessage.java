@@ -1,6 +1,8 @@
 package io.murmur.consensus.steward;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.selfrepair.AbsenceReport;
+import io.murmur.cluster.selfrepair.Inquiry;
 import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.machine.Message;
 
@@ -37,4 +39,10 @@ public sealed interface EpochMessage extends Message {
     /// Reports that the sender's configuration names no other member, so that `murmur plan` can warn about it on
     /// every node.
     record NamesOnlyItself() implements EpochMessage {}
+
+    /// Asks a member what it knows about a member that the sender cannot reach. The reply is [Report].
+    record Inquire(Inquiry inquiry) implements EpochMessage {}
+
+    /// The reply to [Inquire], on which self-repair is based.
+    record Report(AbsenceReport report) implements EpochMessage {}
 }

@@ -37,8 +37,13 @@ public final class ConfigurationFile {
             Map.of(NAMESPACES, "default", DATABASES, "0", USERS, "default");
     /// The blocks that earlier releases did not have, each with its settings. Existing files may have variables with
     /// the names of these blocks.
-    private static final Map<String, List<String>> SETTINGS_BY_NEW_BLOCK =
-            Map.of("databases", List.of("size-max", "when-full"), "eviction", List.of("uses-bytes-max"));
+    private static final Map<String, List<String>> SETTINGS_BY_NEW_BLOCK = Map.of(
+            "databases",
+            List.of("size-max", "when-full"),
+            "eviction",
+            List.of("uses-bytes-max"),
+            "self-repair",
+            List.of("enabled", "rebuild-after", "replace-after"));
 
     private ConfigurationFile() {}
 

@@ -18,11 +18,14 @@ import io.murmur.cluster.plan.PreferredLeaders;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.selfrepair.NodeHealth;
+import io.murmur.cluster.selfrepair.SelfRepairPolicy;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.steward.EpochAgreement;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.Promise;
+import io.murmur.consensus.steward.RepairProposer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -43,6 +46,7 @@ import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -85,6 +89,12 @@ public final class EpochHost implements EpochActor.Host {
         /// Returns the approximate number of bytes that this node stores.
         long storedBytes();
 
+        /// Returns the state of this node's data and disk.
+        NodeHealth health();
+
+        /// Returns the partitions that hold all keys of a namespace.
+        Set<Integer> largePartitions();
+
         /// Applies an epoch that has already been stored on disk.
         void applyEpoch(FormedCluster formed) throws IOException, BadSettings;
     }
@@ -100,6 +110,7 @@ public final class EpochHost implements EpochActor.Host {
     private final PlacementPolicy placement;
     private volatile FormedCluster formed;
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private volatile @Nullable SelfRepairPolicy repairPolicy;
     private long lastGuardNanos = System.nanoTime() - FOUNDER_GUARD_INTERVAL_NANOS;
     private long measuredBytes;
     private long lastMeasuredNanos = System.nanoTime() - SIZE_REFRESH_NANOS;
@@ -150,8 +161,14 @@ public final class EpochHost implements EpochActor.Host {
     /// Starts the actor that takes part in deciding epochs.
     public void start(ActorRef<NodeGuardian.Command> guardian, Introduction self, Promise promise) {
         var agreement = new EpochAgreement(self, formed, promise, new SecureRandom(), Safeguards.ALL);
+        var policy = new SelfRepairPolicy(self, formed, settings.selfRepair(), new RepairHost(), Safeguards.ALL);
+        repairPolicy = policy;
+        var repairs = new RepairProposer(policy, agreement, Safeguards.ALL);
         ActorRef<EpochActor.Command> epochActor = NodeGuardian.start(
-                guardian, EpochActor.create(self.node(), agreement, this), "epochs", DispatcherSelector.blocking());
+                guardian,
+                EpochActor.create(self.node(), agreement, repairs, this),
+                "epochs",
+                DispatcherSelector.blocking());
         actor = epochActor;
         messenger.open(epochActor);
         PreferredLeaders.warningsOf(formed).forEach(warning -> LOG.warn("A preferred leader is unknown: {}", warning));
@@ -164,6 +181,10 @@ public final class EpochHost implements EpochActor.Host {
 
     /// Returns what self-repair is doing, as this node sees it.
     public SelfRepairStatus selfRepair() {
+        SelfRepairPolicy policy = repairPolicy;
+        if (policy != null) {
+            return policy.status();
+        }
         RepairRecord repairs = formed.planning().repairs();
         return settings.selfRepair().isEnabled() ? SelfRepairStatus.idle(repairs) : SelfRepairStatus.off(repairs);
     }
@@ -377,5 +398,44 @@ public final class EpochHost implements EpochActor.Host {
         formed = next;
         moveRate.update(next, replicaBytes(), System.nanoTime());
         EpochLog.logChanges(previous, next);
+    }
+
+    /// This node, as self-repair sees it.
+    private final class RepairHost implements SelfRepairPolicy.Host {
+
+        @Override
+        public Viewpoint viewpoint() {
+            return EpochHost.this.viewpoint();
+        }
+
+        @Override
+        public boolean isSupported() {
+            return features.has(Feature.SELF_REPAIR);
+        }
+
+        @Override
+        public boolean isRecovering() {
+            return recovery().number() > formed.stewards().recovery();
+        }
+
+        @Override
+        public boolean isReachable(NodeId node) {
+            return member.isReachable(node);
+        }
+
+        @Override
+        public long heartbeatsFrom(NodeId node) {
+            return messenger.heartbeatsFrom(node);
+        }
+
+        @Override
+        public NodeHealth health() {
+            return member.health();
+        }
+
+        @Override
+        public Set<Integer> largePartitions() {
+            return member.largePartitions();
+        }
     }
 }

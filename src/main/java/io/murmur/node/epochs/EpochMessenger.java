@@ -44,6 +44,7 @@ public final class EpochMessenger {
     private final RecoveryState recoveries;
     private final JoinRequests ownRequests;
     private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> heartbeatCounts = new ConcurrentHashMap<>();
     private volatile Consumer<FormedCluster> admissionListener = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
 
@@ -137,6 +138,11 @@ public final class EpochMessenger {
         return storedBytes.getOrDefault(node, 0L);
     }
 
+    /// Returns how many heartbeats have arrived from a node, including those that the failure detector has refused.
+    long heartbeatsFrom(NodeId node) {
+        return heartbeatCounts.getOrDefault(node, 0L);
+    }
+
     /// Handles a frame from another node.
     public void receive(FrameHeader header, EpochFrame frame) {
         try {
@@ -162,6 +168,7 @@ public final class EpochMessenger {
             Peer from = header.sender();
             if (message instanceof EpochMessage.Known known) {
                 storedBytes.put(from.node(), known.bytes());
+                heartbeatCounts.merge(from.node(), 1L, Long::sum);
                 // Forget the report if it came from an earlier process of the sender.
                 namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
                 addresses.recordReportedAddress(from.node(), known.address(), System.nanoTime());
@@ -197,7 +204,12 @@ public final class EpochMessenger {
             case EpochMessage.Join join -> NodeAddress.parse(join.name() + "=" + join.address()) != null;
             case EpochMessage.Known known -> isSameCluster && NodeAddress.parse("any=" + known.address()) != null;
             case EpochMessage.NamesOnlyItself _ -> isSameCluster;
-            case EpochMessage.Ask _, EpochMessage.Said _, EpochMessage.Decided _, EpochMessage.Rejected _ ->
+            case EpochMessage.Ask _,
+                    EpochMessage.Said _,
+                    EpochMessage.Inquire _,
+                    EpochMessage.Report _,
+                    EpochMessage.Decided _,
+                    EpochMessage.Rejected _ ->
                 isSameCluster
                         && recoveries.admits(
                                 header.sender().node(), header.sender().incarnation());

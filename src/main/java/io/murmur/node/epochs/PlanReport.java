@@ -81,10 +81,20 @@ final class PlanReport {
                 runningPlan == null ? null : progressOf(runningPlan),
                 formed.planning().outcome(),
                 formed.planning().outcome().startsWith(Steps.DONE),
-                Stream.of(host.warnings(), PreferredLeaders.warningsOf(preview), diskWarningsOf(preview))
+                Stream.of(
+                                host.warnings(),
+                                PreferredLeaders.warningsOf(preview),
+                                diskWarningsOf(preview),
+                                pauseWarnings())
                         .flatMap(List::stream)
                         .toList(),
                 formed.rules().settings());
+    }
+
+    private List<String> pauseWarnings() {
+        return formed.planning().repairs().isPaused()
+                ? List.of("self-repair is paused; murmur plan self-repair resume ends the pause")
+                : List.of();
     }
 
     /// Returns a warning for the first node whose disk is too small for the size limits at the end of the plan.

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.machine.NodeId;
@@ -81,6 +82,7 @@ public final class Plans implements PlanService {
             case "commit" -> Orders::commit;
             case "abort" -> Orders::abort;
             case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
+            case "self-repair" -> selfRepairProposalOf(arguments);
             default -> {
                 Planning.Kind kind = checkedKindOf(action, arguments);
                 yield (current, viewpoint) -> Orders.draft(current, viewpoint, parseChanges(kind, arguments, current));
@@ -120,6 +122,16 @@ public final class Plans implements PlanService {
             requireNoHiddenKeys(planned);
         }
         return kind;
+    }
+
+    private BiFunction<FormedCluster, Viewpoint, FormedCluster> selfRepairProposalOf(List<String> arguments) {
+        boolean shouldPause = arguments.equals(List.of("pause"));
+        if (!shouldPause && !arguments.equals(List.of("resume"))) {
+            throw new PlanRefused("self-repair takes pause or resume");
+        } else if (!host.features().has(Feature.SELF_REPAIR)) {
+            throw new PlanRefused("not all members run a version that supports self-repair; upgrade all of them first");
+        }
+        return (current, viewpoint) -> Repairs.pause(current, viewpoint, shouldPause);
     }
 
     private void requireNoHiddenKeys(FormedCluster.Rules planned) {

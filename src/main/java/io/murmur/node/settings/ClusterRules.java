@@ -257,7 +257,7 @@ public final class ClusterRules {
     }
 
     /// Returns the rules with a namespace added or changed. A new namespace inherits omitted settings from the
-    /// default namespace, except for its size limit.
+    /// default namespace, except for its size limit and `expendable`.
     ///
     /// @param settings the settings, each as `key=value`
     /// @throws PlanRefused if the resulting rules are invalid
@@ -267,7 +267,7 @@ public final class ClusterRules {
         Map<String, String> after =
                 new TreeMap<>(before == null ? Objects.requireNonNull(values.get(NamespaceReader.DEFAULT)) : before);
         if (before == null) {
-            SizeLimitSettings.KEYS.forEach(key -> after.put(key, SettingsText.defaultOf(key)));
+            NamespaceReader.NOT_INHERITED.forEach(key -> after.put(key, SettingsText.defaultOf(key)));
         }
         Map<String, String> givenSettings = parsePairs("namespace", settings, after.keySet());
         String protocol = givenSettings.getOrDefault(PROTOCOL, after.getOrDefault(PROTOCOL, ""));
@@ -356,7 +356,9 @@ public final class ClusterRules {
                     throw unsupported("the setting " + key);
                 }
             }
-            if (hasLimit(namespace) && !features.has(Feature.SIZE_LIMITS)) {
+            if (SettingsText.isExpendable(namespace) && !features.has(Feature.SELF_REPAIR)) {
+                throw unsupported("the setting " + SettingsText.EXPENDABLE);
+            } else if (hasLimit(namespace) && !features.has(Feature.SIZE_LIMITS)) {
                 throw unsupported("size limits");
             }
         }

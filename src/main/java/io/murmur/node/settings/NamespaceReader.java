@@ -30,6 +30,10 @@ final class NamespaceReader {
 
     static final String COMMIT = "commit";
 
+    /// The settings that give up data. A namespace never inherits them, so it loses no key without saying so.
+    static final List<String> NOT_INHERITED =
+            List.of(SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE);
+
     private static final String MAJORITY = "majority";
     private static final int NAMESPACES_MAX = 256;
     private static final Pattern NAME = Pattern.compile("[^:{}\\s\\p{Cntrl}]{1,64}");
@@ -49,6 +53,8 @@ final class NamespaceReader {
     private final ConfigReader namespacesConfig;
     private final int replicas;
     private final List<String> warnings = new ArrayList<>();
+    /// The names of the expendable namespaces. Only the settings text has this setting, since no command needs it.
+    private final List<String> expendable = new ArrayList<>();
 
     private NamespaceReader(ConfigReader namespacesConfig, int replicas) {
         this.namespacesConfig = namespacesConfig;
@@ -108,6 +114,10 @@ final class NamespaceReader {
                             + (protocol == ReplicationProtocol.RAFT
                                     ? "; with together = on, any keys can be in one transaction already"
                                     : ", but the protocol is " + protocol.settingName()));
+        }
+        if (namespaceConfig.choice(SettingsText.EXPENDABLE, SWITCHES)
+                && protocol.kind(together) instanceof NamespaceKind.Leaderless) {
+            expendable.add(name);
         }
         Namespace namespace = switch (protocol.kind(together)) {
             // A Raft or Paxos namespace ignores the leaderless settings that it inherits from the default namespace.
@@ -176,7 +186,7 @@ final class NamespaceReader {
     /// Returns the text with which the cluster stores a namespace, for example
     /// `orders{write-owners=2,read-owners=2,conflict=siblings,durability=fsync}`. The stored text uses the former
     /// names of the quorum keys. [SettingsText] parses it.
-    private static String toSettingsText(Namespace namespace) {
+    private String toSettingsText(Namespace namespace) {
         return namespace.name() + "{write-owners=" + namespace.writeQuorum() + ",read-owners="
                 + namespace.readQuorum() + ",conflict=" + nameOf(CONFLICT_RULES, namespace.conflict())
                 + ",durability=" + nameOf(DURABILITIES, namespace.synced())
@@ -189,6 +199,7 @@ final class NamespaceReader {
                         ? ""
                         : ",read-repair=" + nameOf(REPAIRS, namespace.repair()))
                 + (namespace.sloppy() ? ",sloppy=on" : "")
+                + (expendable.contains(namespace.name()) ? "," + SettingsText.EXPENDABLE + "=on" : "")
                 + (namespace.kind().equals(new NamespaceKind.Raft(false)) ? ",together=off" : "")
                 + (namespace.commit() == CommitProtocol.OFF
                         ? ""

@@ -82,8 +82,7 @@ final class SettingsReader {
                     merged = merged.withValue(setting, reference.getValue(setting));
                 }
             }
-            // A namespace never inherits a size limit, so no namespace evicts keys without saying so.
-            for (String setting : SizeLimitSettings.KEYS) {
+            for (String setting : NamespaceReader.NOT_INHERITED) {
                 if (!configured.hasPathOrNull(setting)) {
                     merged = merged.withValue(setting, reference.getValue(setting));
                 }

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.FeatureAgreement;
@@ -217,7 +218,9 @@ public final class FeatureTracker implements CommonFeatures {
 
     /// Returns the level that the cluster must have reached before it decided this epoch.
     private static int levelProvedBy(FormedCluster formed) {
-        if (formed.functions().changes() > 0) {
+        if (!formed.planning().repairs().equals(RepairRecord.NONE)) {
+            return Feature.SELF_REPAIR.level();
+        } else if (formed.functions().changes() > 0) {
             return Feature.FUNCTIONS.level();
         } else if (formed.placement().changes() > 0) {
             return Feature.LEADER_PLACEMENT.level();

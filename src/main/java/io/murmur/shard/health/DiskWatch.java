@@ -50,7 +50,7 @@ public final class DiskWatch {
     private Predicate<Request> isWrite = _ -> true;
     private @Nullable RowScrub scrub;
     /// The pending repair. It is not null while the rows are known to be corrupt.
-    private @Nullable DamageRepair repair;
+    private volatile @Nullable DamageRepair repair;
 
     /// The reason why the replicas have not been able to write since the node started, or null once they have been
     /// able to.

@@ -90,7 +90,9 @@ class EpochAgreementTest {
                 case EpochMessage.Known _,
                         EpochMessage.Join _,
                         EpochMessage.Rejected _,
-                        EpochMessage.NamesOnlyItself _ -> fail("sent " + message);
+                        EpochMessage.NamesOnlyItself _,
+                        EpochMessage.Inquire _,
+                        EpochMessage.Report _ -> fail("sent " + message);
             }
         }
 

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.plan.PlannedCluster;
+import io.murmur.cluster.selfrepair.AbsenceReport;
+import io.murmur.cluster.selfrepair.Inquiry;
+import io.murmur.cluster.selfrepair.NodeHealth;
+import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.consensus.register.Acceptor;
 import io.murmur.consensus.register.Ballot;
 import io.murmur.consensus.register.RegisterMessage;
@@ -50,6 +54,20 @@ final class EpochFormatTest {
         golden.put("05" + "0161" + "03683a31" + "0174" + "01", new EpochMessage.Join("a", "h:1", "t", true));
         golden.put("06" + "026e6f", new EpochMessage.Rejected("no"));
         golden.put("07", new EpochMessage.NamesOnlyItself());
+        Inquiry inquiry = new Inquiry(new NodeId(0xA1), 0xA3, 5);
+        String inquiryHex = "00000000000000a1" + "00000000000000a3" + "0000000000000005";
+        golden.put("08" + inquiryHex, new EpochMessage.Inquire(inquiry));
+        golden.put(
+                "09" + inquiryHex + "07" + "01" + "0000000000000009" + "0000000000000008" + "00" + "ac02" + "01"
+                        + "00000000000000b1" + "06" + "01" + "04" + "03" + "01" + "0161",
+                new EpochMessage.Report(new AbsenceReport(
+                        inquiry,
+                        7,
+                        new SelfRepairSettings(true, 9, 8),
+                        false,
+                        300,
+                        new AbsenceReport.EmptyNode(new NodeId(0xB1), 6),
+                        new NodeHealth(true, 4, 3, List.of("a")))));
         return golden;
     }
 

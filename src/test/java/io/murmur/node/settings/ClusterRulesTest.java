@@ -276,4 +276,40 @@ final class ClusterRulesTest {
             assertThrows(PlanRefused.class, () -> with(name), name);
         }
     }
+
+    @Test
+    void expendableIsStoredOnlyIfSetAndIsNotInherited() throws BadSettings {
+        assertFalse(rules.settings().contains("expendable"));
+        Rules marked = ClusterRules.withNamespace(rules, "default", List.of("expendable=on"));
+        assertTrue(rules.differsOnlyInLimits(marked));
+        assertEquals(rules, ClusterRules.withNamespace(marked, "default", List.of("expendable=off")));
+        assertEquals(
+                List.of("default"),
+                expendableIn(
+                        ClusterRules.withNamespace(marked, "new", List.of()).settings()));
+        assertEquals(
+                List.of("default"),
+                expendableIn(ClusterRules.withReplicas(marked, "5").settings()));
+        assertEquals(
+                List.of(),
+                expendableIn(ClusterRules.withNamespace(marked, "default", List.of("protocol=raft"))
+                        .settings()));
+        assertEquals(
+                List.of("default"),
+                expendableIn(Configurations.read("murmur.namespaces { default.expendable = on, other {} }")
+                        .cluster()
+                        .terms()
+                        .settings()));
+        assertRefused("expendable has no meaning", () -> with("orders", "expendable=on"));
+        assertRefused(
+                "supports the setting expendable",
+                () -> ClusterRules.requireSupport(marked, feature -> feature.isAvailableAt(14)));
+    }
+
+    private static List<String> expendableIn(String settings) {
+        return SettingsText.namesIn(settings).stream()
+                .filter(name ->
+                        SettingsText.isExpendable(SettingsText.parse(settings).get(name)))
+                .toList();
+    }
 }

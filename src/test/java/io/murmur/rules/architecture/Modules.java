@@ -93,6 +93,7 @@ final class Modules {
                 "cluster.ring",
                 "cluster.namespace",
                 "cluster.bootstrap",
+                "cluster.selfrepair",
                 "resp",
                 "engine");
         shard("shard.context");

@@ -205,7 +205,12 @@ public final class SimSteward implements EpochStep {
                     confirming.add(from);
                 }
             }
-            case EpochMessage.Ask _, EpochMessage.Join _, EpochMessage.Rejected _, EpochMessage.NamesOnlyItself _ -> {}
+            case EpochMessage.Ask _,
+                    EpochMessage.Join _,
+                    EpochMessage.Rejected _,
+                    EpochMessage.NamesOnlyItself _,
+                    EpochMessage.Inquire _,
+                    EpochMessage.Report _ -> {}
         }
         proposeOrder();
     }

@@ -108,14 +108,17 @@ public record FormedCluster(
             return SettingsText.namesIn(settings).contains(namespace);
         }
 
-        /// Returns whether `next` is equal to these rules, apart from size limits and preferred leaders.
+        /// Returns whether `next` is equal to these rules, apart from settings on which no quorum depends: size
+        /// limits, `expendable` and preferred leaders.
         public boolean isEqualApartFromLimitsAndLeaders(Rules next) {
-            return isEqualApartFrom(next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.LEADERS);
+            return isEqualApartFrom(
+                    next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE, SettingsText.LEADERS);
         }
 
-        /// Returns whether `next` differs from these rules in size limits, and in nothing else.
+        /// Returns whether `next` differs from these rules in size limits or `expendable`, and in nothing else.
         public boolean differsOnlyInLimits(Rules next) {
-            return !equals(next) && isEqualApartFrom(next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL);
+            return !equals(next)
+                    && isEqualApartFrom(next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE);
         }
 
         private boolean isEqualApartFrom(Rules next, String... keys) {

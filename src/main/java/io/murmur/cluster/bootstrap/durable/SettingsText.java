@@ -3,6 +3,7 @@ package io.murmur.cluster.bootstrap.durable;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -32,6 +33,9 @@ public final class SettingsText {
     public static final String SIZE_MAX = "size-max";
     public static final String WHEN_FULL = "when-full";
 
+    /// The key that allows self-repair to give up writes which only a missing node holds.
+    public static final String EXPENDABLE = "expendable";
+
     /// Begins the name of each entry that is not a namespace. The number of a database follows it.
     public static final String DATABASE_PREFIX = ":";
 
@@ -47,6 +51,7 @@ public final class SettingsText {
     private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
         values.put("commit", "off");
+        values.put(EXPENDABLE, "off");
         values.put(LEADERS, "[]");
         values.put("max-staleness", "unbounded");
         values.put("protocol", "active");
@@ -77,6 +82,11 @@ public final class SettingsText {
         SortedMap<String, List<String>> leaders = new TreeMap<>();
         parse(text).forEach((name, values) -> leaders.put(name, elementsOf(values.getOrDefault(LEADERS, ""))));
         return leaders;
+    }
+
+    /// Returns whether the values of a namespace, as [#parse] returns them, mark it as expendable.
+    public static boolean isExpendable(Map<String, String> values) {
+        return "on".equals(values.get(EXPENDABLE));
     }
 
     /// Returns whether any namespace has leaders or proposers.

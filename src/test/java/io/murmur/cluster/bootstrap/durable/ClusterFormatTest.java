@@ -4,7 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlannedCluster;
+import io.murmur.cluster.plan.Repairs;
+import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.TestCluster;
@@ -13,6 +16,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -102,6 +106,26 @@ final class ClusterFormatTest {
                         + stewards + "00" + "00" + "04" + "00" + "0178" + "01",
                 loaded);
         assertTrue(loaded.isAsFormed());
+    }
+
+    @Test
+    void appendsTheRecordOfSelfRepairOnlyWhileItSaysSomething() {
+        FormedCluster first = PlannedCluster.history().getFirst();
+        Viewpoint viewpoint = new Viewpoint(_ -> false, _ -> false, Map.of(), 0x55);
+        FormedCluster paused = Repairs.pause(first, viewpoint, true);
+        assertEndsWith("08" + "00" + "01" + "00" + "00" + "00", paused);
+        assertEquals(
+                Orders.renewStewards(Orders.renewStewards(first, viewpoint), viewpoint),
+                Repairs.pause(paused, viewpoint, false));
+        assertEndsWith(
+                "00" + "01" + "01" + "0000000000000001" + "01" + "01" + "026e31" + "0000000000000055",
+                Repairs.rebuild(first, viewpoint, new NodeId(1)));
+    }
+
+    private static void assertEndsWith(String golden, FormedCluster formed) {
+        String hex = HexFormat.of().formatHex(formed.encode());
+        assertTrue(hex.endsWith(golden), hex);
+        assertEquals(formed, FormedCluster.decode(formed.encode()));
     }
 
     /// A group may hold the version of a change that a recovery has lost, and must run functions nevertheless.

@@ -1,0 +1,16 @@
+package io.murmur.cluster.selfrepair;
+
+import java.util.List;
+
+/// The state of a member's own data, as far as self-repair depends on it.
+///
+/// @param isIntact whether the replicas serve requests, have lost no data, and have no known corrupt rows
+/// @param storedBytes the approximate size of the data
+/// @param spareBytes the free disk space above the reserve; not negative
+/// @param weakNamespaces the namespaces in which a client of this process has lowered the write quorum to 1
+public record NodeHealth(boolean isIntact, long storedBytes, long spareBytes, List<String> weakNamespaces) {
+
+    public NodeHealth {
+        weakNamespaces = List.copyOf(weakNamespaces);
+    }
+}

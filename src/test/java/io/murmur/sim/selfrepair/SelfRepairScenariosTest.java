@@ -1,0 +1,513 @@
+package io.murmur.sim.selfrepair;
+
+import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.READMIT;
+import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REBUILD;
+import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REPLACE;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.Repairs;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.selfrepair.SelfRepairSettings;
+import io.murmur.cluster.selfrepair.SelfRepairStatus;
+import io.murmur.cluster.selfrepair.SelfRepairStatus.State;
+import io.murmur.consensus.register.RegisterMessage;
+import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.sim.World;
+import io.murmur.sim.selfrepair.RepairCluster.Options;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Plays single situations of self-repair in the simulator. A member is replaced after 6 s, and rebuilt after 15 s.
+/// Each safeguard has a scenario in which no repair may begin, and in which one begins without that safeguard.
+@Execution(ExecutionMode.CONCURRENT)
+final class SelfRepairScenariosTest {
+
+    private Safeguards safeguards = Safeguards.ALL;
+    private RepairCluster cluster;
+
+    private void start(Options options) {
+        cluster = new RepairCluster(new World(77), options, safeguards);
+        cluster.run(15);
+    }
+
+    private RepairNode node(int index) {
+        return cluster.node(index);
+    }
+
+    private FormedCluster latest() {
+        return cluster.checker().latest();
+    }
+
+    private List<RepairRecord.Kind> repairs() {
+        return cluster.checker().repairs();
+    }
+
+    private void runUntil(BooleanSupplier condition) {
+        for (int step = 0; !condition.getAsBoolean(); step++) {
+            assertTrue(step < 6_000, () -> "not within a minute: " + node(0).status());
+            cluster.run(0.01);
+        }
+    }
+
+    private void order(BiFunction<FormedCluster, Viewpoint, FormedCluster> change) {
+        long epoch = latest().epoch();
+        Objects.requireNonNull(node(0).process()).order(change);
+        runUntil(() -> Objects.requireNonNull(node(0).volume().formed).epoch() > epoch);
+    }
+
+    private void draft(Planning.Kind kind, String name, String value) {
+        order((last, viewpoint) -> Orders.draft(last, viewpoint, List.of(new Planning.Change(kind, name, value))));
+    }
+
+    private void assignZones(String... zones) {
+        for (int index = 0; index < zones.length; index++) {
+            draft(Planning.Kind.ZONE, "n" + index, zones[index]);
+        }
+        order(Orders::commit);
+        runUntil(() -> !Steps.hasWork(latest()));
+    }
+
+    private void assertStatus(int node, State state, String words) {
+        SelfRepairStatus status = node(node).status();
+        assertTrue(status.state() == state && status.message().contains(words), status.toString());
+    }
+
+    /// Lets the plans end, and checks that the cluster is whole after exactly these repairs.
+    private void assertWholeAfter(RepairRecord.Kind... expected) {
+        cluster.run(45);
+        cluster.checker().checkCopies(cluster.options().writeQuorum());
+        assertEquals(List.of(), cluster.checker().violations());
+        assertEquals(List.of(expected), repairs());
+        assertFalse(Steps.hasWork(latest()));
+        for (RepairNode node : cluster.nodes()) {
+            assertEquals(State.IDLE, node.status().state());
+            assertEquals(expected.length, node.status().repairs());
+            assertFalse(latest().partitionMap().partitionsOf(node.volume().node).isEmpty());
+        }
+    }
+
+    /// Plays a scenario without a safeguard, where a repair must begin, and then with it, where none may.
+    ///
+    /// @param violation words of what the checker must report without the safeguard; empty if it reports nothing
+    private void assertPreventedBy(Safeguard safeguard, String violation, Runnable scenario) {
+        safeguards = Safeguards.without(safeguard);
+        scenario.run();
+        assertFalse(repairs().isEmpty(), "no repair without " + safeguard);
+        String violations = cluster.checker().violations().toString();
+        assertTrue(violations.contains(violation), violations);
+        safeguards = Safeguards.ALL;
+        scenario.run();
+        assertEquals(List.of(), repairs());
+        assertEquals(List.of(), cluster.checker().violations());
+    }
+
+    @Test
+    void sendsNothingWhileAllMembersAreReachable() {
+        start(Options.of(3));
+        cluster.isDropped = (_, message) -> {
+            throw new AssertionError("sent " + message);
+        };
+        assertWholeAfter();
+    }
+
+    @Test
+    void replacesAMemberThatReturnsEmpty() {
+        start(Options.of(3));
+        node(0).destroyVolume();
+        cluster.run(5);
+        assertStatus(2, State.WAITING, "n0 is back with an empty data directory; it is replaced when");
+        runUntil(() -> node(2).status().state() == State.REPAIRING);
+        assertWholeAfter(REPLACE);
+        assertEquals(3, latest().stewards().nodes().size());
+    }
+
+    @Test
+    void rebuildsAfterALongPartitionAndGivesTheNodeItsPlaceBack() {
+        start(Options.of(4));
+        draft(Planning.Kind.WEIGHT, "n3", "70");
+        assignZones("a", "b", "c", "c");
+        cluster.isolate(3);
+        cluster.run(60);
+        assertEquals(
+                List.of("n0", "n1", "n2"),
+                latest().members().stream().map(FormedCluster.Member::name).toList());
+        assertStatus(0, State.IDLE, "");
+        assertStatus(3, State.NEEDS_OPERATOR, "n3 reaches no majority");
+        cluster.heal();
+        assertWholeAfter(REBUILD, READMIT);
+        FormedCluster.Member returned = Objects.requireNonNull(latest().member("n3"));
+        assertEquals(List.of("c", 70), List.of(returned.zone(), returned.weight()));
+        assertEquals(List.of(), latest().mayReturn());
+    }
+
+    @Test
+    void admitsANodeThatReturnsDuringTheRebuild() {
+        start(Options.of(5));
+        node(1).crash();
+        runUntil(() -> !repairs().isEmpty());
+        node(1).start();
+        assertWholeAfter(REBUILD, READMIT);
+    }
+
+    @Test
+    void replacesAgainWhenTheOldVolumeReturnsDuringTheReplacement() {
+        start(Options.of(3));
+        Volume old = node(2).restartEmpty();
+        runUntil(() ->
+                !latest().partitionMap().partitionsOf(node(2).volume().node).isEmpty());
+        assertTrue(Steps.hasWork(latest()));
+        node(2).restartWith(old);
+        assertWholeAfter(REPLACE, REPLACE);
+    }
+
+    @Test
+    void rebuildsWhenTheReplacementNeverStarts() {
+        start(Options.of(4));
+        node(2).destroyVolume();
+        runUntil(() -> !repairs().isEmpty());
+        node(2).crash();
+        cluster.run(60);
+        assertFalse(Steps.hasWork(latest()));
+        node(2).start();
+        assertWholeAfter(REPLACE, REBUILD, READMIT);
+    }
+
+    @Test
+    void givesUpOnANodeThatKeepsLosingItsDisk() {
+        start(Options.of(3));
+        node(2).destroyVolume();
+        for (int count = 1; count <= 3; count++) {
+            int expected = count;
+            runUntil(() -> repairs().size() == expected);
+            node(2).destroyVolume();
+        }
+        cluster.run(30);
+        assertStatus(0, State.NEEDS_OPERATOR, "its last 3 repairs did not finish");
+    }
+
+    @Test
+    void waitsWhenASecondNodeFailsDuringARepair() {
+        start(Options.of(5));
+        node(3).destroyVolume();
+        runUntil(() -> !repairs().isEmpty());
+        Volume unmounted = node(4).restartEmpty();
+        cluster.run(40);
+        assertStatus(0, State.NEEDS_OPERATOR, "another plan is running");
+        node(4).restartWith(unmounted);
+        assertWholeAfter(REPLACE);
+    }
+
+    @Test
+    void leavesAFlappingNodeAlone() {
+        start(Options.of(4));
+        for (int round = 0; round < 5; round++) {
+            node(3).crash();
+            cluster.run(12);
+            assertStatus(1, State.WAITING, "rebuilt on the other nodes when all members have seen that for 15 s");
+            node(3).start();
+            cluster.run(0.1);
+        }
+        assertWholeAfter();
+    }
+
+    @Test
+    void waitsWhenTwoDisksAreLostAtOnce() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_ALL_REPORTS, "has 0 copies", () -> {
+            start(Options.of(5));
+            cluster.run(30);
+            node(3).restartEmpty();
+            node(4).destroyVolume();
+            cluster.run(30);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "more than one member is missing (n3, n4)");
+    }
+
+    @Test
+    void lastOfThreeNodesAsksForARecovery() {
+        start(Options.of(3));
+        node(1).destroyVolume();
+        node(2).destroyVolume();
+        cluster.run(30);
+        assertStatus(0, State.NEEDS_OPERATOR, "run murmur recover");
+        assertEquals(1, latest().epoch());
+    }
+
+    @Test
+    void neverRepairsWithFewerThanThreeReplicas() {
+        for (int replicas = 1; replicas <= 2; replicas++) {
+            start(new Options(4, replicas, replicas, false));
+            node(3).restartEmpty();
+            cluster.run(20);
+            assertStatus(0, State.NEEDS_OPERATOR, "may lack acknowledged writes");
+            assertEquals(List.of(), repairs());
+        }
+    }
+
+    @Test
+    void waitsWhileAnotherMemberIsDamaged() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_INTACT_MEMBERS, "has 0 copies", () -> {
+            start(Options.of(3));
+            node(1).corruptRows();
+            node(2).restartEmpty();
+            cluster.run(20);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "n1 lacks data or has corrupt rows");
+    }
+
+    @Test
+    void ignoresReportsFromBeforeTheDamage() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_FRESH_REPORTS, "has 0 copies", () -> {
+            start(Options.of(3));
+            draft(Planning.Kind.BALANCE, "", "");
+            node(2).restartEmpty();
+            cluster.run(15);
+            cluster.isDropped = (_, message) -> message instanceof EpochMessage.Report;
+            node(1).corruptRows();
+            order(Orders::abort);
+            cluster.run(10);
+        });
+    }
+
+    @Test
+    void waitsIfTheNodeMayHoldTheOnlyCopy() {
+        assertPreventedBy(Safeguard.REPAIR_SPARES_SOLE_COPIES, "has 0 copies", () -> {
+            start(new Options(3, 3, 1, false));
+            node(2).restartEmpty();
+            cluster.run(20);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "murmur plan namespace default expendable=on");
+        var rules = new FormedCluster.Rules(3, new Options(3, 3, 1, true).settingsText());
+        var change = new Planning.Change(Planning.Kind.NAMESPACE, "default", "expendable=on", rules);
+        order((last, viewpoint) -> Orders.draft(last, viewpoint, List.of(change)));
+        order(Orders::commit);
+        runUntil(() -> repairs().equals(List.of(REPLACE)));
+    }
+
+    @Test
+    void waitsIfClientsLowerTheWriteQuorum() {
+        start(Options.of(3));
+        node(1).weakNamespaces = List.of("default");
+        node(2).restartEmpty();
+        cluster.run(20);
+        assertStatus(0, State.NEEDS_OPERATOR, "which clients write with W 1");
+    }
+
+    @Test
+    void waitsWhileOneMemberStillHearsTheNode() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_SILENCE, "its node was heard", () -> {
+            start(Options.of(4));
+            for (int other = 0; other < 3; other++) {
+                cluster.cut(other, 3);
+            }
+            cluster.cut(3, 0);
+            cluster.cut(3, 1);
+            cluster.run(30);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "n2 still hears it");
+    }
+
+    @Test
+    void timeWithoutAMajorityDoesNotCount() {
+        assertPreventedBy(Safeguard.REPAIR_RESTARTS_TIMERS, "", () -> {
+            start(Options.of(4));
+            List.of(0, 1, 2).forEach(cluster::isolate);
+            cluster.run(30);
+            cluster.heal();
+            cluster.isolate(3);
+            cluster.run(10);
+        });
+    }
+
+    @Test
+    void stalledOrRestartedMemberBeginsItsTimerAgain() {
+        start(Options.of(5));
+        node(4).crash();
+        cluster.run(10);
+        node(0).isStalled = true;
+        cluster.run(20);
+        node(0).isStalled = false;
+        cluster.run(10);
+        node(1).restartWith(node(1).volume());
+        cluster.run(12);
+        assertEquals(List.of(), repairs());
+        cluster.run(10);
+        assertEquals(List.of(REBUILD), repairs());
+    }
+
+    @Test
+    void secondProcessDoesNotReplaceAMemberThatRestarts() {
+        assertPreventedBy(Safeguard.REPAIR_IGNORES_SECOND_PROCESS, "", () -> {
+            start(Options.of(3));
+            cluster.runSecondProcess(node(2), 40);
+            cluster.run(20);
+            assertEquals(List.of(), repairs());
+            node(2).crash();
+            cluster.run(20);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "too few nodes remain for 3 replicas");
+    }
+
+    @Test
+    void waitsForTheDraftOfAnOperator() {
+        assertPreventedBy(Safeguard.REPAIR_YIELDS_TO_PLANS, "", () -> {
+            start(Options.of(3));
+            draft(Planning.Kind.BALANCE, "", "");
+            node(2).destroyVolume();
+            cluster.run(20);
+            assertEquals(1, latest().planning().draft().size());
+        });
+        assertStatus(1, State.NEEDS_OPERATOR, "a draft");
+        order(Orders::abort);
+        assertWholeAfter(REPLACE);
+    }
+
+    @Test
+    void waitsForThePlanOfAnOperator() {
+        assertPreventedBy(Safeguard.REPAIR_YIELDS_TO_PLANS, "began during another plan", () -> {
+            start(Options.of(4));
+            draft(Planning.Kind.WEIGHT, "n3", "1000");
+            order(Orders::commit);
+            node(3).crash();
+            cluster.run(30);
+        });
+        assertStatus(1, State.NEEDS_OPERATOR, "another plan is running");
+    }
+
+    @Test
+    void keepsReplicasInSeparateZones() {
+        assertPreventedBy(Safeguard.REPAIR_KEEPS_ZONES_APART, "", () -> {
+            start(Options.of(4));
+            assignZones("a", "a", "b", "c");
+            node(3).crash();
+            cluster.run(30);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "too few zones");
+    }
+
+    @Test
+    void needsDiskSpaceOnTheReceivers() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_DISK_SPACE, "", () -> {
+            start(Options.of(4));
+            node(1).spareBytes = 1 << 28;
+            node(3).crash();
+            cluster.run(30);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "n1 has too little disk space");
+        // This is enough for two partitions of average size, but not if one of them holds a whole namespace.
+        node(1).spareBytes = 1 << 30;
+        cluster.largePartitions = Set.of(0, 1, 2, 3, 4, 5, 6, 7);
+        cluster.run(5);
+        assertEquals(List.of(), repairs());
+        cluster.largePartitions = Set.of();
+        runUntil(() -> !repairs().isEmpty());
+    }
+
+    @Test
+    void withdrawsARepairWhenTheNodeReturns() {
+        assertPreventedBy(Safeguard.WITHDRAW_OUTDATED_REPAIR, "", () -> {
+            start(Options.of(3));
+            cluster.isDropped = (_, message) -> message instanceof EpochMessage.Ask;
+            Volume old = node(2).restartEmpty();
+            runUntil(() -> Objects.requireNonNull(node(0).process()).isProposing());
+            node(2).restartWith(old);
+            cluster.run(15);
+            cluster.isDropped = (_, _) -> false;
+            cluster.run(5);
+        });
+    }
+
+    /// Only the proposer accepts the repair, and is then cut off. The other two take writes, of which the returned
+    /// node later has the only copy.
+    @Test
+    void settlesARepairThatOnlyItsProposerAccepted() {
+        assertPreventedBy(Safeguard.SETTLE_ABANDONED_REPAIR, "has 0 copies", () -> {
+            start(Options.of(3));
+            cluster.isDropped = (_, message) ->
+                    message instanceof EpochMessage.Ask ask && ask.request() instanceof RegisterMessage.Accept;
+            Volume old = node(2).restartEmpty();
+            runUntil(() -> !node(0).volume().promise.acceptor().accepted().equals(RegisterMessage.Accept.NOTHING));
+            cluster.isolate(0);
+            cluster.isDropped = (_, _) -> false;
+            node(2).restartWith(old);
+            cluster.run(15);
+            node(1).corruptRows();
+            cluster.heal();
+            cluster.run(5);
+        });
+    }
+
+    @Test
+    void pauseHoldsBackRepairsAndReturningNodes() {
+        start(Options.of(4));
+        order((last, viewpoint) -> Repairs.pause(last, viewpoint, true));
+        node(3).crash();
+        cluster.run(40);
+        assertStatus(1, State.PAUSED, "murmur plan self-repair resume");
+        order((last, viewpoint) -> Repairs.pause(last, viewpoint, false));
+        cluster.run(12);
+        assertEquals(List.of(), repairs());
+        runUntil(() -> !repairs().isEmpty() && !Steps.hasWork(latest()));
+        cluster.run(2);
+        order((last, viewpoint) -> Repairs.pause(last, viewpoint, true));
+        node(3).start();
+        cluster.run(10);
+        assertEquals(List.of(REBUILD), repairs());
+        order((last, viewpoint) -> Repairs.pause(last, viewpoint, false));
+        assertWholeAfter(REBUILD, READMIT);
+    }
+
+    @Test
+    void mostCautiousSettingsApply() {
+        start(Options.of(4));
+        node(3).crash();
+        restartN2With(new SelfRepairSettings(false, 15_000, 6_000));
+        assertStatus(0, State.NEEDS_OPERATOR, "murmur.self-repair.enabled is off on n2");
+        assertStatus(2, State.OFF, "");
+        restartN2With(new SelfRepairSettings(true, SelfRepairSettings.NEVER, 6_000));
+        assertStatus(0, State.WAITING, "rebuild-after is off");
+        restartN2With(new SelfRepairSettings(true, 60_000, 6_000));
+        assertStatus(0, State.WAITING, "for 1 min");
+        runUntil(() -> !repairs().isEmpty());
+    }
+
+    private void restartN2With(SelfRepairSettings settings) {
+        node(2).settings = settings;
+        node(2).restartWith(node(2).volume());
+        cluster.run(40);
+        assertEquals(List.of(), repairs());
+    }
+
+    @Test
+    void waitsForAnUpgradeAndForARecovery() {
+        start(Options.of(3));
+        cluster.isUpgraded = false;
+        cluster.isDropped = (_, message) -> {
+            throw new AssertionError("sent " + message);
+        };
+        node(2).destroyVolume();
+        cluster.run(20);
+        assertStatus(0, State.OFF, "a version that supports self-repair");
+        cluster.isDropped = (_, _) -> false;
+        cluster.isUpgraded = true;
+        cluster.isRecovering = true;
+        cluster.run(20);
+        assertStatus(0, State.WAITING, "murmur recover");
+        cluster.isRecovering = false;
+        assertWholeAfter(REPLACE);
+    }
+}
