@@ -44,6 +44,10 @@ final class DashboardTest {
     private static final String MARKUP = "<script>alert(1)</script><img src=x onerror=alert(1)>";
     private static final Activity.Delay DELAY = new Activity.Delay(0.120, 0.020, 0.060);
 
+    /// Lists the elements that are wider than their box. The matrix of links grows with the cluster, so it may scroll.
+    private static final String CUT_OFF = "[...document.querySelectorAll('html, .scroll:not(.matrix)')]"
+            + ".filter(box => box.scrollWidth > box.clientWidth).map(box => box.tagName + ' ' + box.className).join()";
+
     @AutoClose
     private final ServerFixture servers = new ServerFixture();
 
@@ -156,13 +160,7 @@ final class DashboardTest {
 
         for (int width : List.of(375, 1_024, 1_360)) {
             browser().resize(width, 800);
-            assertEquals(
-                    "",
-                    browser()
-                            .evaluate("[...document.querySelectorAll('html, .scroll')].filter(box => box.scrollWidth"
-                                    + " > box.clientWidth).map(box => box.tagName + ' ' + box.className).join()")
-                            .asText(),
-                    "cut off at " + width + " pixels");
+            assertEquals("", browser().evaluate(CUT_OFF).asText(), "cut off at " + width + " pixels");
         }
     }
 
