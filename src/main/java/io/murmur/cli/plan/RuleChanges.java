@@ -29,7 +29,7 @@ final class RuleChanges {
     private static final String PROTOCOL = "protocol";
     private static final String TOGETHER = "together";
     private static final List<String> LEADERLESS_KEYS =
-            List.of("write-quorum", "read-quorum", "conflict", "durability", "read-repair", "sloppy");
+            List.of("write-quorum", "read-quorum", "conflict", "durability", "read-repair", "sloppy", "expendable");
 
     final List<Step> steps = new ArrayList<>();
     final List<String> mustBeEmpty = new ArrayList<>();
