@@ -4,12 +4,18 @@ import com.google.gson.Gson;
 import com.google.gson.JsonElement;
 import io.kubernetes.client.common.KubernetesObject;
 import io.kubernetes.client.openapi.JSON;
+import io.kubernetes.client.openapi.models.V1ClusterRole;
+import io.kubernetes.client.openapi.models.V1ClusterRoleBinding;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
 import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodDisruptionBudget;
 import io.kubernetes.client.openapi.models.V1PodSpec;
+import io.kubernetes.client.openapi.models.V1Role;
+import io.kubernetes.client.openapi.models.V1RoleBinding;
+import io.kubernetes.client.openapi.models.V1Secret;
 import io.kubernetes.client.openapi.models.V1Service;
 import io.kubernetes.client.openapi.models.V1ServiceAccount;
 import io.kubernetes.client.openapi.models.V1StatefulSet;
@@ -24,15 +30,21 @@ import org.yaml.snakeyaml.constructor.SafeConstructor;
 /// The rendered manifests, as typed objects that have passed strict validation.
 record Manifests(List<KubernetesObject> objects) {
 
-    private static final Map<String, Class<? extends KubernetesObject>> KINDS = Map.of(
-            "v1/ServiceAccount", V1ServiceAccount.class,
-            "v1/ConfigMap", V1ConfigMap.class,
-            "v1/Service", V1Service.class,
-            "v1/Pod", V1Pod.class,
-            "v1/PersistentVolumeClaim", V1PersistentVolumeClaim.class,
-            "batch/v1/CronJob", V1CronJob.class,
-            "apps/v1/StatefulSet", V1StatefulSet.class,
-            "policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class);
+    private static final Map<String, Class<? extends KubernetesObject>> KINDS = Map.ofEntries(
+            Map.entry("v1/ServiceAccount", V1ServiceAccount.class),
+            Map.entry("v1/ConfigMap", V1ConfigMap.class),
+            Map.entry("v1/Service", V1Service.class),
+            Map.entry("v1/Pod", V1Pod.class),
+            Map.entry("v1/PersistentVolumeClaim", V1PersistentVolumeClaim.class),
+            Map.entry("batch/v1/CronJob", V1CronJob.class),
+            Map.entry("apps/v1/StatefulSet", V1StatefulSet.class),
+            Map.entry("policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class),
+            Map.entry("v1/Secret", V1Secret.class),
+            Map.entry("batch/v1/Job", V1Job.class),
+            Map.entry("rbac.authorization.k8s.io/v1/Role", V1Role.class),
+            Map.entry("rbac.authorization.k8s.io/v1/RoleBinding", V1RoleBinding.class),
+            Map.entry("rbac.authorization.k8s.io/v1/ClusterRole", V1ClusterRole.class),
+            Map.entry("rbac.authorization.k8s.io/v1/ClusterRoleBinding", V1ClusterRoleBinding.class));
 
     /// Returns the documents of a YAML text as maps and lists.
     ///

@@ -1,0 +1,324 @@
+package io.murmur.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.Gson;
+import io.kubernetes.client.openapi.models.V1Container;
+import io.murmur.cli.Main;
+import io.murmur.cli.node.InProcessLauncher;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.CertificateWatch;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.regex.Pattern;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Checks what the chart renders for a Kubernetes namespace in which nothing exists yet.
+final class ChartTest {
+
+    private static final String NODES = "StatefulSet/murmur";
+    private static final String PREPARE = "Job/murmur-prepare";
+    private static final String CONFIG = "murmur.conf";
+    private static final String NAME_LABEL = "app.kubernetes.io/name";
+    private static final String AWKWARD_TEXT = "a \"b\" \\ ${HOME} {{ .Values }} #c: <d> & é\n--- // 'e'";
+    /// The kinds of other projects, which the client library does not know.
+    private static final Set<String> CUSTOM_KINDS = Set.of("ServiceMonitor", "PrometheusRule", "Certificate");
+    private static final String EVERYTHING = """
+        nodes: 5
+        copies: 5
+        cores: 500m
+        image: {repository: "registry.example.com:5000/team/murmur", tag: "1.10", pullSecrets: [registry]}
+        storage: {storageClass: fast}
+        zones: {enabled: true}
+        monitoring: {enabled: true, labels: {release: prometheus}}
+        service: {type: LoadBalancer, annotations: {a: "true"}}
+        backup:
+          enabled: true
+          timeZone: Europe/Berlin
+          createArgs: [--require-existing]
+          podLabels: {app.kubernetes.io/name: murmur}
+          podAnnotations: {a: b}
+        hooks: {podAnnotations: {a: b}}
+        nodeSelector: {pool: data}
+        tolerations: [{key: data, operator: Exists}]
+        priorityClassName: high
+        nodeAffinity:
+          preferredDuringSchedulingIgnoredDuringExecution:
+            - {weight: 1, preference: {matchExpressions: [{key: ssd, operator: Exists}]}}
+        podLabels: {team: a, app.kubernetes.io/name: other}
+        podAnnotations: {a: b}
+        extraEnv: [{name: LEVEL, value: "2"}]
+        extraVolumes: [{name: more, emptyDir: {}}]
+        extraVolumeMounts: [{name: more, mountPath: /more}]
+        """;
+    private static final String S3 = """
+        backup:
+          enabled: true
+          s3: {url: "s3://backups/murmur", region: eu-west-1, endpoint: "https://s3.example.com", pathStyle: true,
+               existingSecret: aws}
+          encryptionSecret: key
+          targetArgs: [--s3-authorities=/s3/ca.crt]
+          serviceAccount: {annotations: {eks.amazonaws.com/role-arn: role}}
+          extraEnv: [{name: AWS_PROFILE, value: backup}]
+          extraVolumes: [{name: s3, configMap: {name: s3}}]
+          extraVolumeMounts: [{name: s3, mountPath: /s3}]
+        """;
+
+    @TempDir
+    private Path folder = Path.of("");
+
+    @Test
+    void passesHelmsLinter() throws IOException {
+        Helm.in(folder).lint();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {EVERYTHING, S3, "{tls: {enabled: false}, auth: {enabled: false}, backup: {enabled: true}}"})
+    void rendersValidObjectsAndCommands(String values) throws IOException {
+        Release release = render(values);
+        Manifests.strictly(release.documents().stream()
+                .filter(document -> !CUSTOM_KINDS.contains(String.valueOf(document.get("kind"))))
+                .toList());
+        var program = new Main(new InProcessLauncher(), Map.of()).commandLine(Main.class);
+        for (String id : release.workloads()) {
+            for (V1Container container :
+                    ContainerFiles.containersOf(release.pod(id).getSpec())) {
+                var parsed = program.parseArgs(container.getArgs().toArray(String[]::new));
+                assertEquals(List.of(), parsed.unmatched(), id);
+            }
+        }
+    }
+
+    /// The cluster domain does not occur in host names. The pod is one that does not exist at the installation.
+    @Test
+    void laterNodeAcceptsItsConfigurationAndCertificate() throws Exception {
+        Release release = Helm.in(folder).forRelease("shop").render("clusterDomain: example.org");
+        ContainerFiles node = ContainerFiles.of(release, "StatefulSet/shop-murmur", "shop-murmur-7", folder);
+        NodeSettings settings = node.settings(CONFIG);
+        assertEquals(
+                "shop-murmur-7=shop-murmur-7.shop-murmur-headless.prod.svc:7355",
+                settings.place().address().toString());
+        assertEquals(List.of(), CertificateWatch.validate(settings));
+        assertEquals(
+                release.data("Secret/shop-murmur-users").get("password"),
+                settings.access().passwordOf("default"));
+        assertEquals("on", node.effectiveValues().get("murmur.self-repair.enabled"));
+        assertEquals("raft", node.effectiveValues().get("murmur.namespaces.default.protocol"));
+    }
+
+    @Test
+    void jobsCanLogInButGetNoPrivateKey() throws Exception {
+        Release release = render(EVERYTHING);
+        List<String> jobs = release.workloads().stream()
+                .filter(id -> !id.equals(NODES) && !id.startsWith("Job/murmur-bind-"))
+                .toList();
+        assertEquals(7, jobs.size(), jobs::toString);
+        for (String id : jobs) {
+            ContainerFiles job = ContainerFiles.of(release, id, "job", folder);
+            NodeSettings settings = job.settings(id.startsWith("Job/") ? CONFIG : "node.conf");
+            assertEquals(
+                    release.data("Secret/murmur-users").get("password"),
+                    settings.access().passwordOf("default"));
+            assertTrue(Files.exists(job.root().resolve("etc/murmur-tls/ca.crt")), id);
+            assertFalse(Files.exists(job.root().resolve("etc/murmur-tls/tls.key")), id);
+        }
+    }
+
+    @Test
+    void selectorMatchesOnlyTheNodes() throws IOException {
+        Release release = render(EVERYTHING);
+        for (String id : release.workloads()) {
+            assertEquals(
+                    id.equals(NODES) ? "murmur" : null,
+                    release.pod(id).getMetadata().getLabels().get(NAME_LABEL),
+                    id);
+        }
+    }
+
+    @Test
+    void twoReleasesShareNoObjectAndNoPod() throws IOException {
+        Release other = Helm.in(folder).forRelease("shop").render(EVERYTHING);
+        Set<String> shared = new TreeSet<>(other.objects().keySet());
+        shared.retainAll(render(EVERYTHING).objects().keySet());
+        assertEquals(Set.of(), shared);
+        assertEquals(
+                "shop-murmur",
+                other.pod("StatefulSet/shop-murmur").getMetadata().getLabels().get(NAME_LABEL));
+        assertEquals("shop-murmur", Release.text(other.object("Service/shop-murmur"), "spec", "selector", NAME_LABEL));
+    }
+
+    @Test
+    void restartsNodesForSettingsButNotForTheirNumber() throws IOException {
+        var pod = render("").pod(NODES);
+        assertEquals(pod, render("{nodes: 5, backup: {enabled: true}}").pod(NODES));
+        assertNotEquals(pod, render("extraConfig: murmur.redis.threads = 2").pod(NODES));
+    }
+
+    @Test
+    void keepsTextAndYamlKeywordsAsTheyWereMeant() throws Exception {
+        String extraConfig = "  # {{ not a template }}\n"
+                + "murmur.access.users.app { rules = \"+@read\", password = %s }\n".formatted(json(AWKWARD_TEXT));
+        Release release = render("""
+            auth: {password: %s}
+            extraConfig: %s
+            selfRepair: {rebuildAfter: off}
+            namespaces:
+              'a."$b': {together: off, commit: two-phase, leaders: [eu-1a, murmur-2], size-max: 4294967296}
+              cache: {protocol: active, read-repair: off, sloppy: on, write-quorum: 3, expendable: true}
+            """.formatted(json(AWKWARD_TEXT), json(extraConfig)));
+        assertEquals(extraConfig, release.data("ConfigMap/murmur-config").get("extra.conf"));
+        ContainerFiles node = ContainerFiles.of(release, NODES, "murmur-0", folder);
+        NodeSettings settings = node.settings(CONFIG);
+        assertEquals(AWKWARD_TEXT, settings.access().passwordOf("default"));
+        assertEquals(AWKWARD_TEXT, settings.access().passwordOf("app"));
+        Map<String, String> values = node.effectiveValues();
+        assertEquals("off", values.get("murmur.self-repair.rebuild-after"));
+        assertEquals("off", values.get("murmur.namespaces.\"a.\\\"$b\".together"));
+        assertEquals("4294967296", values.get("murmur.namespaces.\"a.\\\"$b\".size-max"));
+        assertEquals("on", values.get("murmur.namespaces.cache.expendable"));
+    }
+
+    @Test
+    void usesExistingSecretsInsteadOfCreatingAny() throws Exception {
+        Release own = Helm.in(folder).forRelease("own").render("{fullnameOverride: own, monitoring: {enabled: true}}");
+        Release release = render("""
+            auth: {existingSecret: own-users, passwordKey: password}
+            tls: {existingSecret: own-tls}
+            monitoring: {enabled: true, existingSecret: own-metrics}
+            """);
+        assertEquals(List.of(), release.ids("Secret"));
+        var access = ContainerFiles.of(release.withSecretsOf(own), NODES, "murmur-0", folder)
+                .settings(CONFIG)
+                .access();
+        assertEquals(own.data("Secret/own-users").get("password"), access.passwordOf("default"));
+        assertEquals(own.data("Secret/own-metrics").get("password"), access.passwordOf("metrics"));
+    }
+
+    @Test
+    void leavesTheCertificateToCertManager() throws IOException {
+        Release release =
+                render("tls: {extraNames: [db.example.org], certManager: {enabled: true, issuerRef: {name: ca}}}");
+        assertEquals(List.of("Secret/murmur-users"), release.ids("Secret"));
+        String certificate = release.object("Certificate/murmur").get("spec").toString();
+        for (String part : List.of("murmur-tls", "*.murmur-headless.prod.svc", "db.example.org", "client auth")) {
+            assertTrue(certificate.contains(json(part)), certificate);
+        }
+        assertEquals(List.of("pre-upgrade"), release.hookEvents(PREPARE), "the secret does not exist before that");
+    }
+
+    /// Helm runs hooks in the order of their weights, and a job has the weight 0.
+    @Test
+    void createsEverythingThatTheFirstJobNeedsBeforeIt() throws IOException {
+        Release release = render("monitoring: {enabled: true}");
+        Release earlier = new Release(release.documents().stream()
+                .filter(document -> document.toString().contains("helm.sh/hook-weight=-")
+                        || document.toString().contains("name=murmur-prepare,"))
+                .toList());
+        ContainerFiles.of(earlier, PREPARE, "job", folder);
+        for (String id : earlier.objects().keySet()) {
+            assertTrue(earlier.hookEvents(id).containsAll(List.of("pre-install", "pre-upgrade")), id);
+        }
+        assertEquals(release.data("ConfigMap/murmur-config"), release.data("ConfigMap/murmur-next-config"));
+    }
+
+    @Test
+    void letsNodesLeaveBeforeARollback() throws IOException {
+        Release release = render("nodes: 4");
+        String job = "Job/murmur-prepare-rollback";
+        assertEquals(List.of("pre-rollback"), release.hookEvents(job));
+        assertTrue(release.hookEvents("ConfigMap/murmur-next-config").contains("pre-rollback"));
+        assertTrue(release.arguments(job)
+                .containsAll(
+                        List.of("--before-rollout", "--keep-unlisted", "--nodes=murmur-0,murmur-1,murmur-2,murmur-3")));
+        assertFalse(release.arguments(PREPARE).contains("--keep-unlisted"));
+    }
+
+    @Test
+    void backsUpToS3WithItsOwnAccountAndNoVolume() throws IOException {
+        Release release = render(S3);
+        assertEquals(List.of(), release.ids("PersistentVolumeClaim"));
+        assertTrue(release.object("ServiceAccount/murmur-backup").toString().contains("role-arn"));
+        for (String id : release.ids("CronJob")) {
+            var pod = release.pod(id).getSpec();
+            assertEquals("murmur-backup", pod.getServiceAccountName());
+            for (V1Container container : ContainerFiles.containersOf(pod)) {
+                assertTrue(container.getArgs().toString().contains("s3://backups/murmur"), id);
+                assertTrue(container.getArgs().contains("--key-file=/etc/murmur-backup/backup.key"), id);
+                assertEquals(
+                        "aws", container.getEnvFrom().getFirst().getSecretRef().getName());
+            }
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        replicas: 5                                        | replicas
+        nodes: 2                                           | nodes
+        copies: 5                                          | nodes must be at least that
+        memory: 2GB                                        | memory
+        memory: 256Mi                                      | at least 512Mi
+        image: {repository: "example.com/murmur:1"}        | repository
+        namespaces: {cache: {protocol: fast}}              | protocol
+        namespaces: {cache: {sizeMax: 1 GiB}}              | sizeMax
+        namespaces: {"a:b": {}}                            | a:b
+        backup: {schedule: nightly}                        | schedule
+        backup: {s3: {region: eu-west-1}}                  | need backup.s3.url
+        auth: {password: a, existingSecret: b}             | auth.password has no effect
+        tls: {certManager: {enabled: true}}                | needs issuerRef.name
+        fullnameOverride: 1.store                          | must start with a letter
+        """)
+    void refusesWrongValues(String values, String reason) throws IOException {
+        String refusal = Helm.in(folder).refusal(values);
+        assertTrue(refusal.contains(reason), refusal);
+    }
+
+    @Test
+    void acceptsTheValuesOfThePage() throws IOException {
+        String page = Files.readString(Path.of("k8s/README.md"));
+        List<String> examples = matches("(?ms)^```yaml\\n(.*?)^```$", page);
+        assertFalse(examples.isEmpty());
+        for (String example : examples) {
+            render(example);
+        }
+        List<String> options = new ArrayList<>();
+        matches("--set (\\S+=[^\\s`]+)", page).forEach(value -> options.add("--set=" + value));
+        Helm.in(folder).with(options).render("");
+    }
+
+    @Test
+    void hasTheVersionOfTheBuild() throws IOException {
+        String chart = Files.readString(Helm.CHART.resolve("Chart.yaml"));
+        List<String> tag = matches("<image.name>murmur:(.*)</image.name>", Files.readString(Path.of("pom.xml")));
+        assertEquals(tag, matches("(?m)^version: (.*)$", chart));
+        assertEquals(tag, matches("(?m)^appVersion: (.*)$", chart));
+    }
+
+    private Release render(String values) throws IOException {
+        return Helm.in(folder).render(values);
+    }
+
+    private static List<String> matches(String pattern, String text) {
+        return Pattern.compile(pattern)
+                .matcher(text)
+                .results()
+                .map(found -> found.group(1))
+                .toList();
+    }
+
+    private static String json(String text) {
+        return new Gson().toJson(text);
+    }
+}

@@ -1,0 +1,196 @@
+package io.murmur.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.google.gson.JsonObject;
+import io.murmur.node.watch.CertificateWatch;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/// Checks what the chart renders or refuses when its `lookup` calls find an existing cluster.
+final class ChartUpgradeTest {
+
+    private static final String NODES = "StatefulSet/murmur";
+    private static final String PREPARE = "Job/murmur-prepare";
+    private static final String TLS = "Secret/murmur-tls";
+    private static final String ALLOW_DOWN = "--allow-down";
+
+    private final FakeApiServer kubernetes = new FakeApiServer();
+    private final Helm helm;
+    private final Path folder;
+
+    ChartUpgradeTest(@TempDir Path folder) throws IOException {
+        this.folder = folder;
+        helm = kubernetes.helm(folder);
+    }
+
+    @AfterEach
+    void stopServer() {
+        kubernetes.close();
+    }
+
+    @Test
+    void neverWritesItsSecretsAgain() throws IOException {
+        Release first = install(3);
+        assertEquals(List.of("Secret/murmur-ca", TLS, "Secret/murmur-users"), first.ids("Secret"));
+        for (String id : first.ids("Secret")) {
+            assertEquals(List.of("pre-install", "pre-upgrade"), first.hookEvents(id), "a rollback must not write it");
+        }
+        assertEquals(List.of(), helm.render("nodes: 4").ids("Secret"));
+        assertRefused("auth: {password: another}", "auth.password differs");
+        uninstall();
+        assertEquals(List.of(), helm.render("").ids("Secret"));
+    }
+
+    @Test
+    void issuesNewCertificatesWithTheSameAuthority() throws Exception {
+        Release first = install(3);
+        assertEquals(
+                List.of(TLS), helm.render("tls: {extraNames: [db.example.org]}").ids("Secret"));
+        kubernetes.objects().remove(TLS);
+        Release renewed = helm.render("");
+        assertEquals(first.data(TLS).get("ca.crt"), renewed.data(TLS).get("ca.crt"));
+        assertNotEquals(first.data(TLS).get("tls.crt"), renewed.data(TLS).get("tls.crt"));
+        ContainerFiles node = ContainerFiles.of(first.withSecretsOf(renewed), NODES, "murmur-0", folder);
+        assertEquals(List.of(), CertificateWatch.validate(node.settings("murmur.conf")));
+        kubernetes.objects().remove("Secret/murmur-ca");
+        assertRefused("", "would not trust a new authority");
+    }
+
+    @Test
+    void upgradesAClusterThatIsDownUnlessNodesMustLeave() throws IOException {
+        install(4);
+        assertFalse(helm.render("nodes: 4").arguments(PREPARE).contains(ALLOW_DOWN));
+        addPods(4, "False");
+        assertTrue(helm.render("nodes: 4").arguments(PREPARE).contains(ALLOW_DOWN));
+        List<String> shrinking = helm.render("nodes: 3").arguments(PREPARE);
+        assertTrue(shrinking.containsAll(List.of("--before-rollout", "--nodes=murmur-0,murmur-1,murmur-2")));
+        assertFalse(shrinking.contains(ALLOW_DOWN));
+    }
+
+    @Test
+    void refusesWithoutHooksWhatOnlyHooksCanDo() throws IOException {
+        install(4);
+        assertRefused("{nodes: 3, hooks: {enabled: false}}", "exec murmur-0 -- murmur plan leave murmur-3\n");
+        assertRefused("{nodes: 4, hooks: {enabled: false}, namespaces: {new: {}}}", "might not take effect");
+        assertEquals(
+                List.of(), helm.render("{nodes: 4, hooks: {enabled: false}}").ids("Job"));
+    }
+
+    @Test
+    void stopsNoSecondPod() throws IOException {
+        install(3);
+        addPods(1, "False");
+        assertRefused("image: {tag: new}", "restart murmur-1 while murmur-0 is not ready");
+        helm.render("{image: {tag: new}, restartWhileUnready: true}");
+        helm.render("nodes: 4");
+        // After a failed upgrade, the last pod is down, and it is also the first that Kubernetes replaces.
+        addPods(3, "False");
+        addPods(2, "True");
+        helm.render("image: {tag: new}");
+    }
+
+    @Test
+    void keepsPodsThatWereAddedByHand() throws IOException {
+        install(3);
+        nodes().getAsJsonObject("spec").addProperty("replicas", 5);
+        assertRefused("", "--set nodes=5");
+        helm.render("nodes: 5");
+    }
+
+    @Test
+    void explainsFieldsThatCannotChange() throws IOException {
+        install(3);
+        assertRefused(
+                "storage: {size: 30Gi}",
+                "patch pvc data-murmur-2 -p '{\"spec\":{\"resources\":{\"requests\":{\"storage\":\"30Gi\"}}}}'");
+        assertRefused("storage: {storageClass: fast}", "--cascade=orphan");
+        assertRefused("fullnameOverride: store", "fullnameOverride=murmur");
+        helm.render("storage: {size: 20480Mi}");
+        kubernetes.objects().remove(NODES);
+        helm.render("storage: {size: 30Gi}");
+    }
+
+    @Test
+    void installsAgainOnlyWithANodeForEveryKeptVolume() throws IOException {
+        install(5);
+        uninstall();
+        assertRefused("", "--set nodes=5");
+        helm.render("nodes: 5");
+    }
+
+    @Test
+    void adoptsPodsAndSecretsButNoStatefulSetOrCronJob() throws IOException {
+        addPods(4, "True");
+        kubernetes.add("""
+            {apiVersion: apps/v1, kind: StatefulSet, metadata: {name: murmur}, spec: {replicas: 4}}
+            ---
+            {apiVersion: batch/v1, kind: CronJob, metadata: {name: murmur-online-backup}}
+            ---
+            {apiVersion: v1, kind: Secret, metadata: {name: murmur-tls}, data: {ca.crt: YQ==}}
+            ---
+            {apiVersion: v1, kind: Secret, metadata: {name: murmur-users}, data: {users.conf: YQ==}}
+            """);
+        assertRefused("nodes: 4", "delete statefulset murmur --cascade=orphan");
+        kubernetes.objects().remove(NODES);
+        assertRefused("{nodes: 4, backup: {enabled: true}}", "delete cronjob murmur-online-backup");
+        assertRefused("", "--set nodes=4");
+        assertRefused("nodes: 5", "--set nodes=4");
+        Release adopted = helm.render("nodes: 4");
+        assertEquals(List.of(), adopted.ids("Secret"));
+        assertFalse(adopted.arguments(PREPARE).contains(ALLOW_DOWN));
+    }
+
+    @Test
+    void bindsAndKeepsTheBackupVolume() throws IOException {
+        String values = "{backup: {enabled: true}, hooks: {enabled: false}}";
+        Release first = helm.render(values);
+        JsonObject claim = first.object("PersistentVolumeClaim/murmur-online-backup");
+        assertEquals("keep", Release.text(claim, "metadata", "annotations", "helm.sh/resource-policy"));
+        assertEquals(1, first.ids("Job").size());
+        kubernetes.add("""
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: murmur-online-backup}, status: {phase: Bound}}
+            """);
+        assertEquals(List.of(), helm.render(values).ids("Job"));
+    }
+
+    /// Stores the objects of a new release, and the pods and volumes that Kubernetes would create for it.
+    private Release install(int nodes) throws IOException {
+        Release release = helm.render("nodes: " + nodes);
+        kubernetes.objects().putAll(release.objects());
+        addPods(nodes, "True");
+        return release;
+    }
+
+    private void uninstall() {
+        kubernetes.objects().keySet().removeIf(id -> !id.matches("(Secret|PersistentVolumeClaim)/.*"));
+    }
+
+    private void addPods(int count, String readiness) {
+        for (int number = 0; number < count; number++) {
+            kubernetes.add("""
+                {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-murmur-%1$d}}
+                ---
+                {apiVersion: v1, kind: Pod, metadata: {name: murmur-%1$d},
+                 status: {conditions: [{type: Ready, status: "%2$s"}]}}
+                """.formatted(number, readiness));
+        }
+    }
+
+    private JsonObject nodes() {
+        return Objects.requireNonNull(kubernetes.objects().get(NODES));
+    }
+
+    private void assertRefused(String values, String advice) throws IOException {
+        String refusal = helm.refusal(values);
+        assertTrue(refusal.contains(advice), refusal);
+    }
+}

@@ -1,0 +1,98 @@
+package io.murmur.k8s;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+
+/// Renders the chart with the real Helm, for the Kubernetes namespace `prod`. The program is the one in the variable
+/// `HELM`, or else `helm` on the `PATH`. If it is missing, the test is skipped.
+///
+/// @param folder an empty directory for Helm's files
+/// @param release the name of the release
+/// @param options further options of `helm template`
+record Helm(Path folder, String release, List<String> options) {
+
+    static final Path CHART = Path.of("k8s/chart");
+
+    private static final String PROGRAM = System.getenv().getOrDefault("HELM", "helm");
+    private static final boolean IS_INSTALLED = isInstalled();
+
+    private record Result(int exitCode, String output, String errors) {}
+
+    /// Returns a Helm without a cluster, for the release `murmur`.
+    static Helm in(Path folder) {
+        return new Helm(folder, "murmur", List.of());
+    }
+
+    Helm forRelease(String name) {
+        return new Helm(folder, name, options);
+    }
+
+    Helm with(List<String> more) {
+        List<String> all = new ArrayList<>(options);
+        all.addAll(more);
+        return new Helm(folder, release, all);
+    }
+
+    /// Renders the chart with values in YAML.
+    Release render(String values) throws IOException {
+        Result result = template(values);
+        assertEquals(0, result.exitCode(), result.errors());
+        return Release.parse(result.output());
+    }
+
+    /// Returns the message with which Helm refuses the values.
+    String refusal(String values) throws IOException {
+        Result result = template(values);
+        assertNotEquals(0, result.exitCode(), () -> "accepted: " + values);
+        return result.errors();
+    }
+
+    void lint() throws IOException {
+        Result result = run(List.of("lint", "--strict", CHART.toString()), "");
+        assertEquals(0, result.exitCode(), result.output() + result.errors());
+    }
+
+    private Result template(String values) throws IOException {
+        List<String> arguments =
+                new ArrayList<>(List.of("template", release, CHART.toString(), "--namespace=prod", "--values=-"));
+        arguments.addAll(options);
+        return run(arguments, values);
+    }
+
+    private Result run(List<String> arguments, String input) throws IOException {
+        assumeTrue(IS_INSTALLED, "needs helm, on the PATH or in the variable HELM");
+        Path errors = folder.resolve("helm-errors");
+        ProcessBuilder builder = new ProcessBuilder(PROGRAM).redirectError(errors.toFile());
+        builder.command().addAll(arguments);
+        // Helm must not find the clusters, plug-ins or caches of the person who runs the tests.
+        builder.environment().clear();
+        builder.environment().put("HOME", folder.toString());
+        Process process = builder.start();
+        try (OutputStream values = process.getOutputStream()) {
+            values.write(input.getBytes(StandardCharsets.UTF_8));
+        }
+        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        return new Result(process.onExit().join().exitValue(), output, Files.readString(errors));
+    }
+
+    private static boolean isInstalled() {
+        try {
+            Process process = new ProcessBuilder(PROGRAM, "version")
+                    .redirectErrorStream(true)
+                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
+                    .start();
+            return process.onExit().join().exitValue() == 0;
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+}
