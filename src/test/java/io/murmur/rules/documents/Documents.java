@@ -2,6 +2,7 @@ package io.murmur.rules.documents;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigValueFactory;
 import io.murmur.rules.tree.SourceTrees;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -17,6 +18,7 @@ import java.util.function.Consumer;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import org.yaml.snakeyaml.Yaml;
 
 /// Finds broken references in the documents of a repository, and in the comments, scripts and settings that refer to
 /// them.
@@ -29,6 +31,7 @@ final class Documents {
     private static final Set<String> SKIPPED = Set.of("results", "golden", "documents");
     private static final Pattern TEXT = Pattern.compile("[^.]+|.*\\.(?:md|java|conf|txt|yaml|xml)");
     private static final Path ROOT_PACKAGE = Path.of("io/murmur");
+    private static final Path CHART_VALUES = Path.of("k8s/chart/values.yaml");
 
     private static final Pattern FENCED = Pattern.compile("(?ms)^ *```.*?^ *```$");
     private static final Pattern HEADING = Pattern.compile("(?m)^#+ (.*)$");
@@ -111,8 +114,16 @@ final class Documents {
         each(TEST, text, test -> judge(classes.contains(test.group(1)), file, test));
         each(CODE, text, code -> {
             Path path = Path.of(code.group(1).replace('.', '/'));
-            judge(!isCode(path.getName(0)) || isCode(path), file, code);
+            judge(!isCode(path.getName(0)) || isCode(path) || isChartValue(path), file, code);
         });
+    }
+
+    /// Returns whether the Helm chart has this value. Some values start with the name of a package.
+    private boolean isChartValue(Path path) {
+        Map<String, Object> values = new Yaml().load(texts.getOrDefault(CHART_VALUES, "{}"));
+        return ConfigValueFactory.fromMap(values)
+                .toConfig()
+                .hasPath(path.toString().replace('/', '.'));
     }
 
     /// Returns whether the setting exists. Namespaces and users may have any name, and databases any number.

@@ -40,7 +40,7 @@ final class DocumentsTest {
             # A heading: here
             [good](#a-heading-here) [good](../../README.md) [bad](#in-a-block) [bad](gone.md)
             `murmur.a.b-c` `murmur.namespaces.x.w` `murmur.a.gone`
-            `core.ring` `core/ring/Ring` `other.ring` `core.gone` `GoneTest`
+            `core.ring` `core/ring/Ring` `other.ring` `core.size` `core.gone` `GoneTest`
             ```
             # In a block
             ```
@@ -52,6 +52,7 @@ final class DocumentsTest {
             ```
             `bin/murmur gone` `bin/murmur help`
             """);
+        write(root, "k8s/chart/values.yaml", "core: {size: 1}");
         write(root, "README.md", "[good](src/docs/page.md#a-heading-here)");
         assertEquals(
                 List.of(
