@@ -98,7 +98,8 @@ export class Chart {
       fill: this.isStacked ? colorOfKind(kind) : undefined,
       points: { show: false, filter: isolated, size: 4, fill: colorOfKind(kind) },
     });
-    const clock = (at, step) => new Date(1000 * at).toLocaleTimeString("en-GB", step < 60 ? {} : { timeStyle: "short" });
+    const clock = (at, step) =>
+      new Date(1000 * at).toLocaleTimeString("en-GB", step < 60 ? {} : { timeStyle: "short" });
     const options = {
       width: this.canvas.clientWidth,
       height: HEIGHT,
@@ -109,7 +110,12 @@ export class Chart {
         y: { range: (_plot, _min, max) => [0, max > 0 ? 1.15 * max : 1] },
       },
       axes: [
-        { ...axis, size: 28, space: 80, values: (_plot, times, _axis, _space, step) => times.map((at) => clock(at, step)) },
+        {
+          ...axis,
+          size: 28,
+          space: 80,
+          values: (_plot, times, _axis, _space, step) => times.map((at) => clock(at, step)),
+        },
         { ...axis, size: 62, values: (_, values) => values.map(this.format) },
       ],
       series: [{}, ...this.series.map(line).reverse()],

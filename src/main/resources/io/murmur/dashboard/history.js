@@ -55,7 +55,7 @@ export function historyCharts() {
     /** @param latest the newest history, with the name of the node that sent it; null if there is none yet */
     update(latest) {
       charts.hidden = !latest;
-      if (!latest) return show(source, "No history has arrived yet. A node that is starting or runs an older release has none.");
+      if (!latest) return show(source, "No history yet. A node that is starting or runs an older release has none.");
       if (latest === drawn) return;
       drawn = latest;
       const { reads, writes, errorsPerSecond, perSecondByNode } = latest.history;
