@@ -21,9 +21,10 @@ block() {
 }
 
 # Shows and runs commands, as a user who stops at the first error. Their output is also kept in the file "output".
+# Commands in the background are ended afterwards.
 try_commands() {
   echo "\$ ${1//$'\n'/$'\n'\$ }"
-  timeout --foreground 10m bash -e -o pipefail -c "$1" </dev/null 2>&1 | tee output
+  timeout --foreground 10m bash -e -o pipefail -c "trap 'jobs -p | xargs -r kill' EXIT; $1" </dev/null 2>&1 | tee output
 }
 
 # Runs the commands of a code block, which must succeed: follow HEADING NUMBER [OLD NEW]...
