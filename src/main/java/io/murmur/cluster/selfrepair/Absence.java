@@ -42,8 +42,9 @@ final class Absence {
     }
 
     /// Counts time during which this node would have heard the member.
-    void addSilence(long millis) {
-        silentMillis += millis;
+    void addSilence(long millis, Now now) {
+        // The member may have been heard in the middle of that time.
+        silentMillis += lastHeard == null ? millis : Math.min(millis, millisBetween(lastHeard, now));
     }
 
     void restartSilence() {

@@ -150,7 +150,7 @@ public final class SelfRepairPolicy {
         absences.keySet().removeIf(node -> formed.member(node) == null);
         for (Absence absence : absences.values()) {
             if (hasListened) {
-                absence.addSilence(elapsedMillis);
+                absence.addSilence(elapsedMillis, now);
             } else if (interruptedMillis > INTERRUPTION_MILLIS_MAX) {
                 absence.restartSilence();
             }

@@ -26,9 +26,13 @@ final class SelfRepairSimulationTest {
         List<RepairSimulation.Result> results = seeds.parallel()
                 .mapToObj(seed -> RepairSimulation.run(seed, Safeguards.ALL))
                 .toList();
-        for (RepairSimulation.Result result : results) {
-            assertEquals(List.of(), result.violations(), "-Dmurmur.seed=" + result.seed() + ", " + result.options());
-        }
+        assertEquals(
+                List.of(),
+                results.stream()
+                        .filter(result -> !result.violations().isEmpty())
+                        .map(result -> "-Dmurmur.seed=" + result.seed() + ", " + result.options() + ": "
+                                + result.violations().getFirst())
+                        .toList());
         long byOperator =
                 results.stream().filter(RepairSimulation.Result::neededOperator).count();
         StringBuilder summary = new StringBuilder(results.size() + " seeds, "
@@ -53,6 +57,11 @@ final class SelfRepairSimulationTest {
         assertTrue(LongStream.range(0, 100)
                 .anyMatch(seed -> RepairSimulation.run(seed, without).violations().stream()
                         .anyMatch(violation -> violation.contains("has 0 copies"))));
+    }
+
+    @Test
+    void silenceDoesNotIncludeTimeBeforeTheLastHeartbeat() {
+        assertEquals(List.of(), RepairSimulation.run(441, Safeguards.ALL).violations());
     }
 
     @Test
