@@ -15,6 +15,10 @@ final class Absence {
     /// For this long after its last message, a node counts as running.
     private static final long RECENT_MILLIS = 3_000;
 
+    /// Delayed heartbeats of a process may arrive after its successor has started. Only a longer overlap than this
+    /// shows that two processes run.
+    private static final long OVERLAP_MILLIS = 10_000;
+
     /// An empty node that asks to join under the member's name.
     private static final class Applicant {
         private final NodeId node;
@@ -66,8 +70,10 @@ final class Absence {
             lastHeard = now;
             silentMillis = 0;
         }
-        // The last heartbeats of a process may arrive just after the first request of its successor.
-        if (hasSent && applicant != null && isRecent(applicant.last, now) && !isRecent(applicant.first, now)) {
+        if (hasSent
+                && applicant != null
+                && isRecent(applicant.last, now)
+                && millisBetween(applicant.first, now) >= OVERLAP_MILLIS) {
             applicant.isSecondProcess = safeguards.has(Safeguard.REPAIR_IGNORES_SECOND_PROCESS);
         }
     }

@@ -28,7 +28,7 @@ final class RepairSimulation {
 
     /// The result of a run.
     ///
-    /// @param neededOperator whether a volume was destroyed while a plan waited for it
+    /// @param neededOperator whether the operator had to replace a member or to empty a volume
     record Result(
             long seed,
             RepairCluster.Options options,
@@ -200,7 +200,7 @@ final class RepairSimulation {
     }
 
     /// Mounts the volumes of members again, ends a pause and discards a draft. Replaces a member only if a plan
-    /// keeps self-repair from doing so.
+    /// keeps self-repair from doing so. Empties a volume that was declared lost before it learned of its admission.
     private void actAsOperator() {
         FormedCluster latest = cluster.checker().latest();
         for (RepairNode node : cluster.nodes()) {
@@ -209,6 +209,9 @@ final class RepairSimulation {
                     && !member.node().equals(node.volume().node)
                     && !cluster.volumeOf(member.node()).isDestroyed) {
                 node.restartWith(cluster.volumeOf(member.node()));
+            } else if (node.volume().formed == null && latest.lostNodes().contains(node.volume().node)) {
+                neededOperator = true;
+                node.restartEmpty();
             }
         }
         if (latest.planning().repairs().isPaused()) {

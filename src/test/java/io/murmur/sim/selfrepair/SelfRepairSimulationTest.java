@@ -59,9 +59,12 @@ final class SelfRepairSimulationTest {
                         .anyMatch(violation -> violation.contains("has 0 copies"))));
     }
 
+    /// Seed 441 counted time before the last heartbeat as silence. In the others, the cluster did not become whole.
     @Test
-    void silenceDoesNotIncludeTimeBeforeTheLastHeartbeat() {
-        assertEquals(List.of(), RepairSimulation.run(441, Safeguards.ALL).violations());
+    void passesSeedsThatOnceFailed() {
+        for (long seed : List.of(441, 72, 659, 768, 1035, 1249, 1264, 1301, 1650, 2070, 2148, 2542, 2900, 2943)) {
+            assertEquals(List.of(), RepairSimulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
+        }
     }
 
     @Test
