@@ -155,7 +155,8 @@ restartWhileUnready: false
 
 # The jobs that check the new values, let nodes leave, and apply namespaces.
 hooks:
-  # Without the jobs, the chart refuses fewer nodes and changes to copies, namespaces and extraConfig.
+  # Without the jobs, the chart refuses fewer nodes and changes to copies, namespaces and extraConfig. A rollback
+  # runs its jobs in any case, because the chart cannot refuse it.
   enabled: true
   # How long each job waits for the cluster. Keep it below Helm's --timeout, so that you see the job's message.
   waitSeconds: 270

@@ -3,9 +3,8 @@ Jobs that run "murmur plan apply". Before Helm changes anything, "prepare" check
 cluster, and lets surplus nodes leave. Afterwards, "apply" waits for the pods, and applies zones, copies and namespaces.
 
 Helm renders nothing for a rollback, but runs the hooks that it stored with the old revision. Those must therefore not
-depend on what exists now.
+depend on what exists now. They are also the only checks of a rollback, so hooks.enabled=false keeps them.
 */ -}}
-{{- if .Values.hooks.enabled -}}
 {{- $name := include "murmur.name" . -}}
 {{- $existing := include "murmur.existing" . | fromJson -}}
 {{- $nodes := list -}}
@@ -19,16 +18,17 @@ depend on what exists now.
 {{- $before := ternary "pre-upgrade" "pre-install,pre-upgrade" (and .Values.tls.certManager.enabled (not $secret)) -}}
 {{- $jobs := list
   (dict "suffix" "-prepare" "events" $before "isBefore" true "mayBeDown" $mayBeDown)
-  (dict "suffix" "-apply" "events" "post-install,post-upgrade")
-  (dict "suffix" "-prepare-rollback" "events" "pre-rollback" "isBefore" true "mayBeDown" true "isRollback" true)
-  (dict "suffix" "-apply-rollback" "events" "post-rollback" "isRollback" true) -}}
+  (dict "suffix" "-apply" "events" "post-install,post-upgrade") -}}
+{{- $jobs = append (ternary $jobs list .Values.hooks.enabled)
+  (dict "suffix" "-prepare-rollback" "events" "pre-rollback" "isBefore" true "mayBeDown" true "isRollback" true) -}}
+{{- $jobs = append $jobs (dict "suffix" "-apply-rollback" "events" "post-rollback" "isRollback" true) -}}
 # The new configuration, for the jobs that run before Helm updates the ConfigMap of the nodes.
 apiVersion: v1
 kind: ConfigMap
 metadata:
   {{- include "murmur.metadata" (list . "-next-config") | nindent 2 }}
   annotations:
-    helm.sh/hook: {{ $before }},pre-rollback
+    helm.sh/hook: {{ if .Values.hooks.enabled }}{{ $before }},{{ end }}pre-rollback
     helm.sh/hook-weight: "-5"
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
 data:
@@ -115,5 +115,4 @@ spec:
         {{- with $.Values.extraVolumes }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
-{{- end }}
 {{- end }}

@@ -1,4 +1,4 @@
-{{- if and .Values.zones.enabled .Values.hooks.enabled -}}
+{{- if .Values.zones.enabled -}}
 {{- $account := printf "%s-zones" (include "murmur.name" .) -}}
 {{- $clusterWide := printf "%s.%s" $account .Release.Namespace -}}
 # Lets the hooks find the machine of each pod, and the zone of that machine.

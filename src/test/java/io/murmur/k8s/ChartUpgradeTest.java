@@ -81,8 +81,16 @@ final class ChartUpgradeTest {
         install(4);
         assertRefused("{nodes: 3, hooks: {enabled: false}}", "exec murmur-0 -- murmur plan leave murmur-3\n");
         assertRefused("{nodes: 4, hooks: {enabled: false}, namespaces: {new: {}}}", "might not take effect");
-        assertEquals(
-                List.of(), helm.render("{nodes: 4, hooks: {enabled: false}}").ids("Job"));
+        helm.render("{nodes: 4, hooks: {enabled: false}}");
+    }
+
+    /// A rollback runs the hooks of the revision to which it returns, and that revision may have fewer nodes.
+    @Test
+    void keepsOnlyTheHooksOfARollbackWithoutHooks() throws IOException {
+        Release release = Helm.in(folder).render("{hooks: {enabled: false}, zones: {enabled: true}}");
+        assertEquals(List.of("Job/murmur-apply-rollback", "Job/murmur-prepare-rollback"), release.ids("Job"));
+        assertEquals(List.of("pre-rollback"), release.hookEvents("ConfigMap/murmur-next-config"));
+        assertTrue(release.ids("ServiceAccount").contains("ServiceAccount/murmur-zones"));
     }
 
     @Test
@@ -151,15 +159,21 @@ final class ChartUpgradeTest {
 
     @Test
     void bindsAndKeepsTheBackupVolume() throws IOException {
-        String values = "{backup: {enabled: true}, hooks: {enabled: false}}";
+        String values = "backup: {enabled: true}";
         Release first = helm.render(values);
         JsonObject claim = first.object("PersistentVolumeClaim/murmur-online-backup");
         assertEquals("keep", Release.text(claim, "metadata", "annotations", "helm.sh/resource-policy"));
-        assertEquals(1, first.ids("Job").size());
+        assertEquals(1, bindJobs(first));
         kubernetes.add("""
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: murmur-online-backup}, status: {phase: Bound}}
             """);
-        assertEquals(List.of(), helm.render(values).ids("Job"));
+        assertEquals(0, bindJobs(helm.render(values)));
+    }
+
+    private static long bindJobs(Release release) {
+        return release.ids("Job").stream()
+                .filter(id -> id.startsWith("Job/murmur-bind-"))
+                .count();
     }
 
     /// Stores the objects of a new release, and the pods and volumes that Kubernetes would create for it.
