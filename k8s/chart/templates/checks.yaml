@@ -143,7 +143,8 @@
   {{- range ternary (list "namespaces.conf" "extra.conf") list (not (empty $old)) -}}
     {{- $isChanged = or $isChanged (ne (get $old .) (get $new .)) -}}
   {{- end -}}
-  {{- if $isChanged -}}
+  {{- /* After an uninstall, or in an adoption, there are volumes but no earlier values to compare with. */ -}}
+  {{- if or $isChanged (and $volumes (not $old)) -}}
     {{- include "murmur.refuse" (list
       "With hooks.enabled=false, a change to copies, namespaces or extraConfig might not take effect."
       "Make that change in an upgrade with hooks.enabled=true.") -}}

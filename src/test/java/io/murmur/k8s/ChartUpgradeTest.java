@@ -82,6 +82,8 @@ final class ChartUpgradeTest {
         assertRefused("{nodes: 3, hooks: {enabled: false}}", "exec murmur-0 -- murmur plan leave murmur-3\n");
         assertRefused("{nodes: 4, hooks: {enabled: false}, namespaces: {new: {}}}", "might not take effect");
         helm.render("{nodes: 4, hooks: {enabled: false}}");
+        uninstall();
+        assertRefused("{nodes: 4, hooks: {enabled: false}, namespaces: {new: {}}}", "might not take effect");
     }
 
     /// A rollback runs the hooks of the revision to which it returns, and that revision may have fewer nodes.
