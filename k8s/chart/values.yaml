@@ -13,7 +13,8 @@ image:
 
 # The number of nodes, at least 3. If you lower it, the nodes with the highest numbers hand over their data first.
 nodes: 3
-# The number of copies of each key, from 3 to the number of nodes. It can be raised later, but not lowered.
+# The number of copies of each key, from 3 to the number of nodes. It can be raised later, but not lowered. With
+# more than 3, the quorums in "namespaces" must be 1 or majority.
 copies: 3
 
 # The memory request and limit of each node, at least 512Mi. The heap, the caches and the limits follow it.

@@ -13,6 +13,15 @@
   {{- include "murmur.refuse" (list
     (printf "copies is %d, so nodes must be at least that, but it is %d." (int .Values.copies) $nodes)) -}}
 {{- end -}}
+{{- /* The file has three copies. When a hook raises them, 2 would become a majority, and 3 all copies. */ -}}
+{{- range $namespace, $settings := .Values.namespaces -}}
+  {{- range $key, $quorum := pick $settings "write-quorum" "read-quorum" -}}
+    {{- if and (gt (int $.Values.copies) 3) (gt (int $quorum) 1) -}}
+      {{- include "murmur.refuse" (list
+        (printf "With more than three copies, namespaces.%s.%s must be 1 or majority." $namespace $key)) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
 {{- if lt (include "murmur.mebibytes" .Values.memory | atoi) 512 -}}
   {{- include "murmur.refuse" (list (printf "memory is %s, but a node needs at least 512Mi." .Values.memory)) -}}
 {{- end -}}

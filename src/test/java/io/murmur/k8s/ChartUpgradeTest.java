@@ -96,6 +96,13 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    void refusesQuorumsThatMoreCopiesWouldChange() throws IOException {
+        String values = "{nodes: 5, copies: 5, namespaces: {cache: {protocol: active, write-quorum: %s}}}";
+        assertRefused(values.formatted("3"), "cache.write-quorum must be 1 or majority");
+        helm.render(values.formatted("majority"));
+    }
+
+    @Test
     void stopsNoSecondPod() throws IOException {
         install(3);
         addPods(1, "False");
