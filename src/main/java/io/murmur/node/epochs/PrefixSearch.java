@@ -7,8 +7,10 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 public final class PrefixSearch {
 
     private static final int PAGE_KEYS = 1_000;
+    private static final int CONCURRENT_PAGES = 32;
     private static final long PAGE_TIMEOUT_MILLIS = 5_000;
     private static final long RETRY_MILLIS = 1_000;
 
@@ -68,23 +71,42 @@ public final class PrefixSearch {
     /// Scans all keys for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
     Steps.KeySearchResult search(String name, BooleanSupplier shouldContinue) {
         Namespaces withReservation = namespaces.current().whileChanging(name);
-        // One loop covers all pairs of database and partition: index = database * partitions + partition.
-        for (int index = 0; index < partitionCount * databaseCount.getAsInt(); index++) {
-            // An empty page with cursor 0 starts the scan of this partition.
-            Outcome page = new Outcome.Listed(List.of(), 0, false);
-            while (page instanceof Outcome.Listed(_, var cursor, var isLast) && !isLast) {
-                CompletableFuture<Outcome> reply = new CompletableFuture<>();
-                var request =
-                        new ClientOperation.List(index % partitionCount, cursor, PAGE_KEYS, index / partitionCount);
-                operations.submit(request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
-                page = reply.join();
-                if (!(page instanceof Outcome.Listed(var keys, _, _)) || !shouldContinue.getAsBoolean()) {
+        // One loop covers all pairs of database and partition: index = database * partitions + partition. Most pairs
+        // are empty, so the first pages of several are requested at once.
+        Queue<CompletableFuture<Outcome>> firstPages = new ArrayDeque<>();
+        int requested = 0;
+        for (int index = 0; index < pairCount(); index++) {
+            while (firstPages.size() < CONCURRENT_PAGES && requested < pairCount()) {
+                firstPages.add(requestPage(requested++, 0, PAGE_KEYS / CONCURRENT_PAGES));
+            }
+            Outcome page = firstPages.remove().join();
+            if (!(page instanceof Outcome.Listed)) {
+                // The concurrent requests may have caused the failure. An empty page with cursor 0 starts over.
+                page = new Outcome.Listed(List.of(), 0, false);
+            }
+            while (true) {
+                if (!(page instanceof Outcome.Listed(var keys, var cursor, var isLast))
+                        || !shouldContinue.getAsBoolean()) {
                     return Steps.KeySearchResult.UNKNOWN;
                 } else if (keys.stream().anyMatch(withReservation::isReserved)) {
                     return Steps.KeySearchResult.USED;
+                } else if (isLast) {
+                    break;
                 }
+                page = requestPage(index, cursor, PAGE_KEYS).join();
             }
         }
         return Steps.KeySearchResult.FREE;
+    }
+
+    private int pairCount() {
+        return partitionCount * databaseCount.getAsInt();
+    }
+
+    private CompletableFuture<Outcome> requestPage(int index, long cursor, int keysMax) {
+        CompletableFuture<Outcome> reply = new CompletableFuture<>();
+        var request = new ClientOperation.List(index % partitionCount, cursor, keysMax, index / partitionCount);
+        operations.submit(request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
+        return reply;
     }
 }
