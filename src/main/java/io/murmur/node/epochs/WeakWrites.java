@@ -2,6 +2,7 @@ package io.murmur.node.epochs;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.machine.trace.Span;
@@ -22,9 +23,14 @@ public final class WeakWrites implements ClientOperations {
         this.namespaces = namespaces;
     }
 
-    /// Returns the names of the namespaces with such writes since this process started.
+    /// Returns the names of the namespaces with such writes since this process started. A namespace that has since
+    /// changed to `raft` or `paxos` is omitted, because it had to be empty for that.
     public List<String> namespaces() {
-        return List.copyOf(names);
+        return namespaces.current().all().stream()
+                .filter(Namespace::isLeaderless)
+                .map(Namespace::name)
+                .filter(names::contains)
+                .toList();
     }
 
     @Override

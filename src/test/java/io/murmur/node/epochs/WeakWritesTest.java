@@ -2,6 +2,7 @@ package io.murmur.node.epochs;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.leaderless.operation.message.AttemptCount;
@@ -13,6 +14,8 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
 
 final class WeakWritesTest {
@@ -39,5 +42,15 @@ final class WeakWritesTest {
         operations.forEach(operation -> writes.submit(operation, 1, (_, _) -> {}));
         assertEquals(List.of("a", "b"), writes.namespaces().stream().sorted().toList());
         assertEquals(operations, submitted);
+    }
+
+    @Test
+    void omitsANamespaceThatHasChangedToRaft() {
+        var current = new AtomicReference<>(new Namespaces(TestNamespace.active("default", 2, 2), List.of()));
+        WeakWrites writes = new WeakWrites((_, _, _) -> {}, () -> Objects.requireNonNull(current.get()));
+        writes.submit(put("k", 1), 1, (_, _) -> {});
+        assertEquals(List.of("default"), writes.namespaces());
+        current.set(new Namespaces(Namespace.raft("default", 2, true), List.of()));
+        assertEquals(List.of(), writes.namespaces());
     }
 }
