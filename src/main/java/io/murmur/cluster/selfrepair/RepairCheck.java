@@ -212,8 +212,8 @@ final class RepairCheck {
         return name == null
                 ? null
                 : name + " lacks data or has corrupt rows, so " + subject.name() + " may hold the only copy of a"
-                        + " write. Bring " + subject.name() + " back with its data directory. If that is lost, run"
-                        + " murmur recover";
+                        + " write. Wait if " + name + " is starting or catching up. Otherwise bring " + subject.name()
+                        + " back with its data directory. If that is lost, run murmur recover";
     }
 
     private @Nullable String otherWork() {

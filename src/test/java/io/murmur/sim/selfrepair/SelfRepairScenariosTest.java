@@ -267,6 +267,7 @@ final class SelfRepairScenariosTest {
             cluster.run(20);
         });
         assertStatus(0, State.NEEDS_OPERATOR, "n1 lacks data or has corrupt rows");
+        assertStatus(0, State.NEEDS_OPERATOR, "Wait if n1 is starting or catching up");
     }
 
     @Test
