@@ -142,7 +142,11 @@ public final class MurmurNode implements AutoCloseable {
                 self,
                 this::stopDeclaredLost,
                 new NodeReplacement(
-                        openDirectory.dataDirectory(), settings.place().name(), self, this::restart));
+                        openDirectory.dataDirectory(),
+                        settings.place().name(),
+                        self,
+                        openDirectory.oldData().lostNodes(),
+                        this::restart));
         this.actors = new NodeActors(
                 system, settings, openDirectory.dataDirectory(), localIdentity, recoveries, nodeTls, fatal);
         this.waitingReport =

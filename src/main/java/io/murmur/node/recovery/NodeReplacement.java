@@ -7,6 +7,7 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -29,6 +30,7 @@ public final class NodeReplacement {
     private final DataDirectory dataDirectory;
     private final String name;
     private final Peer self;
+    private final Set<NodeId> removedNodes;
     private final Runnable restart;
     private final AtomicBoolean hasReplaced = new AtomicBoolean();
 
@@ -36,11 +38,15 @@ public final class NodeReplacement {
     /// replacement.
     ///
     /// @param name the name of this node
+    /// @param removedNodes the ids that an epoch has declared lost. A recovery counts them as vacant too, but the
+    ///     cluster never admits them again
     /// @param restart restarts this node
-    public NodeReplacement(DataDirectory dataDirectory, String name, Peer self, Runnable restart) {
+    public NodeReplacement(
+            DataDirectory dataDirectory, String name, Peer self, Set<NodeId> removedNodes, Runnable restart) {
         this.dataDirectory = dataDirectory;
         this.name = name;
         this.self = self;
+        this.removedNodes = Set.copyOf(removedNodes);
         this.restart = restart;
     }
 
@@ -51,10 +57,13 @@ public final class NodeReplacement {
                     .read(name, self.node())
                     .phase();
             // `Barred` means that the cluster knows this node's name under another node id. That id is vacant if the
-            // recovery has declared its data directory lost.
+            // recovery has declared its data directory lost. A node that has set data aside is barred again after it
+            // has taken that id.
             if (phase instanceof BootstrapPhase.Barred(var cluster, var lostNode)
                     && cluster.equals(recovery.cluster())
                     && recovery.isVacant(lostNode)
+                    && !removedNodes.contains(lostNode)
+                    && !lostNode.equals(self.node())
                     && hasReplaced.compareAndSet(false, true)) {
                 takePlaceOf(lostNode, recovery);
             }

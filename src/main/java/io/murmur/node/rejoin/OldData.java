@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -118,6 +119,11 @@ public final class OldData {
     /// Returns the epoch that declared the newest old data lost, or null if there is none.
     public @Nullable FormedCluster lastEpoch() {
         return lastEpoch;
+    }
+
+    /// Returns the ids that [#lastEpoch] lists as lost.
+    public Set<NodeId> lostNodes() {
+        return lastEpoch == null ? Set.of() : lastEpoch.lostNodes();
     }
 
     /// Returns why an operator must delete old data before this node joins again, or null if it may join. The node's

@@ -20,6 +20,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -65,6 +66,7 @@ final class OldDataTest {
         assertNotEquals(old.node(), blank.node());
         FormedCluster lastEpoch = Epochs.declaringLost(old.node());
         assertEquals(lastEpoch, blank.oldData().lastEpoch());
+        assertEquals(Set.of(old.node()), blank.oldData().lostNodes());
         assertEquals(
                 new BootstrapRecord("n3", blank.node(), new BootstrapPhase.Barred(lastEpoch.cluster(), old.node())),
                 file().read("n3", blank.node()));
