@@ -77,6 +77,8 @@ public final class InProcessLauncher implements NodeLauncher {
             try {
                 // Permission to accept data loss applies only to the first start.
                 node = startNode(settings, false);
+                // The row cache of the previous run may consist of direct buffers, which only a full collection frees.
+                System.gc();
                 return true;
             } catch (RefusedStart | IOException refused) {
                 LOG.error("The node could not be restarted: {}", refused.getMessage());
