@@ -313,6 +313,9 @@ public enum Safeguard {
     /// epoch for it.
     BLANK_STEWARD_IS_SILENT,
 
+    /// After a recovery, a node ignores an epoch from before that recovery if it lacks a current member.
+    RECOVERY_KEEPS_MEMBERS,
+
     /// Only a current replica tells other replicas which events they lack. The clock of a former replica covers
     /// rows that it has dropped.
     FETCH_FROM_REPLICAS,

@@ -317,6 +317,7 @@ class ActiveReplicationSimulationTest {
                     FORGET_BEFORE_JOINING,
                     COMMIT_WHILE_MOVING,
                     BLANK_STEWARD_IS_SILENT,
+                    RECOVERY_KEEPS_MEMBERS,
                     REPORT_RAFT_PROGRESS,
                     TOKEN_EXCEEDS_LAST,
                     TOKEN_FOLLOWS_TIME,

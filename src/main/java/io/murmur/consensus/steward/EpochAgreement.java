@@ -256,12 +256,22 @@ public final class EpochAgreement {
                 .forEach(member -> recipients.put(member.node(), member));
         recipients.remove(self.node());
         recipients.values().forEach(member -> step.send(member, new EpochMessage.Decided(chosen)));
+        attempt = null;
         learn(chosen, step);
     }
 
-    /// Adopts an epoch that has been decided, unless this node already knows it or a later one.
+    /// Returns whether an epoch with a higher number was decided by nodes that a recovery has given up, and lacks a
+    /// current member. That member would give up its data, including the writes since the recovery.
+    private boolean undoesRecovery(FormedCluster decided) {
+        return decided.stewards().recovery() < formed.stewards().recovery()
+                && !decided.nodes().containsAll(formed.nodes())
+                && safeguards.has(Safeguard.RECOVERY_KEEPS_MEMBERS);
+    }
+
+    /// Adopts an epoch that has been decided, unless this node already knows it or a later one, or a recovery has
+    /// overruled it.
     public void learn(FormedCluster decided, EpochStep step) {
-        if (!decided.cluster().equals(formed.cluster()) || decided.epoch() <= formed.epoch()) {
+        if (!decided.cluster().equals(formed.cluster()) || decided.epoch() <= formed.epoch() || undoesRecovery(decided)) {
             return;
         }
         Recovery recovery = step.recovery();

@@ -1,5 +1,6 @@
 package io.murmur.consensus.steward;
 
+import io.murmur.cluster.plan.Repairs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -194,6 +195,28 @@ class EpochAgreementTest {
         assertEquals(2, steward.epoch());
         assertEquals(proposer.agreement.formed(), steward.agreement.formed());
         assertFalse(steward.agreement.needsEpoch(recovery));
+    }
+
+    /// The others declare n2 lost, and are then given up by a recovery that names only n2. Later, one of them returns.
+    /// Returns the members that n2 knows afterwards.
+    private List<NodeId> membersAfterOverruledRepair(Safeguards safeguards) {
+        var viewpoint = new Viewpoint(_ -> true, _ -> false, Map.of(), 0);
+        var withoutSurvivor = new Viewpoint(node -> !node.equals(idOf(2)), _ -> false, Map.of(), 0);
+        FormedCluster overruled = Orders.renewStewards(Repairs.rebuild(FIRST, withoutSurvivor, idOf(2)), viewpoint);
+        Node survivor = new Node(2, 1, safeguards);
+        nodes.set(2, survivor);
+        recovery = new Recovery(FIRST.cluster(), 1, 7, new TreeMap<>(Map.of(idOf(2), 1L)), new TreeMap<>());
+        survivor.propose(2);
+        assertEquals(2, survivor.epoch());
+        survivor.agreement.learn(overruled, survivor);
+        return survivor.agreement.formed().nodes();
+    }
+
+    @Test
+    void survivorOfARecoveryIgnoresAnEarlierDeclarationOfItsLoss() {
+        assertEquals(FIRST.nodes(), membersAfterOverruledRepair(Safeguards.ALL));
+        assertFalse(membersAfterOverruledRepair(Safeguards.without(Safeguard.RECOVERY_KEEPS_MEMBERS))
+                .contains(idOf(2)));
     }
 
     /// The proposer's request overtakes the heartbeat that announces the recovery.
