@@ -711,10 +711,13 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
 
     @Override
     public NodeHealth health() {
+        // A negative number means that the free space is unknown.
+        long freeBytes = report.disk().freeBytes();
         return new NodeHealth(
                 mayServe() && !opened.dataDirectory().isRebuilding() && models.isIntact(),
                 storedBytes(),
                 Math.max(0, spareDiskBytesOf(actors.self().node()).orElse(0)),
+                freeBytes >= 0 && freeBytes < NodeHealth.FREE_BYTES_MIN,
                 weakWrites.namespaces());
     }
 

@@ -40,7 +40,7 @@ public record AbsenceReport(
             out.i64(empty.node().bits()).varint(empty.askingMillis());
         }
         out.u8(health.isIntact() ? 1 : 0).varint(health.storedBytes()).varint(health.spareBytes());
-        out.varint(health.weakNamespaces().size());
+        out.u8(health.isDiskFull() ? 1 : 0).varint(health.weakNamespaces().size());
         health.weakNamespaces().forEach(name -> Texts.write(out, name));
     }
 
@@ -56,7 +56,7 @@ public record AbsenceReport(
                 in.count(1) == 1,
                 in.varint(),
                 in.count(1) == 0 ? null : new EmptyNode(new NodeId(in.i64()), in.varint()),
-                new NodeHealth(in.count(1) == 1, in.varint(), in.varint(), readNames(in)));
+                new NodeHealth(in.count(1) == 1, in.varint(), in.varint(), in.count(1) == 1, readNames(in)));
     }
 
     private static List<String> readNames(BytesReader in) {

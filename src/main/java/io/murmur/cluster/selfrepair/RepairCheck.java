@@ -118,7 +118,8 @@ final class RepairCheck {
                         () -> unlessOff(Safeguard.REPAIR_NEEDS_INTACT_MEMBERS, this::damagedMembers),
                         () -> unlessOff(Safeguard.REPAIR_YIELDS_TO_PLANS, this::otherWork),
                         () -> unlessOff(Safeguard.REPAIR_SPARES_SOLE_COPIES, this::soleCopies),
-                        this::lackOfRoom)
+                        this::lackOfRoom,
+                        () -> unlessOff(Safeguard.REPAIR_NEEDS_DISK_SPACE, this::fullDisk))
                 .flatMap(rule -> Stream.ofNullable(rule.get()))
                 .findFirst()
                 .orElse(null);
@@ -274,6 +275,12 @@ final class RepairCheck {
         return fullMember != null && safeguards.has(Safeguard.REPAIR_NEEDS_DISK_SPACE)
                 ? fullMember + " has too little disk space for more replicas" + advice
                 : null;
+    }
+
+    /// Every member stores the epochs of a repair, even if it gains no replica. A member that cannot do so stops.
+    private @Nullable String fullDisk() {
+        String name = firstMemberWith(report -> report.health().isDiskFull());
+        return name == null ? null : name + " has too little disk space to store the repair. Make room there";
     }
 
     /// Returns the commands with which an operator makes this repair.

@@ -59,7 +59,7 @@ final class EpochFormatTest {
         golden.put("08" + inquiryHex, new EpochMessage.Inquire(inquiry));
         golden.put(
                 "09" + inquiryHex + "07" + "01" + "0000000000000009" + "0000000000000008" + "00" + "ac02" + "01"
-                        + "00000000000000b1" + "06" + "01" + "04" + "03" + "01" + "0161",
+                        + "00000000000000b1" + "06" + "01" + "04" + "03" + "00" + "01" + "0161",
                 new EpochMessage.Report(new AbsenceReport(
                         inquiry,
                         7,
@@ -67,7 +67,7 @@ final class EpochFormatTest {
                         false,
                         300,
                         new AbsenceReport.EmptyNode(new NodeId(0xB1), 6),
-                        new NodeHealth(true, 4, 3, List.of("a")))));
+                        new NodeHealth(true, 4, 3, false, List.of("a")))));
         return golden;
     }
 

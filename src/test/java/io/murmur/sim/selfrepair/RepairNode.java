@@ -23,6 +23,7 @@ final class RepairNode {
     SelfRepairSettings settings = RepairCluster.SETTINGS;
 
     long spareBytes = 1L << 40;
+    boolean isDiskFull;
     List<String> weakNamespaces = List.of();
     /// Whether the process is stalled. It then loses the messages that arrive.
     boolean isStalled;

@@ -242,7 +242,8 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
 
     @Override
     public NodeHealth health() {
-        return new NodeHealth(isServing() && !volume.isCorrupt, STORED_BYTES, node.spareBytes, node.weakNamespaces);
+        return new NodeHealth(
+                isServing() && !volume.isCorrupt, STORED_BYTES, node.spareBytes, node.isDiskFull, node.weakNamespaces);
     }
 
     @Override

@@ -419,6 +419,21 @@ final class SelfRepairScenariosTest {
     }
 
     @Test
+    void waitsUntilEveryMemberCanStoreTheEpoch() {
+        assertPreventedBy(Safeguard.REPAIR_NEEDS_DISK_SPACE, "", () -> {
+            start(Options.of(3));
+            node(1).spareBytes = 0;
+            node(1).isDiskFull = true;
+            node(2).destroyVolume();
+            cluster.run(20);
+        });
+        assertStatus(0, State.NEEDS_OPERATOR, "n1 has too little disk space to store the repair");
+        // A disk that is only below its reserve does not prevent a replacement.
+        node(1).isDiskFull = false;
+        assertWholeAfter(REPLACE);
+    }
+
+    @Test
     void withdrawsARepairWhenTheNodeReturns() {
         assertPreventedBy(Safeguard.WITHDRAW_OUTDATED_REPAIR, "", () -> {
             start(Options.of(3));
