@@ -131,6 +131,16 @@ final class RepairCheck {
         return waitingForTime();
     }
 
+    /// Returns the verdict for an allowed repair that the stewards do not decide. The repair stays allowed.
+    Verdict undecided() {
+        return new Verdict(
+                State.NEEDS_OPERATOR,
+                problem() + ", but no majority of the stewards decides its repair. A steward does not vote after it"
+                        + " has lost data. Bring " + subject.name() + " back with its data directory. If that is lost,"
+                        + " run murmur recover",
+                repair);
+    }
+
     private Verdict waitingForTime() {
         return waiting((empty == null ? "its replicas are rebuilt on the other nodes" : "it is replaced")
                 + " when all members have seen that for " + durationOf(waitMillis));

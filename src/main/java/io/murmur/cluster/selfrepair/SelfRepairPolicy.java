@@ -45,6 +45,9 @@ public final class SelfRepairPolicy {
     /// The same for a member that a repair has just admitted, and that still has to open its replicas.
     private static final long STARTING_MILLIS = 10_000;
 
+    /// A repair that stays allowed but undecided for this long needs an operator.
+    private static final long DECISION_MILLIS_MAX = 30_000;
+
     /// What the policy needs to know of its node.
     public interface Host {
 
@@ -68,6 +71,8 @@ public final class SelfRepairPolicy {
         Set<Integer> largePartitions();
     }
 
+    private record AllowedRepair(AdvisedRepair repair, Now since) {}
+
     private final Introduction self;
     private final SelfRepairSettings settings;
     private final Host host;
@@ -77,6 +82,8 @@ public final class SelfRepairPolicy {
     private final Map<NodeId, AbsenceReport> reports = new TreeMap<>();
     private final RepairPreview preview = new RepairPreview();
     private @Nullable Now lastCheck;
+    /// The repair that the last check allowed, and the first of the consecutive checks that allowed it.
+    private @Nullable AllowedRepair allowed;
     private long interruptedMillis;
     private volatile SelfRepairStatus status;
 
@@ -106,6 +113,7 @@ public final class SelfRepairPolicy {
         List<Member> missing = inactive == null ? missingMembers(formed, now) : List.of();
         if (missing.isEmpty()) {
             reports.clear();
+            allowed = null;
             status = inactive == null ? statusWithoutMissingMember(formed) : inactive;
             return null;
         }
@@ -126,7 +134,11 @@ public final class SelfRepairPolicy {
                 absenceOf(subject.node()).unreachableMillis(now),
                 reachesMajority(formed),
                 reports);
-        RepairCheck.Verdict verdict = new RepairCheck(situation, host, preview, safeguards).judge();
+        RepairCheck rules = new RepairCheck(situation, host, preview, safeguards);
+        RepairCheck.Verdict verdict = rules.judge();
+        if (isDecisionOverdue(verdict.repair(), now)) {
+            verdict = rules.undecided();
+        }
         status = SelfRepairStatus.of(
                 verdict.state(),
                 subject.name(),
@@ -137,6 +149,16 @@ public final class SelfRepairPolicy {
                 .limit(1)
                 .anyMatch(member -> member.node().equals(self.node()));
         return isProposer ? verdict.repair() : null;
+    }
+
+    private boolean isDecisionOverdue(@Nullable AdvisedRepair repair, Now now) {
+        if (repair == null) {
+            allowed = null;
+            return false;
+        } else if (allowed == null || !allowed.repair().equals(repair)) {
+            allowed = new AllowedRepair(repair, now);
+        }
+        return Absence.millisBetween(allowed.since(), now) >= DECISION_MILLIS_MAX;
     }
 
     private void updateTimers(FormedCluster formed, Now now) {

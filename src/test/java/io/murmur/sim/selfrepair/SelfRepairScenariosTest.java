@@ -1,5 +1,6 @@
 package io.murmur.sim.selfrepair;
 
+import io.murmur.consensus.steward.Promise;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.READMIT;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REBUILD;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REPLACE;
@@ -431,6 +432,21 @@ final class SelfRepairScenariosTest {
         // A disk that is only below its reserve does not prevent a replacement.
         node(1).isDiskFull = false;
         assertWholeAfter(REPLACE);
+    }
+
+    @Test
+    void asksForAnOperatorIfTooFewStewardsVote() {
+        start(Options.of(3));
+        Volume old = node(2).restartEmpty();
+        node(1).volume().promise = Promise.none(0);
+        node(1).restartWith(node(1).volume());
+        cluster.run(25);
+        assertStatus(0, State.WAITING, "about to decide");
+        cluster.run(30);
+        assertStatus(0, State.NEEDS_OPERATOR, "no majority of the stewards");
+        assertStatus(1, State.NEEDS_OPERATOR, "no majority of the stewards");
+        node(2).restartWith(old);
+        assertWholeAfter();
     }
 
     @Test
