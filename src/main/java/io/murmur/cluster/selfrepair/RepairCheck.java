@@ -247,19 +247,30 @@ final class RepairCheck {
     private @Nullable String soleCopies() {
         for (var namespace : SettingsText.parse(formed.rules().settings()).entrySet()) {
             String name = namespace.getKey();
-            String weakWriter =
-                    firstMemberWith(report -> report.health().weakNamespaces().contains(name));
-            // With one replica, there is no majority to repair from, and the plan is refused for that reason.
-            boolean hasQuorumOfOne = "1".equals(namespace.getValue().get("write-quorum"))
-                    && formed.rules().replicas() > 1;
-            if ((hasQuorumOfOne || weakWriter != null) && !SettingsText.isExpendable(namespace.getValue())) {
-                return "it may hold the only copy of writes to the namespace " + name
-                        + (hasQuorumOfOne ? ", whose write-quorum is 1" : ", which clients write with W 1")
+            String weakness = weaknessOf(name, namespace.getValue());
+            if (weakness != null && !SettingsText.isExpendable(namespace.getValue())) {
+                return "it may hold the only copy of writes to the namespace " + name + ", " + weakness
                         + ". Bring it back with its data directory. To give these writes up, run " + command()
                         + ". To allow that from now on, commit murmur plan namespace " + name + " expendable=on";
             }
         }
         return null;
+    }
+
+    /// Returns why an acknowledged write to a namespace may be on only one disk, or null if it cannot be.
+    private @Nullable String weaknessOf(String name, Map<String, String> values) {
+        // With one replica, there is no majority to repair from, and the plan is refused for that reason.
+        if (formed.rules().replicas() == 1) {
+            return null;
+        } else if ("1".equals(values.get("write-quorum"))) {
+            return "whose write-quorum is 1";
+        } else if ("os".equals(values.get("durability"))) {
+            // A member that has lost unsynced writes in a power failure does not know that, and reports no damage.
+            return "whose durability is os";
+        }
+        return firstMemberWith(report -> report.health().weakNamespaces().contains(name)) == null
+                ? null
+                : "which clients write with W 1";
     }
 
     private @Nullable String lackOfRoom() {

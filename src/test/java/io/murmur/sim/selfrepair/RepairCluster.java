@@ -30,7 +30,11 @@ final class RepairCluster {
     private static final long LATE_NANOS_MAX = 8_000 * World.MILLI;
 
     /// The shape of a cluster and the settings of its only namespace.
-    record Options(int nodes, int replicas, int writeQuorum, boolean isExpendable) {
+    record Options(int nodes, int replicas, int writeQuorum, boolean isExpendable, boolean isSynced) {
+
+        Options(int nodes, int replicas, int writeQuorum, boolean isExpendable) {
+            this(nodes, replicas, writeQuorum, isExpendable, true);
+        }
 
         /// Returns the options for three replicas and majority quorums.
         static Options of(int nodes) {
@@ -38,7 +42,8 @@ final class RepairCluster {
         }
 
         String settingsText() {
-            return "default{write-owners=" + writeQuorum + (isExpendable ? ",expendable=on" : "") + "}";
+            return "default{write-owners=" + writeQuorum + (isSynced ? "" : ",durability=os")
+                    + (isExpendable ? ",expendable=on" : "") + "}";
         }
     }
 

@@ -301,6 +301,17 @@ final class SelfRepairScenariosTest {
     }
 
     @Test
+    void waitsIfWritesAreNotSyncedUnlessTheyAreExpendable() {
+        start(new Options(3, 3, 2, false, false));
+        node(2).restartEmpty();
+        cluster.run(20);
+        assertStatus(0, State.NEEDS_OPERATOR, "whose durability is os");
+        start(new Options(3, 3, 2, true, false));
+        node(2).restartEmpty();
+        runUntil(() -> repairs().equals(List.of(REPLACE)));
+    }
+
+    @Test
     void waitsIfClientsLowerTheWriteQuorum() {
         start(Options.of(3));
         node(1).weakNamespaces = List.of("default");
