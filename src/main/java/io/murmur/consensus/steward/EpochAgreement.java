@@ -271,7 +271,9 @@ public final class EpochAgreement {
     /// Adopts an epoch that has been decided, unless this node already knows it or a later one, or a recovery has
     /// overruled it.
     public void learn(FormedCluster decided, EpochStep step) {
-        if (!decided.cluster().equals(formed.cluster()) || decided.epoch() <= formed.epoch() || undoesRecovery(decided)) {
+        if (!decided.cluster().equals(formed.cluster())
+                || decided.epoch() <= formed.epoch()
+                || undoesRecovery(decided)) {
             return;
         }
         Recovery recovery = step.recovery();

@@ -1,6 +1,5 @@
 package io.murmur.consensus.steward;
 
-import io.murmur.cluster.plan.Repairs;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -11,6 +10,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.plan.Orders;
+import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;

@@ -1,6 +1,5 @@
 package io.murmur.sim.selfrepair;
 
-import io.murmur.consensus.steward.Promise;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.READMIT;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REBUILD;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REPLACE;
@@ -20,6 +19,7 @@ import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.cluster.selfrepair.SelfRepairStatus.State;
 import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.consensus.steward.EpochMessage;
+import io.murmur.consensus.steward.Promise;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
