@@ -448,7 +448,7 @@ final class SelfRepairScenariosTest {
     @Test
     void asksForAnOperatorIfTooFewStewardsVote() {
         start(Options.of(3));
-        Volume old = node(2).restartEmpty();
+        node(2).restartEmpty();
         node(1).volume().promise = Promise.none(0);
         node(1).restartWith(node(1).volume());
         cluster.run(25);
@@ -456,8 +456,7 @@ final class SelfRepairScenariosTest {
         cluster.run(30);
         assertStatus(0, State.NEEDS_OPERATOR, "no majority of the stewards");
         assertStatus(1, State.NEEDS_OPERATOR, "no majority of the stewards");
-        node(2).restartWith(old);
-        assertWholeAfter();
+        assertEquals(List.of(), repairs());
     }
 
     @Test
