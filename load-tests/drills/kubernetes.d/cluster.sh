@@ -19,7 +19,7 @@ fail() {
     k get pods,jobs,pvc -o wide
     k get events --field-selector type=Warning | tail
     for pod in $(k get pods -o name); do
-      k logs --prefix --all-containers --tail=20 "$pod"
+      k logs --prefix --all-containers "$pod" | grep -v SlowLog | tail -n 20
     done
     tail write-errors
   } >&2 || true
