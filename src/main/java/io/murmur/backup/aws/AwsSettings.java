@@ -15,11 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /// The settings that the AWS SDKs take from environment variables and profiles. A variable takes precedence over the
 /// profile, and the credentials file over the config file. Thread-safe.
+///
+/// Unlike the SDKs, this class ignores the files in the home directory if the user has supplied keys in another way.
+/// Those files may describe another account or store, and must not change where an existing command sends its backups.
 public final class AwsSettings {
 
     public static final String DEFAULT_REGION = "us-east-1";
 
     private static final String DEFAULT_PROFILE = "default";
+    private static final String SHARED_FILE = "AWS_SHARED_CREDENTIALS_FILE";
 
     private final Map<String, String> environment;
     private final boolean hasCredentialsOption;
@@ -33,18 +37,28 @@ public final class AwsSettings {
     public AwsSettings(Map<String, String> environment, @Nullable Path credentialsOption) throws IOException {
         this.environment = Map.copyOf(environment);
         this.hasCredentialsOption = credentialsOption != null;
+        String profile = variable("AWS_PROFILE").orElse(DEFAULT_PROFILE);
+        boolean usesHome = variable("HOME").isPresent()
+                && !hasCredentialsOption
+                && variable("AWS_ACCESS_KEY_ID").isEmpty();
         this.credentialsFile = credentialsOption == null
-                ? findFile("AWS_SHARED_CREDENTIALS_FILE", "credentials")
+                ? findFile(SHARED_FILE, "credentials", usesHome)
                 : new ProfileFile(credentialsOption);
-        this.configFile = findFile("AWS_CONFIG_FILE", "config");
-        this.selected = readProfile(variable("AWS_PROFILE").orElse(DEFAULT_PROFILE));
+        boolean hasSharedKeys = variable(SHARED_FILE).isPresent() && hasKeys(credentialsFile, profile);
+        this.configFile = findFile("AWS_CONFIG_FILE", "config", usesHome && !hasSharedKeys);
+        this.selected = readProfile(profile);
         if (hasCredentialsOption && credentialsFile != null && credentialsFile.problem() != null) {
             throw new IOException("cannot read the file of --s3-credentials-file: " + credentialsFile.problem());
         }
     }
 
-    private @Nullable ProfileFile findFile(String variable, String nameInHome) throws IOException {
-        boolean usesHome = !hasCredentialsOption && variable("HOME").isPresent();
+    private static boolean hasKeys(@Nullable ProfileFile file, String profile) {
+        Map<String, String> settings = new TreeMap<>();
+        copySections(file, List.of(ProfileFile.NO_SECTION, profile), settings);
+        return !settings.getOrDefault(Profile.KEY_ID, "").isEmpty();
+    }
+
+    private @Nullable ProfileFile findFile(String variable, String nameInHome, boolean usesHome) throws IOException {
         String name = variable(variable).orElse(usesHome ? "~/.aws/" + nameInHome : "");
         try {
             return name.isEmpty() ? null : new ProfileFile(path(name));

@@ -136,6 +136,27 @@ final class AwsSettingsTest {
     }
 
     @Test
+    void filesInHomeDoNotRedirectKeysFromElsewhere() throws IOException {
+        Files.writeString(aws.resolve("config"), "[default]\nregion = of-profile\nendpoint_url = https://other.test");
+        Path shared = Files.writeString(aws.resolve("shared"), "[work]\naws_access_key_id = a");
+        environment.put("AWS_SHARED_CREDENTIALS_FILE", shared.toString());
+        assertEquals("https://other.test", settings().endpoint("s3", "r"));
+
+        Files.writeString(shared, "[default]\naws_access_key_id = a");
+        assertEquals("https://s3.r.amazonaws.com", settings().endpoint("s3", "r"));
+        assertTrue(settings().region().isEmpty());
+
+        environment.remove("AWS_SHARED_CREDENTIALS_FILE");
+        environment.put("AWS_ACCESS_KEY_ID", "a");
+        Files.writeString(aws.resolve("credentials"), "[default]\nregion = of-credentials");
+        assertEquals("https://s3.r.amazonaws.com", settings().endpoint("s3", "r"));
+        assertTrue(settings().region().isEmpty());
+
+        environment.put("AWS_CONFIG_FILE", "~/.aws/config");
+        assertEquals("https://other.test", settings().endpoint("s3", "r"));
+    }
+
+    @Test
     void toleratesFilesThatCannotBeRead() throws IOException {
         Files.createDirectory(aws.resolve("config"));
         assertFalse(settings().profile().exists());
