@@ -88,9 +88,11 @@ final class Inspection {
         cluster.supervise();
     }
 
-    /// Resolves the two-phase transactions of a permanently lost node, if they block an application.
+    /// Resolves the two-phase transactions of a permanently lost node, if they block a bank. No other application has
+    /// such transactions.
     void resolveTransactionsOf(int gone) throws IOException {
-        for (Application application : ledgers.applications()) {
+        for (Application application :
+                ledgers.applications().stream().filter(Bank.class::isInstance).toList()) {
             cluster.await("no transaction blocks " + application.name(), () -> {
                 String error = errorOf(application, Cluster.FOUNDER);
                 if (!error.isEmpty()) {

@@ -11,7 +11,7 @@ import java.util.List;
 record RepairReport(SelfRepair status, Gauges metrics, String log) {
 
     private static final String STATE_METRIC = "murmur_self_repair_state";
-    private static final String REPAIRS_METRIC = "murmur_self_repair_repairs_total";
+    private static final String REPAIRS_METRIC = "murmur_self_repair_repairs";
 
     /// Returns the number of repairs that the cluster has begun.
     long repairs() {

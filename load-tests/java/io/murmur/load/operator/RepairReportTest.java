@@ -23,7 +23,7 @@ final class RepairReportTest {
                 new Gauges(Map.of(
                         "murmur_self_repair_state{state=\"needs-operator\"}", needsOperator,
                         "murmur_self_repair_state{state=\"idle\"}", idle,
-                        "murmur_self_repair_repairs_total", 3.0)),
+                        "murmur_self_repair_repairs", 3.0)),
                 log);
     }
 
