@@ -14,6 +14,8 @@
   <!-- Membership also logs addresses that remoting rejects, and nodes that are unreachable. -->
   <logger name="org.apache.pekko.remote.artery.InboundHandshake" level="ERROR"/>
   <logger name="org.apache.pekko.remote.artery.Association" level="ERROR"/>
+  <!-- A node that returns after it was declared lost logs that once. This logger would add a line for each message. -->
+  <logger name="org.apache.pekko.remote.artery.ArteryTransport" level="ERROR"/>
   <root level="WARN">
     <appender-ref ref="text"/>
   </root>
