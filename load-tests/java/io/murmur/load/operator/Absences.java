@@ -103,7 +103,6 @@ record Absences(
             cluster.pass(PRESENT_MILLIS);
             watch.requireNoOtherRepair(others());
         }
-        watch.awaitLog(others().getFirst(), "Self-repair (waiting)");
         returns.awaitUnchanged(victim);
         return true;
     }
@@ -112,6 +111,7 @@ record Absences(
         begin(NodeFault.PAUSED);
         try {
             cluster.pass(settings.rebuildAfterMillis() / (FLAPS - 1));
+            watch.awaitLog(others().getFirst(), "Self-repair (waiting)");
         } finally {
             end(NodeFault.PAUSED);
         }
