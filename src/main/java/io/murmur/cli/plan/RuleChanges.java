@@ -88,7 +88,7 @@ final class RuleChanges {
             }
             refusals.add("the namespace " + name + " is not in the configuration, but a namespace cannot be removed."
                     + " Add it with its settings (" + String.join(" ", settingsOf(values))
-                    + "), or leave it as it is with --keep-unlisted");
+                    + "), or leave it as it is with --keep-unlisted (in the Helm chart: keepUnlistedNamespaces)");
         });
     }
 
