@@ -23,7 +23,7 @@ memory: 2Gi
 # node looks like a failed node.
 cores: 1
 
-# The volume of each node. To change these values later, see k8s/README.md, "Grow the volumes".
+# The volume of each node, at least 2Gi. To change these values later, see k8s/README.md, "Grow the volumes".
 storage:
   size: 20Gi
   # Empty means the default storage class.

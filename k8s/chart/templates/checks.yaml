@@ -1,55 +1,7 @@
-{{- /* Creates no object. Refuses values that contradict each other, or that do not fit the existing cluster. */ -}}
+{{- /* Creates no object. Refuses values that do not fit the existing cluster. */ -}}
 {{- $name := include "murmur.name" . -}}
 {{- $kubectl := printf "  kubectl -n %s" .Release.Namespace -}}
 {{- $nodes := int .Values.nodes -}}
-
-{{- /* The name of a CronJob has at most 52 characters. */ -}}
-{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,36}[a-z0-9])?$" $name) -}}
-  {{- include "murmur.refuse" (list
-    (printf "The objects cannot be named %s. Choose another release name, or set fullnameOverride." $name)
-    "The name must start with a letter, and have at most 38 letters, digits and dashes.") -}}
-{{- end -}}
-{{- if gt (int .Values.copies) $nodes -}}
-  {{- include "murmur.refuse" (list
-    (printf "copies is %d, so nodes must be at least that, but it is %d." (int .Values.copies) $nodes)) -}}
-{{- end -}}
-{{- /* The file has three copies. When a hook raises them, 2 would become a majority, and 3 all copies. */ -}}
-{{- range $namespace, $settings := .Values.namespaces -}}
-  {{- range $key, $quorum := pick $settings "write-quorum" "read-quorum" -}}
-    {{- if and (gt (int $.Values.copies) 3) (gt (int $quorum) 1) -}}
-      {{- include "murmur.refuse" (list
-        (printf "With more than three copies, namespaces.%s.%s must be 1 or majority." $namespace $key)) -}}
-    {{- end -}}
-  {{- end -}}
-{{- end -}}
-{{- if lt (include "murmur.mebibytes" .Values.memory | atoi) 512 -}}
-  {{- include "murmur.refuse" (list (printf "memory is %s, but a node needs at least 512Mi." .Values.memory)) -}}
-{{- end -}}
-{{- with .Values.auth -}}
-  {{- if and .password (or .existingSecret (not .enabled)) -}}
-    {{- include "murmur.refuse" (list "auth.password has no effect with auth.existingSecret or auth.enabled=false.") -}}
-  {{- else if and .passwordKey (not .existingSecret) -}}
-    {{- include "murmur.refuse" (list "auth.passwordKey needs auth.existingSecret.") -}}
-  {{- end -}}
-{{- end -}}
-{{- with .Values.tls -}}
-  {{- if and .certManager.enabled (or .existingSecret (not .enabled)) -}}
-    {{- include "murmur.refuse" (list "tls.certManager has no effect with tls.existingSecret or tls.enabled=false.") -}}
-  {{- else if and .certManager.enabled (not .certManager.issuerRef.name) -}}
-    {{- include "murmur.refuse" (list "tls.certManager needs issuerRef.name.") -}}
-  {{- else if and .extraNames .existingSecret -}}
-    {{- include "murmur.refuse" (list "tls.extraNames cannot change the certificate in tls.existingSecret.") -}}
-  {{- end -}}
-{{- end -}}
-{{- with .Values.backup -}}
-  {{- if and .s3.url .volume.existingClaim -}}
-    {{- include "murmur.refuse" (list "Set only one of backup.s3.url and backup.volume.existingClaim.") -}}
-  {{- else if and (not .s3.url) (or .s3.region .s3.endpoint .s3.existingSecret) -}}
-    {{- include "murmur.refuse" (list "The values in backup.s3 need backup.s3.url.") -}}
-  {{- else if and .serviceAccount.existingName .serviceAccount.annotations -}}
-    {{- include "murmur.refuse" (list "backup.serviceAccount.annotations cannot change an existing account.") -}}
-  {{- end -}}
-{{- end -}}
 
 {{- /* Helm would merge its fields into objects from kustomize, whose old variables would override the values. */ -}}
 {{- $set := lookup "apps/v1" "StatefulSet" .Release.Namespace $name -}}

@@ -268,9 +268,18 @@ final class ChartTest {
         replicas: 5                                        | replicas
         nodes: 2                                           | nodes
         copies: 5                                          | nodes must be at least that
-        memory: 2GB                                        | memory
+        memory: 2GB                                        | such as 2Gi
+        memory: 512                                        | such as 2Gi
+        storage: {size: 1Gi}                               | at least 2Gi
+        backup: {memory: 1Mi}                              | at least 256Mi
+        selfRepair: {rebuildAfter: 30}                     | needs the unit
+        selfRepair: {replaceAfter: "off"}                  | needs the unit
+        extraEnv: [{name: A, value: 5}]                    | want string
+        namespaces: {Default: {protocol: active}}          | Write namespaces.default
+        auth: {password: "secret\\n"}                      | line break
+        tls: {certManager: {issuerRef: {name: ca}}}        | without tls.certManager.enabled
         memory: 256Mi                                      | at least 512Mi
-        image: {repository: "example.com/murmur:1"}        | repository
+        image: {repository: "example.com/murmur:1"}        | Set image.tag
         namespaces: {cache: {protocol: fast}}              | protocol
         namespaces: {cache: {sizeMax: 1 GiB}}              | sizeMax
         namespaces: {"a:b": {}}                            | a:b

@@ -1,0 +1,83 @@
+{{- /* Creates no object. Refuses values that contradict each other, or whose fault the schema cannot explain. */ -}}
+{{- $name := include "murmur.name" . -}}
+{{- $nodes := int .Values.nodes -}}
+
+{{- /* The name of a CronJob has at most 52 characters. */ -}}
+{{- if not (regexMatch "^[a-z]([-a-z0-9]{0,36}[a-z0-9])?$" $name) -}}
+  {{- include "murmur.refuse" (list
+    (printf "The objects cannot be named %s. Choose another release name, or set fullnameOverride." $name)
+    "The name must start with a letter, and have at most 38 letters, digits and dashes.") -}}
+{{- end -}}
+{{- if gt (int .Values.copies) $nodes -}}
+  {{- include "murmur.refuse" (list
+    (printf "copies is %d, so nodes must be at least that, but it is %d." (int .Values.copies) $nodes)) -}}
+{{- end -}}
+{{- /* The file has three copies. When a hook raises them, 2 would become a majority, and 3 all copies. */ -}}
+{{- range $namespace, $settings := .Values.namespaces -}}
+  {{- range $key, $quorum := pick $settings "write-quorum" "read-quorum" -}}
+    {{- if and (gt (int $.Values.copies) 3) (gt (int $quorum) 1) -}}
+      {{- include "murmur.refuse" (list
+        (printf "With more than three copies, namespaces.%s.%s must be 1 or majority." $namespace $key)) -}}
+    {{- end -}}
+  {{- end -}}
+{{- end -}}
+{{- range $namespace, $_ := .Values.namespaces -}}
+  {{- if and (eq (lower $namespace) "default") (ne $namespace "default") -}}
+    {{- include "murmur.refuse" (list
+      (printf "namespaces.%s would not be the default namespace. Write namespaces.default." $namespace)) -}}
+  {{- end -}}
+{{- end -}}
+{{- if regexMatch "@|:[^/]*$" .Values.image.repository -}}
+  {{- include "murmur.refuse" (list "image.repository cannot have a tag or digest. Set image.tag or image.digest.") -}}
+{{- end -}}
+{{- /* Nodes keep 1 GiB of their volumes free. */ -}}
+{{- range list
+  (list "memory" .Values.memory "512Mi")
+  (list "storage.size" .Values.storage.size "2Gi")
+  (list "backup.memory" .Values.backup.memory "256Mi")
+  (list "backup.volume.size" .Values.backup.volume.size "1Mi") -}}
+  {{- $size := index . 1 | toString -}}
+  {{- if not (regexMatch "^[1-9][0-9]*(Mi|Gi|Ti)$" $size) -}}
+    {{- include "murmur.refuse" (list
+      (printf "%s is %s, but must be a whole number with Mi, Gi or Ti, such as 2Gi or 1536Mi." (first .) $size)) -}}
+  {{- else if lt (include "murmur.mebibytes" $size | atoi) (include "murmur.mebibytes" (last .) | atoi) -}}
+    {{- include "murmur.refuse" (list (printf "%s is %s, but must be at least %s." (first .) $size (last .))) -}}
+  {{- end -}}
+{{- end -}}
+{{- range $key, $time := pick .Values.selfRepair "rebuildAfter" "replaceAfter" -}}
+  {{- $isOff := and (eq $key "rebuildAfter") (has $time (list "off" false)) -}}
+  {{- $units := "ms|s|m|h|d|milliseconds?|seconds?|minutes?|hours?|days?" -}}
+  {{- if not (or $isOff (regexMatch (printf "^[0-9]+(\\.[0-9]+)? ?(%s)$" $units) (toString $time))) -}}
+    {{- include "murmur.refuse" (list
+      (printf "selfRepair.%s is %v, but needs the unit s, m, h or d, as in 30m." $key $time)) -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.auth -}}
+  {{- if and .password (or .existingSecret (not .enabled)) -}}
+    {{- include "murmur.refuse" (list "auth.password has no effect with auth.existingSecret or auth.enabled=false.") -}}
+  {{- else if regexMatch "[\r\n]$" .password -}}
+    {{- include "murmur.refuse" (list "auth.password ends with a line break. Remove it from the file.") -}}
+  {{- else if and .passwordKey (not .existingSecret) -}}
+    {{- include "murmur.refuse" (list "auth.passwordKey needs auth.existingSecret.") -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.tls -}}
+  {{- if and .certManager.enabled (or .existingSecret (not .enabled)) -}}
+    {{- include "murmur.refuse" (list "tls.certManager has no effect with tls.existingSecret or tls.enabled=false.") -}}
+  {{- else if and .certManager.enabled (not .certManager.issuerRef.name) -}}
+    {{- include "murmur.refuse" (list "tls.certManager needs issuerRef.name.") -}}
+  {{- else if and .certManager.issuerRef.name (not .certManager.enabled) -}}
+    {{- include "murmur.refuse" (list "tls.certManager.issuerRef has no effect without tls.certManager.enabled.") -}}
+  {{- else if and .extraNames .existingSecret -}}
+    {{- include "murmur.refuse" (list "tls.extraNames cannot change the certificate in tls.existingSecret.") -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.backup -}}
+  {{- if and .s3.url .volume.existingClaim -}}
+    {{- include "murmur.refuse" (list "Set only one of backup.s3.url and backup.volume.existingClaim.") -}}
+  {{- else if and (not .s3.url) (or .s3.region .s3.endpoint .s3.existingSecret) -}}
+    {{- include "murmur.refuse" (list "The values in backup.s3 need backup.s3.url.") -}}
+  {{- else if and .serviceAccount.existingName .serviceAccount.annotations -}}
+    {{- include "murmur.refuse" (list "backup.serviceAccount.annotations cannot change an existing account.") -}}
+  {{- end -}}
+{{- end -}}
