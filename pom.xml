@@ -361,8 +361,13 @@
           </execution>
         </executions>
         <configuration>
-          <!-- Integration tests spend most of their time waiting for real processes, so three classes run at a
-               time. The longest classes start first (@Order), so that none is left running alone at the end. -->
+          <!-- Two classes run at a time. Their nodes keep two cores busy, and beside a third class a starting node gets
+               so little CPU time that it misses its time limit. The longest classes start first (@Order), so that none
+               is left running alone at the end. -->
+          <systemPropertyVariables>
+            <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
+            <junit.jupiter.execution.parallel.config.fixed.max-pool-size>2</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
+          </systemPropertyVariables>
           <forkCount>1</forkCount>
           <argLine>@{argLine} ${jvm.flags} -Xmx1g -XX:+UseSerialGC -XX:TieredStopAtLevel=1</argLine>
           <includes>
