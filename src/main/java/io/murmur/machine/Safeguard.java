@@ -313,7 +313,8 @@ public enum Safeguard {
     /// epoch for it.
     BLANK_STEWARD_IS_SILENT,
 
-    /// After a recovery, a node ignores an epoch from before that recovery if it lacks a current member.
+    /// After a recovery, a node ignores an epoch from before that recovery if it lacks a current member. Until the
+    /// recovery's first epoch, it does so if the epoch lacks a survivor and the sender is no survivor.
     RECOVERY_KEEPS_MEMBERS,
 
     /// Only a current replica tells other replicas which events they lack. The clock of a former replica covers
@@ -556,6 +557,11 @@ public enum Safeguard {
     /// A steward whose promise stays undecided proposes an empty epoch, so that no old repair is chosen later.
     /// Protects: durability.
     SETTLE_ABANDONED_REPAIR,
+    /// Self-repair waits before the list of lost nodes makes an epoch larger than a frame. Protects: availability.
+    REPAIR_FITS_INTO_FRAME,
+    /// A node sets a data directory aside only if it is its own, and its stored epoch lists it as lost. Protects:
+    /// durability.
+    SET_ASIDE_ONLY_IF_LOST,
     /// A write does not overtake the waiting local reads of its connection. Protects: the order of a connection.
     WRITE_FOLLOWS_LOCAL_READS,
     /// After a request whose log index is not known, a session's next read goes to the leader. Protects: sessions.

@@ -338,6 +338,8 @@ class ActiveReplicationSimulationTest {
                     REPAIR_NEEDS_DISK_SPACE,
                     WITHDRAW_OUTDATED_REPAIR,
                     SETTLE_ABANDONED_REPAIR,
+                    REPAIR_FITS_INTO_FRAME,
+                    SET_ASIDE_ONLY_IF_LOST,
                     REFUSE_SUPERSEDED,
                     REMEMBER_WITHOUT_EFFECT,
                     NOTICE_SHRUNK_LOG,

@@ -188,7 +188,7 @@ public final class EpochActor extends AbstractMatchingBehavior<EpochActor.Comman
             case EpochMessage.Said reply -> agreement.onReply(from, reply, effects);
             case EpochMessage.Decided(var formed) -> {
                 if (isMember()) {
-                    agreement.learn(formed, effects);
+                    agreement.learn(from, formed, effects);
                 }
             }
             case EpochMessage.Known(var epoch, var address, _) -> {

@@ -36,6 +36,10 @@ final class RepairCheck {
     /// blame for that.
     private static final long ECHO_MILLIS = 8_000;
 
+    /// The epoch of a repair leaves one part in this many of a frame free, for the moves of its plan and for the plans
+    /// of an operator.
+    private static final int FRAME_PARTS = 16;
+
     private static final long MILLIS_PER_SECOND = 1_000;
     private static final long MILLIS_PER_MINUTE = 60_000;
 
@@ -282,12 +286,17 @@ final class RepairCheck {
             return "too few nodes remain for " + replicas + " replicas. Start it again, if need be with an empty"
                     + " data directory";
         }
-        RepairRoom room;
+        FormedCluster repaired;
         try {
-            room = new RepairRoom(formed, preview.of(repair, formed, host.viewpoint()));
+            repaired = preview.of(repair, formed, host.viewpoint());
         } catch (PlanRefused refused) {
             return refused.getMessage();
         }
+        if (nearlyFillsFrame(repaired) && safeguards.has(Safeguard.REPAIR_FITS_INTO_FRAME)) {
+            return "the epoch, which lists " + formed.lost().size() + " lost nodes, nearly fills a frame. Raise"
+                    + " murmur.frames.bytes-max on all nodes, or run " + command();
+        }
+        RepairRoom room = new RepairRoom(formed, repaired);
         String advice = ". Start it again, if need be with an empty data directory, or run " + command();
         if (!room.keepsZonesApart() && safeguards.has(Safeguard.REPAIR_KEEPS_ZONES_APART)) {
             return "too few zones remain to keep the replicas apart" + advice;
@@ -296,6 +305,12 @@ final class RepairCheck {
         return fullMember != null && safeguards.has(Safeguard.REPAIR_NEEDS_DISK_SPACE)
                 ? fullMember + " has too little disk space for more replicas" + advice
                 : null;
+    }
+
+    /// Each repair adds a lost node to all later epochs. The stewards cannot decide an epoch that exceeds a frame.
+    private boolean nearlyFillsFrame(FormedCluster repaired) {
+        int frameBytes = host.frameBytesMax();
+        return repaired.encode().length > frameBytes - frameBytes / FRAME_PARTS;
     }
 
     /// Every member stores the epochs of a repair, even if it gains no replica. A member that cannot do so stops.

@@ -69,6 +69,9 @@ public final class SelfRepairPolicy {
 
         /// Returns the partitions that hold all keys of a namespace, and so may be far larger than the others.
         Set<Integer> largePartitions();
+
+        /// Returns the maximum size of a frame. An epoch travels in one frame.
+        int frameBytesMax();
     }
 
     private record AllowedRepair(AdvisedRepair repair, Now since) {}

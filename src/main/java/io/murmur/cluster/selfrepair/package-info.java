@@ -3,6 +3,7 @@
 ///
 /// The entry class is [SelfRepairPolicy]. It collects an [AbsenceReport] from every other member, and [RepairCheck]
 /// applies the rules to them. `cluster.plan.Repairs` computes the epoch, and `consensus.steward` decides it.
+/// [SetAsideRule] decides when the lost node gives up its old data.
 ///
 /// Invariant: a repair is advised only while all other members with data report, for the epoch that the repair would
 /// follow, that they are intact and hear nothing from the member.

@@ -17,6 +17,7 @@ import io.murmur.machine.dialogue.Quorums;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -257,26 +258,39 @@ public final class EpochAgreement {
         recipients.remove(self.node());
         recipients.values().forEach(member -> step.send(member, new EpochMessage.Decided(chosen)));
         attempt = null;
-        learn(chosen, step);
+        learn(self.node(), chosen, step);
     }
 
     /// Returns whether an epoch with a higher number was decided by nodes that a recovery has given up, and lacks a
     /// current member. That member would give up its data, including the writes since the recovery.
     private boolean undoesRecovery(FormedCluster decided) {
         return decided.stewards().recovery() < formed.stewards().recovery()
-                && !decided.nodes().containsAll(formed.nodes())
-                && safeguards.has(Safeguard.RECOVERY_KEEPS_MEMBERS);
+                && !decided.nodes().containsAll(formed.nodes());
+    }
+
+    /// Returns whether a node that a recovery has given up sends an earlier epoch that lacks a survivor. This covers
+    /// the time until the recovery has its first epoch. The same epoch is accepted from a survivor, because the
+    /// survivors can choose new stewards only if they all have the same epoch.
+    private boolean removesSurvivor(NodeId from, FormedCluster decided, Recovery recovery) {
+        Set<NodeId> survivors = recovery.survivors().keySet();
+        return decided.stewards().recovery() < recovery.number()
+                && !survivors.contains(from)
+                && formed.nodes().stream().anyMatch(node -> survivors.contains(node) && decided.member(node) == null);
     }
 
     /// Adopts an epoch that has been decided, unless this node already knows it or a later one, or a recovery has
     /// overruled it.
-    public void learn(FormedCluster decided, EpochStep step) {
-        if (!decided.cluster().equals(formed.cluster())
-                || decided.epoch() <= formed.epoch()
-                || undoesRecovery(decided)) {
+    ///
+    /// @param from the node that has sent the epoch
+    public void learn(NodeId from, FormedCluster decided, EpochStep step) {
+        if (!decided.cluster().equals(formed.cluster()) || decided.epoch() <= formed.epoch()) {
             return;
         }
         Recovery recovery = step.recovery();
+        if ((undoesRecovery(decided) || removesSurvivor(from, decided, recovery))
+                && safeguards.has(Safeguard.RECOVERY_KEEPS_MEMBERS)) {
+            return;
+        }
         boolean isOwn = decided.stewards().mark() == proposalMark;
         // A data directory that replaced a lost node after the epoch of a recovery has promised nothing until it is a
         // steward.

@@ -38,6 +38,8 @@ public final class EpochFunctions implements FunctionStore {
     private static final int RESERVED_BYTES_PER_MEMBER = 256;
     private static final int RESERVED_BYTES_PER_PARTITION = 6;
     private static final int RESERVED_BYTES_PER_REPLICA = 2;
+    /// The size of a lost node's entry without its texts.
+    private static final int RESERVED_BYTES_PER_LOST_NODE = 18;
 
     private final EpochHost epochs;
     private final KnownFunctions known;
@@ -87,13 +89,23 @@ public final class EpochFunctions implements FunctionStore {
     }
 
     /// Returns the space that an epoch has for the libraries.
-    private int storedBytesMax(FormedCluster epoch) {
+    static int storedBytesMax(FormedCluster epoch, int frameBytesMax) {
         int partitionBytes = RESERVED_BYTES_PER_PARTITION
                 + RESERVED_BYTES_PER_REPLICA * epoch.rules().replicas();
         long reservedBytes = RESERVED_BYTES
                 + (long) RESERVED_BYTES_PER_MEMBER * epoch.members().size()
-                + (long) partitionBytes * epoch.terms().partitions();
+                + (long) partitionBytes * epoch.terms().partitions()
+                + epoch.lost().stream().mapToLong(EpochFunctions::bytesOf).sum();
         return Math.clamp(frameBytesMax - reservedBytes, 0, Catalog.STORED_BYTES_MAX);
+    }
+
+    private static int bytesOf(FormedCluster.Lost lost) {
+        FormedCluster.Member member = lost.member();
+        return RESERVED_BYTES_PER_LOST_NODE
+                + member.name().length()
+                + member.address().length()
+                + member.zone().length()
+                + lost.replacement().length();
     }
 
     /// The decision of one change. Its steps run one after the other, on the loader's and the epoch actor's threads.
@@ -132,7 +144,7 @@ public final class EpochFunctions implements FunctionStore {
                 if (!next.equals(catalog)) {
                     // A removal must succeed even if the limit has become lower.
                     boolean isRemoval = catalog.libraries().containsAll(next.libraries());
-                    return next.encode(isRemoval ? Integer.MAX_VALUE : storedBytesMax(epoch));
+                    return next.encode(isRemoval ? Integer.MAX_VALUE : storedBytesMax(epoch, frameBytesMax));
                 }
             } catch (CommandError error) {
                 reply = error.reply();

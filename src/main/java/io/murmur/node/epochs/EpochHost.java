@@ -437,5 +437,10 @@ public final class EpochHost implements EpochActor.Host {
         public Set<Integer> largePartitions() {
             return member.largePartitions();
         }
+
+        @Override
+        public int frameBytesMax() {
+            return settings.frames().frameBytesMax();
+        }
     }
 }

@@ -4,7 +4,9 @@ import io.murmur.actor.membership.BootstrapFile;
 import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.selfrepair.SetAsideRule;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
@@ -24,9 +26,8 @@ import org.slf4j.LoggerFactory;
 /// The data that this node has set aside because its cluster declared it lost. Only an operator deletes such data.
 /// Thread-safe.
 ///
-/// Data is set aside at a start, and only if the epoch in the node's own data directory lists that directory as lost.
-/// A node stores only decided epochs of its own cluster. A running node that learns such an epoch stores it, and then
-/// restarts.
+/// Data is set aside at a start, and only if [SetAsideRule] applies. A running node that learns of its loss stores that
+/// epoch, and then restarts.
 public final class OldData {
 
     /// A node with this many directories of old data does not join again. It can then not be declared lost again,
@@ -51,16 +52,11 @@ public final class OldData {
     ///
     /// @param name the name of this node. The directory of another node is left alone.
     public static void setAsideIfLost(Path dataDirectory, String name) throws IOException {
-        if (SetAside.beginIf(dataDirectory, node -> isLost(recordIn(dataDirectory, name, node), name, node))) {
+        SetAside.Condition isLost =
+                node -> SetAsideRule.applies(recordIn(dataDirectory, name, node), name, node, Safeguards.ALL);
+        if (SetAside.beginIf(dataDirectory, isLost)) {
             LOG.warn("This node was declared lost, so it sets its data aside and joins again without data");
         }
-    }
-
-    private static boolean isLost(BootstrapRecord record, String name, NodeId node) {
-        return record.name().equals(name)
-                && record.node().equals(node)
-                && record.phase() instanceof BootstrapPhase.Member(var formed)
-                && formed.lostNodes().contains(node);
     }
 
     private static BootstrapRecord recordIn(Path directory, String name, NodeId node) throws IOException {

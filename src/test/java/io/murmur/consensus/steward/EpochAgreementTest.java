@@ -6,13 +6,17 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
 
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.bootstrap.recovery.RecoveryLedger;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Viewpoint;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.selfrepair.SetAsideRule;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -87,7 +91,7 @@ class EpochAgreementTest {
             switch (message) {
                 case EpochMessage.Ask ask -> agreement.onRequest(from, ask, this);
                 case EpochMessage.Said said -> agreement.onReply(from, said, this);
-                case EpochMessage.Decided(var formed) -> agreement.learn(formed, this);
+                case EpochMessage.Decided(var formed) -> agreement.learn(from, formed, this);
                 case EpochMessage.Known _,
                         EpochMessage.Join _,
                         EpochMessage.Rejected _,
@@ -197,18 +201,21 @@ class EpochAgreementTest {
         assertFalse(steward.agreement.needsEpoch(recovery));
     }
 
+    /// Returns the second epoch after the others have declared n2 lost.
+    private static FormedCluster epochWithoutN2() {
+        var viewpoint = new Viewpoint(node -> !node.equals(idOf(2)), _ -> false, Map.of(), 0);
+        return Orders.renewStewards(Repairs.rebuild(FIRST, viewpoint, idOf(2)), viewpoint);
+    }
+
     /// The others declare n2 lost, and are then given up by a recovery that names only n2. Later, one of them returns.
     /// Returns the members that n2 knows afterwards.
     private List<NodeId> membersAfterOverruledRepair(Safeguards safeguards) {
-        var viewpoint = new Viewpoint(_ -> true, _ -> false, Map.of(), 0);
-        var withoutSurvivor = new Viewpoint(node -> !node.equals(idOf(2)), _ -> false, Map.of(), 0);
-        FormedCluster overruled = Orders.renewStewards(Repairs.rebuild(FIRST, withoutSurvivor, idOf(2)), viewpoint);
         Node survivor = new Node(2, 1, safeguards);
         nodes.set(2, survivor);
         recovery = new Recovery(FIRST.cluster(), 1, 7, new TreeMap<>(Map.of(idOf(2), 1L)), new TreeMap<>());
         survivor.propose(2);
         assertEquals(2, survivor.epoch());
-        survivor.agreement.learn(overruled, survivor);
+        survivor.agreement.learn(idOf(0), epochWithoutN2(), survivor);
         return survivor.agreement.formed().nodes();
     }
 
@@ -217,6 +224,46 @@ class EpochAgreementTest {
         assertEquals(FIRST.nodes(), membersAfterOverruledRepair(Safeguards.ALL));
         assertFalse(membersAfterOverruledRepair(Safeguards.without(Safeguard.RECOVERY_KEEPS_MEMBERS))
                 .contains(idOf(2)));
+    }
+
+    /// A recovery names n2 and n3. Before its first epoch, n0 returns with `--accept-loss`, and sends an epoch in which
+    /// n2 is lost. Returns whether n2 would then set its data aside.
+    private boolean setsDataAsideDuringRecovery(Safeguards safeguards) {
+        Node survivor = new Node(2, 1, safeguards);
+        nodes.set(2, survivor);
+        recovery =
+                new Recovery(FIRST.cluster(), 1, 7, new TreeMap<>(Map.of(idOf(2), 1L, idOf(3), 1L)), new TreeMap<>());
+        // The returning node has a new incarnation and adopts the recovery, so its messages are accepted.
+        var ledger = new RecoveryLedger(idOf(2), 1, recovery, safeguards);
+        var _ = ledger.receive(idOf(0), 2, recovery, false);
+        assertTrue(ledger.admits(idOf(0), 2));
+        survivor.agreement.learn(idOf(0), epochWithoutN2(), survivor);
+        var stored = new BootstrapRecord("n2", idOf(2), new BootstrapPhase.Member(survivor.agreement.formed()));
+        return SetAsideRule.applies(stored, "n2", idOf(2), safeguards);
+    }
+
+    @Test
+    void survivorKeepsItsDataBeforeTheFirstEpochOfARecovery() {
+        assertTrue(setsDataAsideDuringRecovery(Safeguards.without(Safeguard.RECOVERY_KEEPS_MEMBERS)));
+        assertFalse(setsDataAsideDuringRecovery(Safeguards.ALL));
+        nodes.get(2).propose(2, 3);
+        assertEquals(
+                List.of(idOf(2), idOf(3)),
+                nodes.get(3).agreement.formed().stewards().nodes());
+    }
+
+    /// n1 has learned that n2 is lost just before a recovery names both. The recovery must still end.
+    @Test
+    void survivorsFollowAnEpochThatOneOfThemKnows() {
+        Node informed = nodes.get(1);
+        informed.agreement.learn(idOf(0), epochWithoutN2(), informed);
+        var named = new TreeMap<>(Map.of(idOf(1), 1L, idOf(2), 1L, idOf(3), 1L));
+        recovery = new Recovery(FIRST.cluster(), 1, 7, named, new TreeMap<>());
+        Node behind = nodes.get(3);
+        behind.propose(1, 2, 3);
+        assertEquals(epochWithoutN2(), behind.agreement.formed());
+        behind.propose(1, 2, 3);
+        assertEquals(1, informed.agreement.formed().stewards().recovery());
     }
 
     /// The proposer's request overtakes the heartbeat that announces the recovery.

@@ -68,7 +68,7 @@ final class SeatedStewardTest {
                 Promise.none(0),
                 new Random(1),
                 Safeguards.ALL);
-        agreement.learn(next, step);
+        agreement.learn(LEFT, next, step);
         var prepare = new RegisterMessage.Prepare(new Ballot(1, LEFT, 1));
         agreement.onRequest(LEFT, new EpochMessage.Ask(next.epoch() + 1, false, prepare), step);
         return step.sent().size();

@@ -88,6 +88,17 @@ final class OldDataTest {
         assertEquals(List.of(), start().oldData().directories());
     }
 
+    /// `self-repair.md` says that no node serves from old data.
+    @Test
+    void oldDataIsStillLostAsADataDirectory() throws IOException {
+        NodeId lost = start().node();
+        store("n3", lost, Epochs.declaringLost(lost));
+        assertNotEquals(lost, start().node());
+        folder = folder.resolve("set-aside-1");
+        assertNotEquals(lost, start().node());
+        assertTrue(Files.exists(folder.resolve("set-aside-1").resolve(BootstrapFile.NAME)));
+    }
+
     @Test
     void joinsOnlyWithRoomForAsMuchDataAsBefore() throws IOException {
         OldData oldData = loseAndStart(start()).oldData();

@@ -194,7 +194,7 @@ public final class SimSteward implements EpochStep {
         switch (message) {
             case EpochMessage.Ask ask when !confirming.isEmpty() -> agreement().onRequest(from, ask, this);
             case EpochMessage.Said said -> agreement().onReply(from, said, this);
-            case EpochMessage.Decided(var decided) -> agreement().learn(decided, this);
+            case EpochMessage.Decided(var decided) -> agreement().learn(from, decided, this);
             case EpochMessage.Known(var epoch, _, _)
             when epoch > formed().epoch() -> epochs.send(self, from, known());
             case EpochMessage.Known(var epoch, _, _) -> {

@@ -25,6 +25,7 @@ final class RepairChecker {
     private final Map<NodeId, Map<NodeId, TreeSet<Long>>> heardMillis = new TreeMap<>();
 
     private final List<RepairRecord.Kind> repairs = new ArrayList<>();
+    private final TreeSet<NodeId> setAside = new TreeSet<>();
     private final List<String> violations = new ArrayList<>();
 
     RepairChecker(RepairCluster cluster, FormedCluster first) {
@@ -52,6 +53,16 @@ final class RepairChecker {
         writes.add(partition);
     }
 
+    /// Returns how many volumes were set aside.
+    int setAsideCount() {
+        return setAside.size();
+    }
+
+    void setAside(NodeId volume) {
+        setAside.add(volume);
+        require(latest().lostNodes().contains(volume), "volume " + volume + " was set aside, but is not lost");
+    }
+
     void heard(NodeId receiver, NodeId sender) {
         heardMillis
                 .computeIfAbsent(sender, _ -> new TreeMap<>())
@@ -67,6 +78,8 @@ final class RepairChecker {
         }
         cluster.world().trace("epoch " + next.epoch());
         FormedCluster last = Objects.requireNonNull(epochs.get(next.epoch() - 1));
+        require(next.lostNodes().containsAll(last.lostNodes()), "a lost node is no longer listed");
+        require(next.encode().length <= cluster.frameBytesMax, "an epoch does not fit into a frame");
         RepairRecord.Repair repair = next.planning().repairs().last();
         if (repair != null
                 && next.planning().repairs().count() > last.planning().repairs().count()) {

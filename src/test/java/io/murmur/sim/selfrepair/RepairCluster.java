@@ -55,6 +55,7 @@ final class RepairCluster {
     boolean isUpgraded = true;
     boolean isRecovering;
     Set<Integer> largePartitions = Set.of();
+    int frameBytesMax = 240 << 10;
 
     private final World world;
     private final Options options;
@@ -74,7 +75,7 @@ final class RepairCluster {
         this.isCut = new boolean[options.nodes()][options.nodes()];
         List<FormedCluster.Member> members = new ArrayList<>();
         for (int index = 0; index < options.nodes(); index++) {
-            RepairNode node = new RepairNode(this, "n" + index, newVolume());
+            RepairNode node = new RepairNode(this, "n" + index, newVolume("n" + index));
             nodes.add(node);
             addresses.put(node.name(), node.name());
             members.add(new FormedCluster.Member(node.name(), node.volume().node));
@@ -122,8 +123,8 @@ final class RepairCluster {
         return addresses;
     }
 
-    Volume newVolume() {
-        Volume volume = new Volume(new NodeId(volumes.size() + 1L));
+    Volume newVolume(String name) {
+        Volume volume = new Volume(name, new NodeId(volumes.size() + 1L));
         volumes.put(volume.node, volume);
         return volume;
     }
@@ -212,7 +213,7 @@ final class RepairCluster {
 
     /// Lets another process with the name of `node` and an empty volume ask to join for some time.
     void runSecondProcess(RepairNode node, int seconds) {
-        NodeId applicant = newVolume().node;
+        NodeId applicant = newVolume(node.name()).node;
         for (int request = 0; request < 2 * seconds; request++) {
             world.after(request * 500L * World.MILLI, () -> askToJoin(node, applicant));
         }

@@ -3,6 +3,7 @@ package io.murmur.sim.selfrepair;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
+import io.murmur.cluster.selfrepair.SetAsideRule;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.consensus.steward.Promise;
 import io.murmur.machine.NodeId;
@@ -13,7 +14,8 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /// A simulated machine with a fixed name and address. Its volume can be exchanged. With an empty volume it asks to
-/// join, and with that of a member it runs a [RepairProcess].
+/// join, and with that of a member it runs a [RepairProcess]. At each start, [SetAsideRule] decides whether the node
+/// gives up its volume. The rows of such a volume are gone for the cluster.
 final class RepairNode {
 
     private static final long TICK_NANOS = 125 * World.MILLI;
@@ -69,8 +71,12 @@ final class RepairNode {
 
     void start() {
         FormedCluster formed = volume.formed;
-        if (formed != null && formed.member(volume.node) == null) {
-            restartEmpty();
+        if (settings.isEnabled() && SetAsideRule.applies(volume.record(), name, volume.node, cluster.safeguards())) {
+            cluster.checker().setAside(volume.node);
+            restartEmpty().eraseRows();
+        } else if (formed != null && !volume.node.equals(formed.idOf(name))) {
+            // The bootstrap refuses the volume.
+            crash();
         } else if (process == null) {
             isUp = true;
             process = formed == null ? null : new RepairProcess(cluster, this, formed, random.split());
@@ -91,7 +97,7 @@ final class RepairNode {
     /// Restarts with a new volume, and returns the former one, which keeps its data.
     Volume restartEmpty() {
         Volume former = volume;
-        restartWith(cluster.newVolume());
+        restartWith(cluster.newVolume(name));
         return former;
     }
 

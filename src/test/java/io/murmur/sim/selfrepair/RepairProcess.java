@@ -158,7 +158,7 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
         switch (message) {
             case EpochMessage.Ask ask when isConfirmed() -> agreement.onRequest(from, ask, this);
             case EpochMessage.Said said -> agreement.onReply(from, said, this);
-            case EpochMessage.Decided(var decided) -> agreement.learn(decided, this);
+            case EpochMessage.Decided(var decided) -> agreement.learn(from, decided, this);
             case EpochMessage.Inquire(var inquiry) -> repairs.onInquiry(from, inquiry, this);
             case EpochMessage.Report(var report) -> repairs.policy().onReport(from, report);
             case EpochMessage.Join join -> admit(from, join.name());
@@ -200,7 +200,7 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
         cluster.checker().decided(decided);
         volume.formed = decided;
         if (decided.member(volume.node) == null) {
-            node.restartEmpty();
+            node.restartWith(volume);
         } else {
             tell(new MembershipInput.EpochChanged(decided));
         }
@@ -249,5 +249,10 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
     @Override
     public Set<Integer> largePartitions() {
         return cluster.largePartitions;
+    }
+
+    @Override
+    public int frameBytesMax() {
+        return cluster.frameBytesMax;
     }
 }

@@ -35,6 +35,7 @@ final class RepairSimulation {
             List<String> violations,
             List<RepairRecord.Kind> repairs,
             int writes,
+            int volumesSetAside,
             boolean neededOperator,
             long traceHash) {}
 
@@ -66,6 +67,7 @@ final class RepairSimulation {
                 checker.violations(),
                 checker.repairs(),
                 checker.writeCount(),
+                checker.setAsideCount(),
                 simulation.neededOperator,
                 simulation.world.traceHash());
     }

@@ -5,6 +5,7 @@ import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REBUILD;
 import static io.murmur.cluster.bootstrap.durable.RepairRecord.Kind.REPLACE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
@@ -14,6 +15,7 @@ import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.cluster.selfrepair.SelfRepairStatus.State;
@@ -24,6 +26,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import io.murmur.sim.selfrepair.RepairCluster.Options;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -34,7 +37,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Plays single situations of self-repair in the simulator. A member is replaced after 6 s, and rebuilt after 15 s.
-/// Each safeguard has a scenario in which no repair may begin, and in which one begins without that safeguard.
+/// Each safeguard has a scenario that does harm without it, in most cases by beginning a repair.
 @Execution(ExecutionMode.CONCURRENT)
 final class SelfRepairScenariosTest {
 
@@ -174,6 +177,88 @@ final class SelfRepairScenariosTest {
         assertTrue(Steps.hasWork(latest()));
         node(2).restartWith(old);
         assertWholeAfter(REPLACE, REPLACE);
+    }
+
+    @Test
+    void setsDataAsideOnlyOnceItHasLearnedOfItsLoss() {
+        start(Options.of(4));
+        Volume old = node(3).volume();
+        cluster.isolate(3);
+        runUntil(() -> !repairs().isEmpty());
+        node(3).restartWith(old);
+        cluster.run(20);
+        assertSame(old, node(3).volume());
+        cluster.heal();
+        assertWholeAfter(REBUILD, READMIT);
+        assertEquals(1, cluster.checker().setAsideCount());
+    }
+
+    /// Two nodes start with each other's volumes, until an operator notices it.
+    private void swapVolumes() {
+        start(Options.of(3));
+        Volume first = node(1).volume();
+        Volume second = node(2).volume();
+        node(1).restartWith(second);
+        node(2).restartWith(first);
+        cluster.run(20);
+        node(1).restartWith(first);
+        node(2).restartWith(second);
+    }
+
+    @Test
+    void keepsTheVolumeOfAnotherMember() {
+        safeguards = Safeguards.without(Safeguard.SET_ASIDE_ONLY_IF_LOST);
+        swapVolumes();
+        cluster.checker().checkCopies(1);
+        String violations = cluster.checker().violations().toString();
+        assertTrue(violations.contains("but is not lost") && violations.contains("has 0 copies"), violations);
+        safeguards = Safeguards.ALL;
+        swapVolumes();
+        assertWholeAfter();
+    }
+
+    @Test
+    void keepsDataThatAnotherClusterOrAnOldEpochDeclaresLost() {
+        start(Options.of(4));
+        Volume volume = node(3).volume();
+        FormedCluster first = latest();
+        var without = new Viewpoint(member -> !member.equals(volume.node), _ -> false, cluster.addresses(), 0);
+        var other = FormedCluster.firstEpoch(new ClusterId(0, 0x78), first.terms(), first.members());
+        cluster.send(node(0), "n3", new EpochMessage.Decided(Repairs.rebuild(other, without, volume.node)));
+        cluster.run(1);
+        order(Orders::renewStewards);
+        cluster.run(1);
+        cluster.send(node(0), "n3", new EpochMessage.Decided(Repairs.rebuild(first, without, volume.node)));
+        assertWholeAfter();
+        assertSame(volume, node(3).volume());
+    }
+
+    /// Replaces one node again and again, until self-repair waits or the checker objects.
+    private void fillEpochWithLostNodes() {
+        start(Options.of(3));
+        cluster.frameBytesMax = 1 << 10;
+        while (node(0).status().state() != State.NEEDS_OPERATOR
+                && cluster.checker().violations().isEmpty()) {
+            assertTrue(repairs().size() < 100);
+            node(2).destroyVolume();
+            cluster.run(12);
+            runUntil(() -> !Steps.hasWork(latest()));
+            cluster.run(2);
+        }
+    }
+
+    @Test
+    void waitsBeforeTheLostNodesFillTheEpoch() {
+        safeguards = Safeguards.without(Safeguard.REPAIR_FITS_INTO_FRAME);
+        fillEpochWithLostNodes();
+        String violations = cluster.checker().violations().toString();
+        assertTrue(violations.contains("does not fit into a frame"), violations);
+        safeguards = Safeguards.ALL;
+        fillEpochWithLostNodes();
+        int count = repairs().size();
+        assertStatus(0, State.NEEDS_OPERATOR, count + " lost nodes, nearly fills a frame. Raise murmur.frames");
+        cluster.frameBytesMax *= 2;
+        assertWholeAfter(Collections.nCopies(count + 1, REPLACE).toArray(RepairRecord.Kind[]::new));
     }
 
     @Test

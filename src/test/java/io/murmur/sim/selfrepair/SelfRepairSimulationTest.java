@@ -46,6 +46,11 @@ final class SelfRepairSimulationTest {
             summary.append(", " + count + " " + kind);
             assertTrue(count >= results.size() / 10, summary.toString());
         }
+        int setAside = results.stream()
+                .mapToInt(RepairSimulation.Result::volumesSetAside)
+                .sum();
+        summary.append(", " + setAside + " volumes set aside");
+        assertTrue(setAside >= results.size() / 10, summary.toString());
         assertTrue(byOperator <= 1 + results.size() / 10, summary.toString());
         System.out.println(summary);
     }

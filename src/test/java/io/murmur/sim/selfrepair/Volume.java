@@ -1,5 +1,7 @@
 package io.murmur.sim.selfrepair;
 
+import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
+import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.consensus.steward.Promise;
 import io.murmur.machine.NodeId;
@@ -10,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 
 /// A simulated data directory.
 final class Volume {
+
+    /// The name of the node that has created the directory.
+    final String name;
 
     final NodeId node;
     /// For each partition, the numbers of the writes that are stored here.
@@ -27,8 +32,14 @@ final class Volume {
     boolean isCorrupt;
     boolean isDestroyed;
 
-    Volume(NodeId node) {
+    Volume(String name, NodeId node) {
+        this.name = name;
         this.node = node;
+    }
+
+    BootstrapRecord record() {
+        return new BootstrapRecord(
+                name, node, formed == null ? new BootstrapPhase.Blank() : new BootstrapPhase.Member(formed));
     }
 
     void eraseRows() {
