@@ -1,8 +1,9 @@
 # All values of the chart, with their defaults. See k8s/README.md for the commands.
 
 image:
-  # The image that you have built and pushed, without its tag, such as registry.example.com/murmur.
-  repository: murmur
+  # Required. The image that you have built and pushed, without its tag, such as registry.example.com/murmur. An image
+  # that you have loaded into kind or minikube is named murmur.
+  repository: ""
   # Empty means the appVersion of the chart.
   tag: ""
   # A digest such as sha256:... takes precedence over the tag.
@@ -108,6 +109,7 @@ monitoring:
 backup:
   # Creates a CronJob that backs up the running cluster, and a job template that restores the newest backup.
   enabled: false
+  # Minute, hour, day of the month, month and day of the week, as in cron.
   schedule: "17 2 * * *"
   # Such as Europe/Berlin. Empty means the time zone of the Kubernetes controller manager.
   timeZone: ""

@@ -27,8 +27,19 @@
       (printf "namespaces.%s would not be the default namespace. Write namespaces.default." $namespace)) -}}
   {{- end -}}
 {{- end -}}
-{{- if regexMatch "@|:[^/]*$" .Values.image.repository -}}
+{{- if not .Values.image.repository -}}
+  {{- include "murmur.refuse" (list
+    "Murmur has no public image. Build and push one as k8s/README.md says, and name it in image.repository."
+    "If you have loaded it into kind or minikube, use --set image.repository=murmur.") -}}
+{{- else if regexMatch "@|:[^/]*$" .Values.image.repository -}}
   {{- include "murmur.refuse" (list "image.repository cannot have a tag or digest. Set image.tag or image.digest.") -}}
+{{- end -}}
+{{- /* The pods would stay pending, and Helm would time out without a message. */ -}}
+{{- if ge (float64 .Values.cores) 100.0 -}}
+  {{- $cores := int .Values.cores -}}
+  {{- include "murmur.refuse" (list
+    (printf "cores is %d, which means %d whole cores for each node. Did you mean %dm?" $cores $cores $cores)
+    (printf "If your machines do have that many, write %d000m." $cores)) -}}
 {{- end -}}
 {{- /* Nodes keep 1 GiB of their volumes free. */ -}}
 {{- range list
@@ -70,6 +81,13 @@
     {{- include "murmur.refuse" (list "tls.certManager.issuerRef has no effect without tls.certManager.enabled.") -}}
   {{- else if and .extraNames .existingSecret -}}
     {{- include "murmur.refuse" (list "tls.extraNames cannot change the certificate in tls.existingSecret.") -}}
+  {{- end -}}
+{{- end -}}
+{{- with .Values.tls.certManager -}}
+  {{- $now := now -}}
+  {{- if not ((dateModify .renewBefore $now).Before (dateModify .duration $now)) -}}
+    {{- include "murmur.refuse" (list
+      (printf "tls.certManager.renewBefore is %s, but must be below the duration of %s." .renewBefore .duration)) -}}
   {{- end -}}
 {{- end -}}
 {{- with .Values.backup -}}

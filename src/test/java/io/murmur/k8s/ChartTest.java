@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import io.kubernetes.client.openapi.models.V1Container;
@@ -283,7 +284,14 @@ final class ChartTest {
         namespaces: {cache: {protocol: fast}}              | protocol
         namespaces: {cache: {sizeMax: 1 GiB}}              | sizeMax
         namespaces: {"a:b": {}}                            | a:b
-        backup: {schedule: nightly}                        | schedule
+        cores: 500                                         | Did you mean 500m?
+        backup: {schedule: nightly}                        | needs five fields
+        backup: {schedule: "2 30 * * *"}                   | hour must be from 0 to 23
+        backup: {schedule: "*/0 * * * *"}                  | minute must be from 0 to 59
+        backup: {schedule: "0 0 * * fri-mon"}              | day of the week must be from 0 to 6
+        backup: {schedule: "0 0 31 feb,4-6/2 *"}           | never comes
+        monitoring: {interval: 30s1m}                      | interval
+        tls: {certManager: {duration: 720h}}               | below the duration of 720h
         backup: {s3: {region: eu-west-1}}                  | need backup.s3.url
         auth: {password: a, existingSecret: b}             | auth.password has no effect
         tls: {certManager: {enabled: true}}                | needs issuerRef.name
@@ -292,6 +300,29 @@ final class ChartTest {
     void refusesWrongValues(String values, String reason) throws IOException {
         String refusal = Helm.in(folder).refusal(values);
         assertTrue(refusal.contains(reason), refusal);
+    }
+
+    @Test
+    void needsAnImage() throws IOException {
+        String values = Files.readString(Helm.CHART.resolve("values.yaml"));
+        assertTrue(Helm.in(folder).refusal(values).contains("no public image"));
+    }
+
+    @Test
+    void refusesAnUnknownTimeZone() throws IOException {
+        assumeTrue(Files.exists(Path.of("/usr/share/zoneinfo/Europe/Berlin")), "Helm needs the tz database for this");
+        assertTrue(Helm.in(folder).refusal("backup: {timeZone: Europe/Munich}").contains("from the tz database"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "{cores: 128000m, backup: {schedule: '@every 1h30m', timeZone: Etc/UTC}}",
+                "{cores: 0.5, backup: {schedule: '08,5/10 0-23/6 31 Feb/2 ?', timeZone: Africa/Abidjan}}",
+                "{cores: 64, backup: {schedule: '0 0 30 2 SUN-tue'}}"
+            })
+    void acceptsUnusualValues(String values) throws IOException {
+        render(values);
     }
 
     @Test

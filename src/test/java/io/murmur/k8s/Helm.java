@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Renders the chart with the real Helm, for the Kubernetes namespace `prod`. The program is the one in the variable
-/// `HELM`, or else `helm` on the `PATH`. If it is missing, the test is skipped.
+/// Renders the chart with the real Helm, for the Kubernetes namespace `prod`, and by default with the image `murmur`.
+/// The program is the one in the variable `HELM`, or else `helm` on the `PATH`. If it is missing, the test is skipped.
 ///
 /// @param folder an empty directory for Helm's files
 /// @param release the name of the release
@@ -57,15 +57,20 @@ record Helm(Path folder, String release, List<String> options) {
     }
 
     void lint() throws IOException {
-        Result result = run(List.of("lint", "--strict", CHART.toString()), "");
+        Result result = run(List.of("lint", "--strict", CHART.toString(), imageOption()), "");
         assertEquals(0, result.exitCode(), result.output() + result.errors());
     }
 
     private Result template(String values) throws IOException {
-        List<String> arguments =
-                new ArrayList<>(List.of("template", release, CHART.toString(), "--namespace=prod", "--values=-"));
+        List<String> arguments = new ArrayList<>(
+                List.of("template", release, CHART.toString(), "--namespace=prod", imageOption(), "--values=-"));
         arguments.addAll(options);
         return run(arguments, values);
+    }
+
+    /// Returns the option that sets the only required value. Unlike `--set`, it lets later values override it.
+    private String imageOption() throws IOException {
+        return "--values=" + Files.writeString(folder.resolve("image.yaml"), "image: {repository: murmur}");
     }
 
     private Result run(List<String> arguments, String input) throws IOException {
