@@ -34,3 +34,29 @@ tests:
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
         eval_time: 95m
         exp_samples: []
+  - name: two clusters on Kubernetes, of which one needs an operator and keeps old data
+    interval: 1m
+    input_series:
+      - series: 'murmur_self_repair_state{namespace="prod",pod="murmur-0",state="needs-operator"}'
+        values: '1x61'
+      - series: 'murmur_self_repair_state{namespace="test",pod="murmur-0",state="repairing"}'
+        values: '1x61'
+      - series: 'murmur_disk_set_aside_bytes{namespace="prod",pod="murmur-1"}'
+        values: '3145728x61'
+    alert_rule_test:
+      - { alertname: MurmurSelfRepairNeedsOperator, eval_time: 1m }
+      - alertname: MurmurSelfRepairNeedsOperator
+        eval_time: 2m
+        exp_alerts:
+          - exp_labels: { namespace: prod, severity: critical }
+            exp_annotations:
+              summary: a node is missing, and the cluster cannot repair itself. Run bin/murmur status for the reason
+              runbook: src/docs/self-repair.md#when-it-needs-an-operator
+      - { alertname: MurmurDataSetAside, eval_time: 59m }
+      - alertname: MurmurDataSetAside
+        eval_time: 60m
+        exp_alerts:
+          - exp_labels: { namespace: prod, pod: murmur-1, severity: warning }
+            exp_annotations:
+              summary: "murmur-1 keeps 3MiB from before it was declared lost: delete them"
+              runbook: src/docs/self-repair.md#old-data

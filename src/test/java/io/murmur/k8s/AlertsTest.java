@@ -22,8 +22,8 @@ final class AlertsTest {
     private static final String RULES_FROM = "\nspec:\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"raft-alerts.yaml", "size-alerts.yaml", "self-repair-alerts.yaml"})
-    void firesAlertsOnlyForRealProblems(String file, @TempDir Path folder) throws IOException, InterruptedException {
+    @ValueSource(strings = {"node", "raft", "size", "self-repair", "backup"})
+    void firesAlertsOnlyForRealProblems(String topic, @TempDir Path folder) throws IOException, InterruptedException {
         Optional<Path> promtool = Stream.of(
                         System.getenv().getOrDefault("PATH", "").split(File.pathSeparator, -1))
                 .map(directory -> Path.of(directory, "promtool").toAbsolutePath())
@@ -34,7 +34,7 @@ final class AlertsTest {
         Files.writeString(
                 folder.resolve("murmur-alerts.yml"),
                 framed.substring(framed.indexOf(RULES_FROM) + RULES_FROM.length()));
-        Path cases = Files.copy(CASES.resolve(file), folder.resolve("cases.yaml"));
+        Path cases = Files.copy(CASES.resolve(topic + "-alerts.yaml"), folder.resolve("cases.yaml"));
         Process run = new ProcessBuilder(promtool.orElseThrow().toString(), "test", "rules", cases.toString())
                 .redirectErrorStream(true)
                 .start();

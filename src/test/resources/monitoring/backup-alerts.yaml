@@ -1,0 +1,33 @@
+# Unit tests of the alerts on backups for `promtool test rules`. AlertsTest runs them. One value stands for one minute.
+rule_files: [murmur-alerts.yml]
+# Evaluating all rules for every minute of a day would take many seconds.
+evaluation_interval: 10m
+tests:
+  - name: one node has missed the last backup, and then backups stop
+    interval: 1m
+    input_series:
+      - series: 'murmur_backup_age_seconds{instance="n1"}'
+        values: '200000+60x120'
+      - series: 'murmur_backup_age_seconds{instance="n2"}'
+        values: '90000+60x120'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 30m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 90m
+        exp_samples:
+          - { labels: '{alertname="MurmurBackupOld"}', value: 1 }
+  - name: a cluster without any backup
+    interval: 1m
+    input_series:
+      - series: 'murmur_ready{instance="n1"}'
+        values: '1x1500'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 23h
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 25h
+        exp_samples:
+          - { labels: '{alertname="MurmurBackupMissing"}', value: 1 }

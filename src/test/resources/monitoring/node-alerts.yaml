@@ -1,0 +1,64 @@
+# Unit tests of the alerts on nodes for `promtool test rules`. AlertsTest runs them. One value stands for one minute.
+rule_files: [murmur-alerts.yml]
+tests:
+  - name: a pod restarts, and is later removed although its node has not left
+    interval: 1m
+    input_series:
+      - series: 'murmur_peers{namespace="prod",pod="murmur-0"}'
+        values: '3x10'
+      - series: 'murmur_peers_reachable{namespace="prod",pod="murmur-0"}'
+        values: '3 2 3 3 3 2x5'
+    alert_rule_test:
+      - { alertname: MurmurNodeUnreachable, eval_time: 1m }
+      - alertname: MurmurNodeUnreachable
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: { namespace: prod, severity: warning }
+            exp_annotations: { summary: a node is down or unreachable. Run bin/murmur status to see which one }
+  - name: a pod is removed after its node has left
+    interval: 1m
+    input_series:
+      - series: 'murmur_peers{pod="murmur-0"}'
+        values: '3 3 2x8'
+      - series: 'murmur_peers_reachable{pod="murmur-0"}'
+        values: '3 3 2x8'
+      - series: 'murmur_ready{pod="murmur-3"}'
+        values: '1 1 0 stale'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 8m
+        exp_samples: []
+  - name: a healthy node, which gets every kind of fault after 70 minutes
+    interval: 1m
+    input_series:
+      - { series: 'murmur_ready{pod="murmur-0"}', values: '1x69 0x70' }
+      - { series: 'murmur_partitions_short{pod="murmur-0"}', values: '0x69 8x70' }
+      - { series: 'murmur_partitions_degraded{pod="murmur-0"}', values: '0x69 8x70' }
+      - { series: 'murmur_disk_reserve_bytes{pod="murmur-0"}', values: '100x140' }
+      - { series: 'murmur_disk_free_bytes{pod="murmur-0"}', values: '200x69 199x70' }
+      - { series: 'murmur_scrub_flaws_total{pod="murmur-0",kind="object_unreadable"}', values: '0x69 0+1x70' }
+      - { series: 'murmur_storage_damaged_total{pod="murmur-1"}', values: '0x69 0+1x70' }
+      - { series: 'murmur_exchange_agreement_age_seconds{pod="murmur-0"}', values: '10x69 10+60x70' }
+      - { series: 'murmur_clock_lead_seconds{pod="murmur-0"}', values: '0.2x69 -0.3x70' }
+      - { series: 'murmur_clock_written_ahead_seconds{pod="murmur-0"}', values: '0x69 600x70' }
+      - { series: 'murmur_tls_expiry_seconds{pod="murmur-0"}', values: '2596200-60x140' }
+      - { series: 'murmur_tls_flawed{pod="murmur-0",reason="host"}', values: '_x70 1x70' }
+      - { series: 'murmur_redis_connections_rejected_total{pod="murmur-0"}', values: '0x69 0+5x70' }
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 69m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 135m
+        exp_samples:
+          - { labels: '{alertname="MurmurNodeDoesNotServe"}', value: 1 }
+          - { labels: '{alertname="MurmurWritesFail"}', value: 1 }
+          - { labels: '{alertname="MurmurReplicaMissing"}', value: 1 }
+          - { labels: '{alertname="MurmurDiskNearlyFull"}', value: 1 }
+          - { labels: '{alertname="MurmurCorruptRows"}', value: 2 }
+          - { labels: '{alertname="MurmurReplicasDiffer"}', value: 1 }
+          - { labels: '{alertname="MurmurClockWrong"}', value: 1 }
+          - { labels: '{alertname="MurmurClocksWereAhead"}', value: 1 }
+          - { labels: '{alertname="MurmurCertificateExpires"}', value: 1 }
+          - { labels: '{alertname="MurmurCertificateRefused"}', value: 1 }
+          - { labels: '{alertname="MurmurClientsRefused"}', value: 1 }
