@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.storage.Release;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.cluster.load.ClusterLoad;

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.storage.Release;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.background.OutageWatch;

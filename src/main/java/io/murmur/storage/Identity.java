@@ -27,6 +27,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
 
     private static final byte[] MAGIC = {'M', 'U', 'R', 'M', 'U', 'R', 'I', 'D'};
     private static final int FORMAT = 2;
+    private static final String THIS_RELEASE = Release.ofThisProgram().name();
 
     public ActorId actor() {
         return new ActorId(node, incarnation);
@@ -59,7 +60,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         if (level == LEVEL_OF_FORMAT_1) {
             out.u16(1);
         } else {
-            out.u16(FORMAT).u16(level).bytes(ThisRelease.NAME.getBytes(StandardCharsets.UTF_8));
+            out.u16(FORMAT).u16(level).bytes(THIS_RELEASE.getBytes(StandardCharsets.UTF_8));
         }
         return out.i64(node.bits())
                 .i64(incarnation)
@@ -96,7 +97,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
         String release = new String(in.bytes(), StandardCharsets.UTF_8);
         if (level > Feature.ownLevel()) {
             throw new UnknownFormatException("the data directory was written by the newer release " + release
-                    + " and needs feature level " + level + ", but release " + ThisRelease.NAME + " has level "
+                    + " and needs feature level " + level + ", but release " + THIS_RELEASE + " has level "
                     + Feature.ownLevel() + ". Nothing was changed: use release " + release + " or a later one");
         }
         return level;

@@ -1,6 +1,6 @@
 package io.murmur.cli.command;
 
-import io.murmur.node.Release;
+import io.murmur.storage.Release;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;

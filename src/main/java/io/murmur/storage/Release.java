@@ -1,9 +1,9 @@
-package io.murmur.node;
+package io.murmur.storage;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 
-/// Identifies the build of this program.
+/// Identifies the build of this program. The [Identity] file records which build wrote a data directory.
 ///
 /// @param version the version of the jar, or `unpackaged`
 /// @param commit the commit that the jar was built from; empty if unknown
@@ -24,5 +24,10 @@ public record Release(String version, String commit, boolean isChanged) {
                         build.getString(COMMIT_PROPERTY),
                         build.getString("git.dirty").equals("true"))
                 : new Release(version, "", false);
+    }
+
+    /// Returns the name by which messages and the identity file refer to this release.
+    String name() {
+        return commit.isEmpty() ? "unknown" : commit;
     }
 }
