@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
@@ -70,6 +71,7 @@ public final class PaxosCaller implements Requester {
         private final GroupRequest request;
         private final GroupMessage.@Nullable Waiter waiter;
         private final long number;
+        private final long submittedNanos;
         private final long deadlineNanos;
         private final Target target;
 
@@ -89,15 +91,20 @@ public final class PaxosCaller implements Requester {
         private long sentNanos;
         private boolean wasSilent;
 
+        /// When the last attempt left this node. Null until the first attempt.
+        private @Nullable Departure departure;
+
         private PendingCommand(
                 GroupRequest request,
                 GroupMessage.@Nullable Waiter waiter,
                 long number,
+                long submittedNanos,
                 long deadlineNanos,
                 Target target) {
             this.request = request;
             this.waiter = waiter;
             this.number = number;
+            this.submittedNanos = submittedNanos;
             this.deadlineNanos = deadlineNanos;
             this.target = target;
         }
@@ -176,7 +183,7 @@ public final class PaxosCaller implements Requester {
     private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         Target target = Target.of(request.operation(), request.client().database(), commandTable);
         PendingCommand command =
-                new PendingCommand(request, waiter, ++lastNumber, step.now().nanosAfterMillis(timeoutMillis), target);
+                new PendingCommand(request, waiter, ++lastNumber, step.now().nanos(), step.now().nanosAfterMillis(timeoutMillis), target);
         pending.put(command.number, command);
         PendingCommand earlier = lastOfSequence.put(command.sequence(), command);
         if (earlier == null) {
@@ -207,6 +214,7 @@ public final class PaxosCaller implements Requester {
         NodeId proposer = preferredProposer != null ? preferredProposer : voters.get(command.attempt % voters.size());
         command.proposer = proposer;
         command.sentNanos = step.now().nanos();
+        command.departure = step.departure();
         command.wasSilent = false;
         var attemptId = new GroupMessage.AttemptId(self, command.number, ++command.attempt);
         GroupRequest request = command.request;
@@ -324,23 +332,22 @@ public final class PaxosCaller implements Requester {
         if (next != null) {
             send(next, step);
         }
-        long roundTripNanos = step.replyArrivedNanos() - command.sentNanos;
-        suspects.recordReplyTime(roundTripNanos);
+        suspects.recordReplyTime(step.replyArrivedNanos() - command.sentNanos);
         if (command.request.id() == BARRIER_ID) {
             barriers.remove(command.target.key(), command.number);
         } else if (command.waiter != null) {
             blockedCalls.onReply(
                     command.request.id(),
                     decided.reply(),
-                    servedBy(from, decided, roundTripNanos),
+                    servedBy(from, decided, command, step),
                     command.unansweredAttempts > 0,
                     step);
         } else {
-            step.answer(command.request.id(), decided.reply(), servedBy(from, decided, roundTripNanos));
+            step.answer(command.request.id(), decided.reply(), servedBy(from, decided, command, step));
         }
     }
 
-    private Served servedBy(NodeId proposer, GroupMessage.Decided decided, long roundTripNanos) {
+    private Served servedBy(NodeId proposer, GroupMessage.Decided decided, PendingCommand command, CallerStep step) {
         List<Span> rounds = new ArrayList<>(2);
         Span.addIfNotEmpty(rounds, Stage.READ, proposer, decided.readMicros() * NANOS_PER_MICRO);
         Span.addIfNotEmpty(rounds, Stage.PREPARE, proposer, decided.prepareMicros() * NANOS_PER_MICRO);
@@ -348,8 +355,15 @@ public final class PaxosCaller implements Requester {
         long nanos = decided.micros() * NANOS_PER_MICRO;
         long ranNanos = decided.ranMicros() * NANOS_PER_MICRO;
         long roundNanos = (decided.readMicros() + decided.prepareMicros() + decided.acceptMicros()) * NANOS_PER_MICRO;
-        long linkNanos = proposer.equals(self.node()) ? 0 : Math.max(0, roundTripNanos - nanos);
-        return new Served(proposer, nanos, Math.max(0, nanos - ranNanos - roundNanos), ranNanos, linkNanos, rounds);
+        Served served = new Served(proposer, nanos, Math.max(0, nanos - ranNanos - roundNanos), ranNanos, 0, rounds);
+        if (proposer.equals(self.node())) {
+            return served;
+        }
+        long nowNanos = step.now().nanos();
+        long sentNanos = Objects.requireNonNull(command.departure).sentNanos(nowNanos);
+        // The reply to an earlier attempt of a read may have taken longer than the last attempt.
+        long startNanos = decided.attemptId().attempt() == command.attempt ? sentNanos : command.submittedNanos;
+        return served.withNetworkTime(nowNanos - startNanos, step.replyArrivedNanos() - sentNanos);
     }
 
     /// Delivers published messages and keyspace events to the subscribers. It drops duplicates, which the network can

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.GroupRequest;
@@ -26,6 +27,10 @@ final class PlayedCaller implements CallerStep {
 
     /// A node without a replica.
     static final NodeId SELF = new NodeId(9);
+
+    /// The departure of all messages, which the test marks. If it is null, messages leave at once.
+    @Nullable
+    Departure departure;
 
     private final Map<Long, Reply> replies = new TreeMap<>();
 
@@ -115,6 +120,11 @@ final class PlayedCaller implements CallerStep {
     @Override
     public Now now() {
         return group.now();
+    }
+
+    @Override
+    public Departure departure() {
+        return departure == null ? CallerStep.super.departure() : departure;
     }
 
     @Override

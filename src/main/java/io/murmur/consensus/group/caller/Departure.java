@@ -14,7 +14,7 @@ public final class Departure {
     }
 
     /// Returns the time at which the messages were sent, or `nowNanos` if they have not been sent yet.
-    long sentNanos(long nowNanos) {
+    public long sentNanos(long nowNanos) {
         return isSent ? Math.min(sentNanos, nowNanos) : nowNanos;
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.caller;
 
+import java.util.ArrayList;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
@@ -49,17 +50,32 @@ public record Served(
     }
 
     /// Returns a copy that includes the network time to a leader on another node. A busy leader can only estimate how
-    /// long a command waited in its socket, so the leader's times are capped at the measured round trip.
+    /// long a command waited in its socket, and its clock may run faster. So the leader's times are capped at the
+    /// measured time, and the parts of the result never add up to more than that.
     ///
     /// @param elapsedNanos the time from sending the command until now
     /// @param roundTripNanos the time from sending the command until its reply reached this node
-    Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
+    public Served withNetworkTime(long elapsedNanos, long roundTripNanos) {
         long leaderNanos = Math.min(nanos, elapsedNanos);
         long cappedRanNanos = Math.min(ranNanos, leaderNanos);
         // The excess is taken from the queueing time, because that is the part that the leader has estimated.
         long cappedQueuedNanos = Math.max(0, queuedNanos - (nanos - leaderNanos));
         long networkNanos = Math.max(0, roundTripNanos - leaderNanos);
-        return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, networkNanos, rounds, logIndex);
+        List<Span> cappedRounds =
+                leaderNanos == nanos ? rounds : roundsWithin(leaderNanos - cappedQueuedNanos - cappedRanNanos);
+        return new Served(leader, leaderNanos, cappedQueuedNanos, cappedRanNanos, networkNanos, cappedRounds, logIndex);
+    }
+
+    /// Returns the rounds, shortened from the end so that their sum is at most `nanosMax`.
+    private List<Span> roundsWithin(long nanosMax) {
+        List<Span> capped = new ArrayList<>(rounds.size());
+        long remainingNanos = Math.max(0, nanosMax);
+        for (Span round : rounds) {
+            long roundNanos = Math.min(round.nanos(), remainingNanos);
+            Span.addIfNotEmpty(capped, round.stage(), round.node(), roundNanos);
+            remainingNanos -= roundNanos;
+        }
+        return capped;
     }
 
     /// Returns the time spent waiting for a majority, either to persist the command's changes or to confirm the
