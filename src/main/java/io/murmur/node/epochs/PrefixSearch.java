@@ -1,5 +1,6 @@
 package io.murmur.node.epochs;
 
+import io.murmur.machine.Key;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.NamespaceSource;
@@ -68,16 +69,20 @@ public final class PrefixSearch {
         return search.result().getNow(Steps.KeySearchResult.UNKNOWN);
     }
 
-    /// Scans all keys for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
+    /// Scans for a key of the namespace, for as long as `shouldContinue` returns true. Blocks.
+    ///
+    /// Such keys are all in one existing namespace, which is `default` if the namespace is new. Rows are ordered by
+    /// hash, so all keys of that namespace have to be read.
     Steps.KeySearchResult search(String name, BooleanSupplier shouldContinue) {
         Namespaces withReservation = namespaces.current().whileChanging(name);
+        Key example = Key.of(name + ":");
         // One loop covers all pairs of database and partition: index = database * partitions + partition. Most pairs
         // are empty, so the first pages of several are requested at once.
         Queue<CompletableFuture<Outcome>> firstPages = new ArrayDeque<>();
         int requested = 0;
         for (int index = 0; index < pairCount(); index++) {
             while (firstPages.size() < CONCURRENT_PAGES && requested < pairCount()) {
-                firstPages.add(requestPage(requested++, 0, PAGE_KEYS / CONCURRENT_PAGES));
+                firstPages.add(requestPage(example, requested++, 0, PAGE_KEYS / CONCURRENT_PAGES));
             }
             Outcome page = firstPages.remove().join();
             if (!(page instanceof Outcome.Listed)) {
@@ -93,7 +98,7 @@ public final class PrefixSearch {
                 } else if (isLast) {
                     break;
                 }
-                page = requestPage(index, cursor, PAGE_KEYS).join();
+                page = requestPage(example, index, cursor, PAGE_KEYS).join();
             }
         }
         return Steps.KeySearchResult.FREE;
@@ -103,10 +108,10 @@ public final class PrefixSearch {
         return partitionCount * databaseCount.getAsInt();
     }
 
-    private CompletableFuture<Outcome> requestPage(int index, long cursor, int keysMax) {
+    private CompletableFuture<Outcome> requestPage(Key example, int index, long cursor, int keysMax) {
         CompletableFuture<Outcome> reply = new CompletableFuture<>();
         var request = new ClientOperation.List(index % partitionCount, cursor, keysMax, index / partitionCount);
-        operations.submit(request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
+        operations.listNamespaceOf(example, request, PAGE_TIMEOUT_MILLIS, (outcome, _) -> reply.complete(outcome));
         return reply;
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
 import io.murmur.consensus.group.caller.GroupRequest;
@@ -73,16 +74,8 @@ public final class GroupListing implements ClientOperations {
         switch (operation) {
             // A listing with an explicit quorum comes from a backup, and covers only leaderless keys.
             case ClientOperation.List list
-            when list.readQuorum() == 0 -> {
-                List<GroupId> groups = plan.groupsWithHome(list.partition());
-                MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
-                if (plan.hasLeaderless()) {
-                    leaderless.submit(list, timeoutMillis, (outcome, _) -> pages.add(outcome));
-                } else {
-                    pages.add(new Outcome.Listed(List.of(), 0, true));
-                }
-                groups.forEach(group -> list(group, list, timeoutMs, pages));
-            }
+            when list.readQuorum() == 0 ->
+                listAll(plan.groupsWithHome(list.partition()), plan.hasLeaderless(), list, timeoutMs, receiver);
             case ClientOperation.Count count -> {
                 List<GroupId> groups = plan.groupsWithHome(count.partition());
                 Sum sum = new Sum(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
@@ -103,6 +96,31 @@ public final class GroupListing implements ClientOperations {
             }
             case ClientOperation other -> leaderless.submit(other, timeoutMillis, receiver);
         }
+    }
+
+    @Override
+    public void listNamespaceOf(Key example, ClientOperation.List list, long timeoutMillis, OutcomeReceiver receiver) {
+        GroupPlan plan = plans.get();
+        Namespace namespace = plan.namespaceOf(example);
+        List<GroupId> groups = plan.groupsWithHome(list.partition()).stream()
+                .filter(group -> plan.namespaceOf(group).name().equals(namespace.name()))
+                .toList();
+        listAll(groups, namespace.isLeaderless(), list, (int) timeoutMillis, receiver);
+    }
+
+    private void listAll(
+            List<GroupId> groups,
+            boolean includesLeaderless,
+            ClientOperation.List list,
+            int timeoutMs,
+            OutcomeReceiver receiver) {
+        MergedPages pages = new MergedPages(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
+        if (includesLeaderless) {
+            leaderless.submit(list, timeoutMs, (outcome, _) -> pages.add(outcome));
+        } else {
+            pages.add(new Outcome.Listed(List.of(), 0, true));
+        }
+        groups.forEach(group -> list(group, list, timeoutMs, pages));
     }
 
     private void list(GroupId group, ClientOperation.List list, int timeoutMs, MergedPages pages) {

@@ -1,5 +1,9 @@
 package io.murmur.server.redis.group;
 
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import java.util.Collections;
+import io.murmur.cluster.namespace.TestNamespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.cluster.namespace.Namespace;
@@ -60,5 +64,47 @@ final class GroupListingTest {
 
         assertEquals(List.of("KV.FLUSH", "DEL"), sent);
         assertEquals(List.of(new Outcome.Written(CausalPast.of(VersionVector.EMPTY), true)), outcomes);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "new:, default, 1",
+        "default:, default, 1",
+        "locks:, locks, 4",
+        "spread:, spread, 4",
+        "cache:, leaderless, 4"
+    })
+    void listsOnlyTheNamespaceOfTheExample(String example, String source, int pages) {
+        NodeId leader = new NodeId(1);
+        Partitions partitions = new Partitions(4);
+        GroupPlan plan = new GroupPlan(
+                new Namespaces(
+                        Namespace.raft("default", 1, true),
+                        List.of(
+                                Namespace.paxos("locks", 1),
+                                TestNamespace.active("cache", 1, 1),
+                                Namespace.raft("spread", 1, false))),
+                new PartitionMap(1, partitions, Collections.nCopies(4, new PartitionMap.ReplicaSet(1, List.of(leader)))));
+        ClientCommands commands = new ClientCommands(Runnable::run, new ClientCommands.Limits(10, 1 << 20));
+        commands.open((group, run, _, _) -> {
+            Reply key = Reply.bulk(plan.namespaceOf(group).name());
+            Reply page = new Reply.Array(List.of(Reply.number(0), new Reply.Bool(true), key));
+            run.forEach(call -> commands.onReply(call.id(), page, new Served(leader, 0)));
+        });
+        GroupListing listing = new GroupListing(
+                (_, _, receiver) -> receiver.onOutcome(new Outcome.Listed(List.of(Key.of("leaderless")), 0, true), null),
+                () -> plan,
+                commands);
+        List<Key> keys = new ArrayList<>();
+
+        for (int partition = 0; partition < partitions.count(); partition++) {
+            listing.listNamespaceOf(
+                    Key.of(example),
+                    new ClientOperation.List(partition, 0, 10, 0),
+                    60_000,
+                    (outcome, _) -> keys.addAll(((Outcome.Listed) outcome).keys()));
+        }
+
+        assertEquals(Collections.nCopies(pages, Key.of(source)), keys);
     }
 }
