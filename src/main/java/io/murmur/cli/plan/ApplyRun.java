@@ -185,7 +185,8 @@ final class ApplyRun {
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the cluster does not match the configuration yet: " + wait.reason()
-                            + "\nA running plan continues. Repeat this command, with more time in --wait.");
+                            + "\nA running plan continues. Repeat this command, with more time in --wait (in the Helm"
+                            + " chart: hooks.waitSeconds, and a longer --timeout for Helm).");
         } else if (!wait.isForPlan() || System.nanoTime() - nextProgressNanos >= 0) {
             nextProgressNanos = System.nanoTime() + PROGRESS_INTERVAL.toNanos();
             print("Waiting: " + wait.reason());
