@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.storage.Release;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.cluster.load.ClusterLoad;
@@ -12,6 +11,7 @@ import io.murmur.cluster.load.Samples;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.server.redis.RedisServer;
+import io.murmur.storage.Release;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

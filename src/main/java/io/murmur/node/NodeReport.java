@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.storage.Release;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.background.OutageWatch;
@@ -40,6 +39,7 @@ import io.murmur.shard.GroupPlan;
 import io.murmur.shard.hosting.ShardStatistics;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;
+import io.murmur.storage.Release;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.tls.CertificateState;
 import io.murmur.wire.DropReason;

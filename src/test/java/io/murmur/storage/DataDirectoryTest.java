@@ -131,7 +131,10 @@ class DataDirectoryTest {
         byte[] before = Files.readAllBytes(folder.resolve("identity"));
 
         Opening.Refused refused = dataDirectories.refused(folder);
-        assertTrue(refused.message().contains("newer release " + Release.ofThisProgram().name()), refused.message());
+        assertTrue(
+                refused.message()
+                        .contains("newer release " + Release.ofThisProgram().name()),
+                refused.message());
         assertEquals(refused, dataDirectories.open(folder, true));
         assertEquals(
                 new OfflineCopy.Outcome.Refused(refused.message()), OfflineCopy.copy(folder, copies.resolve("second")));

@@ -1,7 +1,7 @@
 package io.murmur.actor.coordinator;
 
-import io.murmur.machine.Key;
 import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.machine.Key;
 import io.murmur.machine.trace.Span;
 import java.util.List;
 

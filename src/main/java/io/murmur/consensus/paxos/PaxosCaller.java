@@ -1,9 +1,9 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.BlockedCalls;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Requester;
 import io.murmur.consensus.group.caller.Served;
@@ -182,8 +182,8 @@ public final class PaxosCaller implements Requester {
 
     private void begin(GroupRequest request, GroupMessage.@Nullable Waiter waiter, int timeoutMillis, CallerStep step) {
         Target target = Target.of(request.operation(), request.client().database(), commandTable);
-        PendingCommand command =
-                new PendingCommand(request, waiter, ++lastNumber, step.now().nanos(), step.now().nanosAfterMillis(timeoutMillis), target);
+        PendingCommand command = new PendingCommand(
+                request, waiter, ++lastNumber, step.now().nanos(), step.now().nanosAfterMillis(timeoutMillis), target);
         pending.put(command.number, command);
         PendingCommand earlier = lastOfSequence.put(command.sequence(), command);
         if (earlier == null) {

@@ -1,6 +1,5 @@
 package io.murmur.node.epochs;
 
-import io.murmur.machine.Key;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.NamespaceSource;
@@ -8,6 +7,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;

@@ -1,8 +1,8 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
+import io.murmur.consensus.group.caller.Departure;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupMessage;

@@ -1,9 +1,9 @@
 package io.murmur.consensus.group.caller;
 
-import java.util.ArrayList;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
+import java.util.ArrayList;
 import java.util.List;
 
 /// Tells which leader replied to a command, and where the command's time went. The client's node uses it for latency

@@ -1,8 +1,8 @@
 package io.murmur.server.redis.group;
 
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.coordinator.OutcomeReceiver;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
 import io.murmur.consensus.group.message.GroupId;

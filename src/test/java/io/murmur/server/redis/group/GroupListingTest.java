@@ -1,13 +1,10 @@
 package io.murmur.server.redis.group;
 
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import java.util.Collections;
-import io.murmur.cluster.namespace.TestNamespace;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.consensus.group.caller.Served;
@@ -26,9 +23,12 @@ import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Queue;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class GroupListingTest {
 
@@ -84,7 +84,8 @@ final class GroupListingTest {
                                 Namespace.paxos("locks", 1),
                                 TestNamespace.active("cache", 1, 1),
                                 Namespace.raft("spread", 1, false))),
-                new PartitionMap(1, partitions, Collections.nCopies(4, new PartitionMap.ReplicaSet(1, List.of(leader)))));
+                new PartitionMap(
+                        1, partitions, Collections.nCopies(4, new PartitionMap.ReplicaSet(1, List.of(leader)))));
         ClientCommands commands = new ClientCommands(Runnable::run, new ClientCommands.Limits(10, 1 << 20));
         commands.open((group, run, _, _) -> {
             Reply key = Reply.bulk(plan.namespaceOf(group).name());
@@ -92,7 +93,8 @@ final class GroupListingTest {
             run.forEach(call -> commands.onReply(call.id(), page, new Served(leader, 0)));
         });
         GroupListing listing = new GroupListing(
-                (_, _, receiver) -> receiver.onOutcome(new Outcome.Listed(List.of(Key.of("leaderless")), 0, true), null),
+                (_, _, receiver) ->
+                        receiver.onOutcome(new Outcome.Listed(List.of(Key.of("leaderless")), 0, true), null),
                 () -> plan,
                 commands);
         List<Key> keys = new ArrayList<>();
