@@ -4,7 +4,7 @@
   ledger.py check FILE HOST:PORT...       fails unless every key has its value; the servers share the reads
   ledger.py delete FILE HOST:PORT         deletes the keys, and fails unless they are gone
 
-REDISCLI_AUTH has the password, and AUTHORITIES the file of the certificate authority.
+REDISCLI_AUTH has the password, and AUTHORITIES the file of the certificate authority, or nothing for no TLS.
 """
 
 import itertools
@@ -29,10 +29,12 @@ class ErrorReply(Exception):
 class Connection:
     def __init__(self, address, timeout):
         host, port = address.rsplit(":", 1)
-        tls = ssl.create_default_context(cafile=os.environ["AUTHORITIES"])
-        self.socket = tls.wrap_socket(socket.create_connection((host, port), timeout), server_hostname=SERVICE_NAME)
+        self.socket = socket.create_connection((host, port), timeout)
+        if authorities := os.environ["AUTHORITIES"]:
+            tls = ssl.create_default_context(cafile=authorities)
+            self.socket = tls.wrap_socket(self.socket, server_hostname=SERVICE_NAME)
         self.replies = self.socket.makefile("rb")
-        self.call("AUTH", os.environ["REDISCLI_AUTH"])
+        self.call("AUTH", "default", os.environ["REDISCLI_AUTH"])
 
     def call(self, *command):
         return self.pipeline([command])[0]

@@ -10,6 +10,7 @@ ledger() { python3 "${drill:?}/ledger.py" "$@"; }
 redis() { timeout 20 redis-cli --tls --cacert "$AUTHORITIES" -h ${SERVICE%:*} -p ${SERVICE#*:} "$@"; }
 
 # Sets the password and the certificate authority for all later connections: log_in PASSWORD AUTHORITIES
+# If AUTHORITIES is empty, the writers and their checks do not use TLS.
 log_in() {
   export REDISCLI_AUTH=$1 AUTHORITIES=$2
 }
@@ -22,6 +23,12 @@ start_writers() {
     writers+=($!)
     await test -s "$namespace.ledger"
   done
+}
+
+stop_writers() {
+  kill "${writers[@]}"
+  wait "${writers[@]}" || true
+  writers=()
 }
 
 # Succeeds if a ledger has a write that was acknowledged after a time: written_after FILE TIME
