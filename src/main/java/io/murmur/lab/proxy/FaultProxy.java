@@ -6,11 +6,13 @@ import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 import java.util.function.Consumer;
@@ -28,12 +30,21 @@ public final class FaultProxy implements AutoCloseable {
     /// @param behind the ports on which the node itself listens
     public record Route(int internal, int links, NodePlace.BehindProxy behind) {}
 
+    private record Listener(ServerSocket socket, CompletableFuture<Void> accepting) {
+
+        /// Returns when the port is free. A closed socket keeps its port until its thread has returned from `accept`.
+        void close() {
+            closeQuietly(socket);
+            accepting.join();
+        }
+    }
+
     private final List<Route> routes;
     private final Senders senders;
     /// The quality of each direction of each link, as a matrix with the sender as the row and the receiver as the
     /// column.
     private final AtomicReferenceArray<LinkQuality> linkQualities;
-    private final Map<Integer, List<ServerSocket>> listeners = new TreeMap<>();
+    private final Map<Integer, List<Listener>> listeners = new TreeMap<>();
     private final Set<Relay> relays = ConcurrentHashMap.newKeySet();
     private final DelayError delayError = new DelayError();
     private volatile Consumer<Transit> observer = _ -> {};
@@ -57,36 +68,28 @@ public final class FaultProxy implements AutoCloseable {
     public synchronized void listen(int node) throws IOException {
         stopListening(node);
         Route route = routes.get(node);
-        List<ServerSocket> sockets = List.of(new ServerSocket(), new ServerSocket());
-        listeners.put(node, sockets);
         try {
             bindAndAccept(
-                    sockets.getFirst(),
-                    route.internal(),
-                    Framing.REMOTING,
-                    node,
-                    route.behind().internal());
-            bindAndAccept(
-                    sockets.getLast(),
-                    route.links(),
-                    Framing.LINK,
-                    node,
-                    route.behind().links());
+                    route.internal(), Framing.REMOTING, node, route.behind().internal());
+            bindAndAccept(route.links(), Framing.LINK, node, route.behind().links());
         } catch (IOException portInUse) {
             stopListening(node);
             throw portInUse;
         }
     }
 
-    private void bindAndAccept(ServerSocket listener, int port, Framing framing, int node, int behind)
-            throws IOException {
+    private void bindAndAccept(int port, Framing framing, int node, int behind) throws IOException {
+        ServerSocket listener = new ServerSocket();
         try {
             listener.setReuseAddress(true);
             listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
         } catch (IOException portInUse) {
+            closeQuietly(listener);
             throw new IOException("the proxy cannot listen on port " + port + ": " + portInUse.getMessage(), portInUse);
         }
-        startThread(() -> accept(listener, framing, node, behind));
+        CompletableFuture<Void> accepting =
+                CompletableFuture.runAsync(() -> accept(listener, framing, node, behind), FaultProxy::startThread);
+        listeners.computeIfAbsent(node, _ -> new ArrayList<>()).add(new Listener(listener, accepting));
     }
 
     private void accept(ServerSocket listener, Framing framing, int node, int behind) {
@@ -104,7 +107,7 @@ public final class FaultProxy implements AutoCloseable {
     /// Stops accepting connections for a node. The refused connections tell the other nodes immediately that its
     /// process has exited.
     public synchronized void stopListening(int node) {
-        listeners.getOrDefault(node, List.of()).forEach(FaultProxy::closeQuietly);
+        listeners.getOrDefault(node, List.of()).forEach(Listener::close);
         listeners.remove(node);
     }
 

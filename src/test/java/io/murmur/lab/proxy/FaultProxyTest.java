@@ -107,6 +107,15 @@ final class FaultProxyTest {
     }
 
     @Test
+    void listensAgainImmediatelyAfterStopping() throws IOException {
+        for (int restart = 0; restart < 100; restart++) {
+            assertPasses(connect(), frameOf(0, linkPort(0)));
+            proxy.stopListening(CALLEE);
+            proxy.listen(CALLEE);
+        }
+    }
+
+    @Test
     void cutAffectsOnlySenderWithMatchingNodeId() throws IOException {
         assertPasses(connect(), frameOf(0, linkPort(0)));
         proxy.setQuality(0, CALLEE, LinkQuality.PERFECT.cut(true));
