@@ -19,15 +19,15 @@ final class BootstrapView {
     private final Introduction self;
     private final ClusterTerms terms;
     private final BootstrapState state;
+    private final Safeguards safeguards;
     private final @Nullable String localConflict;
-    private final List<String> peerConflicts;
 
     BootstrapView(Introduction self, ClusterTerms terms, BootstrapState state, Safeguards safeguards) {
         this.self = self;
         this.terms = terms;
         this.state = state;
+        this.safeguards = safeguards;
         this.localConflict = localConflict();
-        this.peerConflicts = BootstrapConflicts.find(self, terms, state, safeguards);
     }
 
     /// Returns whether this node has no cluster yet, and its own data directory and configuration are valid.
@@ -37,7 +37,12 @@ final class BootstrapView {
 
     /// Returns whether no conflict prevents the next step.
     boolean isFreeOfConflicts() {
-        return localConflict == null && peerConflicts.isEmpty();
+        return localConflict == null && peerConflicts().isEmpty();
+    }
+
+    /// Returns the conflicts with other nodes. They are computed on demand, because most decisions do not need them.
+    private List<String> peerConflicts() {
+        return BootstrapConflicts.find(self, terms, state, safeguards);
     }
 
     /// Returns whether the record belongs to this data directory and this node name. A file copied from another node
@@ -148,23 +153,23 @@ final class BootstrapView {
             case BootstrapPhase.Barred(var cluster, var missing) ->
                 refused(isKnownAsLost(missing) ? null : BootstrapConflicts.missing(self, cluster, missing));
             case BootstrapPhase.Proposed(var proposal, _) ->
-                peerConflicts.isEmpty()
+                peerConflicts().isEmpty()
                         ? new BootstrapStatus.Voting(proposal.cluster(), self.name(), namesWithoutVote(proposal))
                         : refused(null);
             case BootstrapPhase.Voted(var proposal, _) ->
-                peerConflicts.isEmpty()
+                peerConflicts().isEmpty()
                         ? new BootstrapStatus.Voting(
                                 proposal.cluster(), proposal.proposer(), List.of(proposal.proposer()))
                         : refused(null);
             case BootstrapPhase.Blank _ ->
-                peerConflicts.isEmpty() ? new BootstrapStatus.WaitingFor(awaitedNames()) : refused(null);
+                peerConflicts().isEmpty() ? new BootstrapStatus.WaitingFor(awaitedNames()) : refused(null);
         };
     }
 
     /// Returns whether an operator has already declared the data directory `node` lost. In that case the other
     /// conflict messages already say what to do next.
     private boolean isKnownAsLost(NodeId node) {
-        return !peerConflicts.isEmpty()
+        return !peerConflicts().isEmpty()
                 && state.answers().heard().values().stream()
                         .anyMatch(heard -> heard.phase() instanceof BootstrapPhase.Member(var formed)
                                 && formed.lostNodes().contains(node));
@@ -172,7 +177,7 @@ final class BootstrapView {
 
     /// Returns the status for the current conflicts. A reason that several nodes cause is listed once.
     private BootstrapStatus refused(@Nullable String firstReason) {
-        SequencedSet<String> reasons = new LinkedHashSet<>(peerConflicts);
+        SequencedSet<String> reasons = new LinkedHashSet<>(peerConflicts());
         if (firstReason != null) {
             reasons.addFirst(firstReason);
         }
