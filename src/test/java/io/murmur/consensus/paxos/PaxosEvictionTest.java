@@ -12,6 +12,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.capacity.Evictable;
 import io.murmur.capacity.Usage;
 import io.murmur.consensus.group.TestCapacity;
+import io.murmur.consensus.group.state.Caller;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -142,12 +143,18 @@ final class PaxosEvictionTest {
         assertEquals(keys, group.node(C).rows.size(), "the empty registers are purged");
     }
 
+    /// All keys come from one caller. Each purge carries a mark for every node that has written a purged key, so a new
+    /// node for each key would take quadratic time.
     @Test
     void purgesAsFastAsItEvicts() {
         limit(10_000);
         pass(2);
+        Caller caller = group.newCaller();
         for (int step = 0; step < 400; step++) {
-            fill(10 * step, 10 * step + 10);
+            for (int number = 10 * step; number < 10 * step + 10; number++) {
+                var write = group.submit(A, group.command(caller, number + 1, "SET", name(number), VALUE));
+                assertEquals(Replies.OK, group.replyTo(write));
+            }
             group.pass(2 * PlayedGroup.TICK_MILLIS);
             assertTrue(
                     capacity(C).usage(0).bytes() <= 12_000,

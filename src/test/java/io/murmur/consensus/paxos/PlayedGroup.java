@@ -217,9 +217,19 @@ final class PlayedGroup {
 
     /// Returns the first attempt of a command, from a client's node that has sent nothing else.
     GroupMessage.Submit command(String... words) {
-        var name = new GroupMessage.AttemptId(new Caller(new NodeId(++clients), 1), 1, 1);
+        return command(newCaller(), 1, words);
+    }
+
+    /// Returns a caller on a node that has sent nothing yet.
+    Caller newCaller() {
+        return new Caller(new NodeId(++clients), 1);
+    }
+
+    /// Returns the first attempt of a command, from a caller that has the replies to all its earlier commands.
+    GroupMessage.Submit command(Caller caller, long number, String... words) {
+        var name = new GroupMessage.AttemptId(caller, number, 1);
         GroupOperation operation = GroupOperation.of(false, List.of(), List.of(Request.of(words)));
-        return new GroupMessage.Submit(name, 1, 0, false, Client.forDatabase(0), null, operation);
+        return new GroupMessage.Submit(name, number, 0, false, Client.forDatabase(0), null, operation);
     }
 
     GroupMessage.Submit submit(NodeId proposer, GroupMessage.Submit command) {
