@@ -1,14 +1,20 @@
 package io.murmur.rules.architecture;
 
+import static com.tngtech.archunit.base.DescribedPredicate.not;
+import static com.tngtech.archunit.core.domain.JavaClass.Predicates.resideInAPackage;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.core.importer.Location;
+import io.murmur.rules.fixtures.storage.Sleeps;
 import io.murmur.rules.tree.SourceTrees;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -55,10 +61,22 @@ final class ArchitectureTest {
     @Test
     void noTestSleeps() {
         JavaClasses tests = new ClassFileImporter()
-                .withImportOption(new ImportOption.OnlyIncludeTests())
-                .withImportOption(location -> !location.contains("/rules/fixtures/"))
-                .importPackages(ROOT);
-        CodeRules.noSleep(ROOT).check(tests);
+                .withImportOption(ArchitectureTest::mentionsSleep)
+                .importPath("target/test-classes");
+        assertTrue(tests.contain(Sleeps.class), "the import must find a class that sleeps");
+        CodeRules.noSleep(ROOT).check(tests.that(not(resideInAPackage(FIXTURES + ".."))));
+    }
+
+    /// Returns whether a class file contains the name "sleep", as every caller of such a method does. Importing all
+    /// test classes would take many seconds.
+    private static boolean mentionsSleep(Location location) {
+        try {
+            Path file = Path.of(location.asURI());
+            return !Files.isRegularFile(file)
+                    || Files.readString(file, StandardCharsets.ISO_8859_1).contains("sleep");
+        } catch (IOException failure) {
+            throw new UncheckedIOException(failure);
+        }
     }
 
     @Test
