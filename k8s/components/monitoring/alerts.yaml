@@ -8,6 +8,14 @@ spec:
   groups:
     - name: murmur
       rules:
+        # The other alerts need a node that reports. This one ends a day after the last report, as after an uninstall.
+        - alert: MurmurNoNodeReports
+          expr: count by (namespace) (last_over_time(murmur_ready[1d])) unless count by (namespace) (murmur_ready)
+          for: 2m
+          labels:
+            severity: critical
+          annotations:
+            summary: "all nodes are down, or Prometheus cannot read their metrics"
         - alert: MurmurWritesFail
           expr: max by (namespace) (murmur_partitions_short) > 0
           for: 1m

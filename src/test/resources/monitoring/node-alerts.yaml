@@ -24,10 +24,25 @@ tests:
         values: '3 3 2x8'
       - series: 'murmur_ready{pod="murmur-3"}'
         values: '1 1 0 stale'
+      - series: 'murmur_ready{pod="murmur-0"}'
+        values: '1x10'
     promql_expr_test:
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
         eval_time: 8m
         exp_samples: []
+  - name: all pods of one of two clusters stop
+    interval: 1m
+    input_series:
+      - { series: 'murmur_ready{namespace="prod",pod="murmur-0"}', values: '1 1 stale' }
+      - { series: 'murmur_ready{namespace="prod",pod="murmur-1"}', values: '1 1 stale' }
+      - { series: 'murmur_ready{namespace="test",pod="murmur-0"}', values: '1x20' }
+    alert_rule_test:
+      - { alertname: MurmurNoNodeReports, eval_time: 3m }
+      - alertname: MurmurNoNodeReports
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { namespace: prod, severity: critical }
+            exp_annotations: { summary: "all nodes are down, or Prometheus cannot read their metrics" }
   - name: a healthy node, which gets every kind of fault after 70 minutes
     interval: 1m
     input_series:
