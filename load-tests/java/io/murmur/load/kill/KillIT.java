@@ -39,8 +39,9 @@ final class KillIT {
     @TempDir
     private Path folder;
 
+    /// The drill uses parallel streams, which must not run in JUnit's pool (see `sim/SeedPool`).
     @Test
-    @Timeout(300)
+    @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void keepsGuaranteesWhileNodesAreKilled(TestReporter reporter) throws IOException {
         List<String> progress = new ArrayList<>();
         Path murmur = Path.of("bin/murmur").toAbsolutePath();

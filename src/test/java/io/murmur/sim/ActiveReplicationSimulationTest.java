@@ -211,7 +211,7 @@ class ActiveReplicationSimulationTest {
     void detectsDisabledSafeguard(Safeguard off) {
         int seeds = seedsToNotice(off);
         boolean caught = isNoticed(off, LIKELY.getOrDefault(off, 0L))
-                || LongStream.range(0, seeds).parallel().anyMatch(seed -> isNoticed(off, seed));
+                || SeedPool.get(() -> LongStream.range(0, seeds).parallel().anyMatch(seed -> isNoticed(off, seed)));
         assertTrue(caught, "nobody noticed in " + seeds + " seeds that " + off + " was off");
     }
 

@@ -38,14 +38,14 @@ class LeaderlessEvictionSimulationTest {
         long first = replayed == null ? Long.getLong("murmur.from", 0) : replayed;
         int seeds = replayed == null ? Integer.getInteger("murmur.seeds", SEEDS) : 1;
         var judged = new Verdicts();
-        LongStream.range(first, first + seeds)
+        SeedPool.run(() -> LongStream.range(first, first + seeds)
                 .parallel()
                 .mapToObj(seed -> Simulation.runWithEviction(seed, Safeguards.ALL))
                 .forEachOrdered(result -> {
                     assertTrue(result.violations().isEmpty(), result::report);
                     judged.addAll(result.verdicts());
                     judged.add("moves", result.moves());
-                });
+                }));
         assertEquals(List.of(), judged.tooFew(seeds < SEEDS ? Map.of() : MINIMUMS), judged::toString);
     }
 

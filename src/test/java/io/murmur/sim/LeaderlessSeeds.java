@@ -101,7 +101,8 @@ enum LeaderlessSeeds {
     }
 
     private List<Simulation.Result> run(long from, long end) {
-        return LongStream.range(from, end).parallel().mapToObj(this::run).toList();
+        return SeedPool.get(
+                () -> LongStream.range(from, end).parallel().mapToObj(this::run).toList());
     }
 
     private Simulation.Result run(long seed) {

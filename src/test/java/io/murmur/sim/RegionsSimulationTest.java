@@ -26,13 +26,13 @@ class RegionsSimulationTest {
         long first = replayed == null ? Long.getLong("murmur.from", 0) : replayed;
         int seeds = replayed == null ? Integer.getInteger("murmur.seeds", SEEDS) : 1;
         var judged = new Verdicts();
-        LongStream.range(first, first + seeds)
+        SeedPool.run(() -> LongStream.range(first, first + seeds)
                 .parallel()
                 .mapToObj(Simulation::runAcrossRegions)
                 .forEachOrdered(result -> {
                     assertTrue(result.violations().isEmpty(), result::report);
                     judged.addAll(result.verdicts());
-                });
+                }));
         if (seeds >= SEEDS) {
             Map<String, Long> minimums = Map.of("ReadsAskNearestReplicas", 2L * seeds, "QuorumsAreServed", 2L * seeds);
             assertEquals(List.of(), judged.tooFew(minimums), () -> seeds + " seeds judged " + judged);

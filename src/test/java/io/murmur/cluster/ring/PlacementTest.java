@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.ring.Placement.Member;
 import io.murmur.machine.NodeId;
+import io.murmur.sim.SeedPool;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -40,7 +41,7 @@ class PlacementTest {
 
     @Test
     void keepsZonesApartAndGivesEachNodeItsShare() {
-        IntStream.range(0, SEEDS).parallel().forEach(seed -> {
+        SeedPool.run(() -> IntStream.range(0, SEEDS).parallel().forEach(seed -> {
             Random random = new Random(~seed);
             List<Member> members = equal(3 + random.nextInt(12), random.nextInt(4));
             int replicas = 3;
@@ -66,7 +67,7 @@ class PlacementTest {
                         "no change");
                 map = next;
             }
-        });
+        }));
     }
 
     private static void assertFirstInItsShare(PartitionMap map) {

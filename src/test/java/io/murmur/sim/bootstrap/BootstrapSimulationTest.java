@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.SeedPool;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -26,9 +27,9 @@ class BootstrapSimulationTest {
     void keepsGuaranteesUnderFaults() {
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
-        var broken = seeds.mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> seeds.mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
-                .findFirst();
+                .findFirst());
         broken.ifPresent(result -> fail(result.report()));
     }
 
@@ -57,9 +58,9 @@ class BootstrapSimulationTest {
     }
 
     private static boolean isBroken(Safeguard off, int seeds, String part) {
-        return LongStream.range(0, seeds)
+        return SeedPool.get(() -> LongStream.range(0, seeds)
                 .parallel()
                 .anyMatch(seed -> BootstrapSimulation.run(seed, Safeguards.without(off)).violations().stream()
-                        .anyMatch(violation -> violation.contains(part)));
+                        .anyMatch(violation -> violation.contains(part))));
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.fail;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.SeedPool;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,9 @@ class GossipSimulationTest {
     void allNodesKnowCurrentConditionsAfterFaults() {
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
-        var broken = seeds.mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> seeds.mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
-                .findFirst();
+                .findFirst());
         broken.ifPresent(result -> fail(result.report()));
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.SeedPool;
 import io.murmur.sim.Verdicts;
 import java.util.List;
 import java.util.Map;
@@ -187,10 +188,10 @@ public record RaftSeeds(
         Long one = Long.getLong("murmur.seed");
         long from = one != null ? one : Long.getLong("murmur.from", 0);
         int seeds = one != null ? 1 : Integer.getInteger("murmur.seeds", count);
-        List<RaftResult> results = LongStream.range(from, from + seeds)
+        List<RaftResult> results = SeedPool.get(() -> LongStream.range(from, from + seeds)
                 .parallel()
                 .mapToObj(simulation)
-                .toList();
+                .toList());
         assertEquals(
                 List.of(),
                 results.stream()

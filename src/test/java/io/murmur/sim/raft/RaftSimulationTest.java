@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.SeedPool;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -72,11 +73,11 @@ class RaftSimulationTest {
             value = Safeguard.class,
             names = {"REMEMBER_RESULTS", "KEEP_ORDER_OF_CONNECTION", "LOG_EARLIER_ANSWERS"})
     void detectsDisabledSafeguard(Safeguard off) {
-        boolean isCaught = LongStream.range(0, SEEDS_TO_NOTICE)
+        boolean isCaught = SeedPool.get(() -> LongStream.range(0, SEEDS_TO_NOTICE)
                 .parallel()
                 .anyMatch(seed -> !RaftSimulation.run(seed, Safeguards.without(off))
                         .violations()
-                        .isEmpty());
+                        .isEmpty()));
         assertTrue(isCaught, "nobody noticed in " + SEEDS_TO_NOTICE + " seeds that " + off + " was off");
     }
 }

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.SeedPool;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -23,9 +24,9 @@ final class SelfRepairSimulationTest {
     void keepsWritesAndRepairsUnderFaults() {
         Long one = Long.getLong("murmur.seed");
         LongStream seeds = one == null ? LongStream.range(FROM, FROM + SEEDS) : LongStream.of(one);
-        List<RepairSimulation.Result> results = seeds.parallel()
+        List<RepairSimulation.Result> results = SeedPool.get(() -> seeds.parallel()
                 .mapToObj(seed -> RepairSimulation.run(seed, Safeguards.ALL))
-                .toList();
+                .toList());
         assertEquals(
                 List.of(),
                 results.stream()
