@@ -19,6 +19,7 @@ nodes: 3
 copies: 3
 
 # The memory request and limit of each node, at least 512Mi. The heap, the caches and the limits follow it.
+# Like all sizes of memory and volumes here, it is a whole number with Mi, Gi or Ti: 1536Mi, but not 1.5Gi or 2G.
 memory: 2Gi
 # The CPU request of each node, such as 2 or 500m. Thread counts follow it. There is no CPU limit, because a throttled
 # node looks like a failed node.
@@ -26,6 +27,7 @@ cores: 1
 
 # The volume of each node, at least 2Gi. To change these values later, see k8s/README.md, "Grow the volumes".
 storage:
+  # A whole number with Mi, Gi or Ti.
   size: 20Gi
   # Empty means the default storage class.
   storageClass: ""

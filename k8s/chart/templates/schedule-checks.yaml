@@ -1,6 +1,6 @@
 {{- /*
 Creates no object. Refuses a schedule or time zone of the backups that Kubernetes would refuse in the middle of an
-upgrade, and a schedule that it would accept but never start.
+upgrade, and a schedule that it would accept but never start, or start more often than it says.
 */ -}}
 {{- $schedule := .Values.backup.schedule -}}
 {{- $problem := printf "backup.schedule is %q, but" $schedule -}}
@@ -13,7 +13,12 @@ upgrade, and a schedule that it would accept but never start.
   (dict "name" "month" "min" 1 "max" 12 "words" (splitList " " "jan feb mar apr may jun jul aug sep oct nov dec"))
   (dict "name" "day of the week" "min" 0 "max" 6 "words" (splitList " " "sun mon tue wed thu fri sat")) -}}
 
-{{- if eq (len $texts) (len $fields) -}}
+{{- if contains "TZ=" (upper $schedule) -}}
+  {{- include "murmur.refuse" (list (printf "%s cannot have a time zone. Set backup.timeZone." $problem)) -}}
+{{- else if and (hasPrefix "@every" $schedule) (not (regexMatch $shorthands $schedule)) -}}
+  {{- include "murmur.refuse" (list
+    (printf "%s @every needs a time with the unit h, m or s, as in \"@every 24h\"." $problem)) -}}
+{{- else if eq (len $texts) (len $fields) -}}
   {{- range $position, $field := $fields -}}
     {{- $text := index $texts $position -}}
     {{- range $offset, $word := $field.words -}}
@@ -26,12 +31,22 @@ upgrade, and a schedule that it would accept but never start.
       {{- $from := first $ends | toString | atoi -}}
       {{- $to := last $ends | toString | atoi -}}
       {{- $isWellFormed := regexMatch "^([*?]|[0-9]+(-[0-9]+)?)(/0*[1-9][0-9]{0,8})?$" . -}}
-      {{- if not (and $isWellFormed (le $field.min $from) (le $from $to) (le $to $field.max)) -}}
+      {{- if not (and $isWellFormed (le $field.min (min $from $to)) (le (max $from $to) $field.max)) -}}
         {{- include "murmur.refuse" (list
           (printf "%s its %s must be from %d to %d." $problem $field.name $field.min $field.max)
           "A field can also be *, a list such as 1,3, a range such as 1-3, or have a step such as */2.") -}}
+      {{- else if gt $from $to -}}
+        {{- include "murmur.refuse" (list
+          (printf "%s the range of its %s runs backward." $problem $field.name)
+          "Split it into a list, such as 22-23,0-4 for hours or SAT,SUN for days. The week starts on Sunday.") -}}
       {{- end -}}
       {{- $step := rest $parts | first | default "1" | atoi -}}
+      {{- $count := sub $field.max $field.min | add1 -}}
+      {{- if gt $step $count -}}
+        {{- include "murmur.refuse" (list
+          (printf "%s the step of its %s must be at most %d." $problem $field.name $count)
+          "A step counts only within its field. For a longer interval, use a schedule such as \"@every 90m\".") -}}
+      {{- end -}}
       {{- /* 5/10 means 5, 15, 25 and so on. */ -}}
       {{- if and (rest $parts) (eq (len $ends) 1) }}{{ $to = $field.max }}{{ end -}}
       {{- $_ := set $field "numbers" (concat $field.numbers (untilStep $from (add1 $to | int) $step)) -}}

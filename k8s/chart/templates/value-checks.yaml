@@ -27,12 +27,25 @@
       (printf "namespaces.%s would not be the default namespace. Write namespaces.default." $namespace)) -}}
   {{- end -}}
 {{- end -}}
+{{- /* Only a registry, which has a dot or a port, may have capital letters. */ -}}
+{{- $repositories := "^([a-zA-Z0-9-]+([.:][a-zA-Z0-9-]+)+/)?[a-z0-9._-]+(/[a-z0-9._-]+)*$" -}}
 {{- if not .Values.image.repository -}}
   {{- include "murmur.refuse" (list
     "Murmur has no public image. Build and push one as k8s/README.md says, and name it in image.repository."
     "If you have loaded it into kind or minikube, use --set image.repository=murmur.") -}}
 {{- else if regexMatch "@|:[^/]*$" .Values.image.repository -}}
   {{- include "murmur.refuse" (list "image.repository cannot have a tag or digest. Set image.tag or image.digest.") -}}
+{{- else if not (regexMatch $repositories .Values.image.repository) -}}
+  {{- include "murmur.refuse" (list
+    (printf "image.repository is %q, but must be a name in lower case, without https://." .Values.image.repository)
+    "An example is registry.example.com/team/murmur.") -}}
+{{- else if not (kindIs "string" .Values.image.tag) -}}
+  {{- include "murmur.refuse" (list
+    "image.tag is a number, but must be a string. Use --set-string, or quote it in the values file.") -}}
+{{- end -}}
+{{- if not (regexMatch "^([1-9][0-9]*m?|[0-9]+\\.[0-9]{0,2}[1-9]|[1-9][0-9]*\\.0)$" (toString .Values.cores)) -}}
+  {{- include "murmur.refuse" (list
+    (printf "cores is %v, but must be a number of cores or millicores, such as 2, 0.5 or 500m." .Values.cores)) -}}
 {{- end -}}
 {{- /* The pods would stay pending, and Helm would time out without a message. */ -}}
 {{- if ge (float64 .Values.cores) 100.0 -}}
@@ -60,7 +73,7 @@
   {{- $units := "ms|s|m|h|d|milliseconds?|seconds?|minutes?|hours?|days?" -}}
   {{- if not (or $isOff (regexMatch (printf "^[0-9]+(\\.[0-9]+)? ?(%s)$" $units) (toString $time))) -}}
     {{- include "murmur.refuse" (list
-      (printf "selfRepair.%s is %v, but needs the unit s, m, h or d, as in 30m." $key $time)) -}}
+      (printf "selfRepair.%s is %v, but must be a number with one unit (s, m, h or d), as in 90m." $key $time)) -}}
   {{- end -}}
 {{- end -}}
 {{- with .Values.auth -}}
@@ -85,6 +98,17 @@
 {{- end -}}
 {{- with .Values.tls.certManager -}}
   {{- $now := now -}}
+  {{- /* These are the minimums of cert-manager. */ -}}
+  {{- range $key, $minimum := dict "duration" "1h" "renewBefore" "5m" -}}
+    {{- $time := get $.Values.tls.certManager $key | toString -}}
+    {{- $problem := printf "tls.certManager.%s is %s, but" $key $time -}}
+    {{- if not (regexMatch "^([0-9]+[hms])+$" $time) -}}
+      {{- include "murmur.refuse" (list
+        (printf "%s must be a whole number with the unit h, m or s, such as 2160h for 90 days." $problem)) -}}
+    {{- else if (dateModify $time $now).Before (dateModify $minimum $now) -}}
+      {{- include "murmur.refuse" (list (printf "%s must be at least %s." $problem $minimum)) -}}
+    {{- end -}}
+  {{- end -}}
   {{- if not ((dateModify .renewBefore $now).Before (dateModify .duration $now)) -}}
     {{- include "murmur.refuse" (list
       (printf "tls.certManager.renewBefore is %s, but must be below the duration of %s." .renewBefore .duration)) -}}

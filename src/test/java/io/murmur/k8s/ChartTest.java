@@ -273,8 +273,8 @@ final class ChartTest {
         memory: 512                                        | such as 2Gi
         storage: {size: 1Gi}                               | at least 2Gi
         backup: {memory: 1Mi}                              | at least 256Mi
-        selfRepair: {rebuildAfter: 30}                     | needs the unit
-        selfRepair: {replaceAfter: "off"}                  | needs the unit
+        selfRepair: {rebuildAfter: 30}                     | with one unit
+        selfRepair: {replaceAfter: "off"}                  | with one unit
         extraEnv: [{name: A, value: 5}]                    | want string
         namespaces: {Default: {protocol: active}}          | Write namespaces.default
         auth: {password: "secret\\n"}                      | line break
@@ -288,7 +288,7 @@ final class ChartTest {
         backup: {schedule: nightly}                        | needs five fields
         backup: {schedule: "2 30 * * *"}                   | hour must be from 0 to 23
         backup: {schedule: "*/0 * * * *"}                  | minute must be from 0 to 59
-        backup: {schedule: "0 0 * * fri-mon"}              | day of the week must be from 0 to 6
+        backup: {schedule: "0 0 * * fri-mon"}              | day of the week runs backward
         backup: {schedule: "0 0 31 feb,4-6/2 *"}           | never comes
         monitoring: {interval: 30s1m}                      | interval
         tls: {certManager: {duration: 720h}}               | below the duration of 720h
@@ -296,6 +296,20 @@ final class ChartTest {
         auth: {password: a, existingSecret: b}             | auth.password has no effect
         tls: {certManager: {enabled: true}}                | needs issuerRef.name
         fullnameOverride: 1.store                          | must start with a letter
+        tls: {certManager: {duration: 12m}}                | must be at least 1h
+        tls: {certManager: {renewBefore: 1m}}              | must be at least 5m
+        tls: {certManager: {duration: 90d}}                | such as 2160h
+        backup: {schedule: "*/90 * * * *"}                 | step of its minute must be at most 60
+        backup: {schedule: "0 22-4 * * *"}                 | hour runs backward
+        backup: {schedule: "@every 1d"}                    | @every 24h
+        backup: {schedule: "CRON_TZ=UTC 0 2 * * *"}        | Set backup.timeZone
+        image: {repository: Murmur}                        | in lower case
+        image: {repository: ghcr.io/MyOrg/murmur}          | in lower case
+        image: {repository: "https://example.com/murmur"}  | without https://
+        image: {tag: 20250101}                             | --set-string
+        cores: 500M                                        | such as 2, 0.5 or 500m
+        cores: 0                                           | such as 2, 0.5 or 500m
+        selfRepair: {rebuildAfter: 1h30m}                  | with one unit
         """)
     void refusesWrongValues(String values, String reason) throws IOException {
         String refusal = Helm.in(folder).refusal(values);
@@ -319,7 +333,9 @@ final class ChartTest {
             strings = {
                 "{cores: 128000m, backup: {schedule: '@every 1h30m', timeZone: Etc/UTC}}",
                 "{cores: 0.5, backup: {schedule: '08,5/10 0-23/6 31 Feb/2 ?', timeZone: Africa/Abidjan}}",
-                "{cores: 64, backup: {schedule: '0 0 30 2 SUN-tue'}}"
+                "{cores: 64, backup: {schedule: '0 0 30 2 SUN-tue'}}",
+                "{tls: {certManager: {duration: 1h, renewBefore: 5m}}, backup: {schedule: '*/60 22-23,0-4 * * */7'}}",
+                "image: {repository: 'Registry:5000/my_team/murmur', tag: '20250101'}"
             })
     void acceptsUnusualValues(String values) throws IOException {
         render(values);
