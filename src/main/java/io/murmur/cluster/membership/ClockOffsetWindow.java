@@ -8,8 +8,13 @@ import io.murmur.machine.Now;
 /// A sample is the difference between the peer's wall clock and this node's monotonic clock. A jump of this node's
 /// wall clock therefore takes effect at once. There are two buckets, each for half of the window.
 ///
-/// The first samples after a silence are unreliable, because messages may have been delayed for the whole length of a
-/// network partition. The difference therefore counts as known only half a window after the first sample.
+/// A single sample may be late by any amount, so the result never depends on the samples of one moment:
+///
+/// - Only a new sample ends a bucket. Otherwise the last heartbeat before a silence would be left alone in the window.
+///   All samples expire together, after a silence of a whole window.
+/// - The first samples after such a silence may have been delayed for the whole length of a network partition. The
+///   difference counts as known only half a window after the first one, and only if the samples span a quarter of the
+///   window.
 final class ClockOffsetWindow {
 
     private static final long NONE = Long.MAX_VALUE;
@@ -18,6 +23,7 @@ final class ClockOffsetWindow {
     private final long bucketNanos;
     private long bucketStartNanos;
     private long firstSampleNanos;
+    private long lastSampleNanos;
     private long currentMinimum = NONE;
     private long previousMinimum = NONE;
     /// The last known difference, which is kept while the peer is silent. Until a difference is known, it is the
@@ -36,26 +42,32 @@ final class ClockOffsetWindow {
     }
 
     void addSample(long peerWallMillis, Now now) {
-        rotateBuckets(now);
-        if (isEmpty()) {
+        if (!hasRecentSample(now)) {
+            clear();
             firstSampleNanos = now.nanos();
+            bucketStartNanos = now.nanos();
+        } else if (now.nanos() - bucketStartNanos >= bucketNanos) {
+            previousMinimum = currentMinimum;
+            currentMinimum = NONE;
+            bucketStartNanos = now.nanos();
         }
+        lastSampleNanos = now.nanos();
         currentMinimum = Math.min(currentMinimum, monotonicMillis(now.nanos()) - peerWallMillis);
         lastOffsetMillis = wasKnown ? lastOffsetMillis : Math.min(lastOffsetMillis, currentMinimum);
     }
 
     boolean isKnown(Now now) {
-        rotateBuckets(now);
-        return !isEmpty() && now.nanos() - firstSampleNanos >= bucketNanos;
+        return hasRecentSample(now)
+                && now.nanos() - firstSampleNanos >= bucketNanos
+                && lastSampleNanos - firstSampleNanos >= bucketNanos / 2;
     }
 
-    private boolean isEmpty() {
-        return Math.min(currentMinimum, previousMinimum) == NONE;
+    private boolean hasRecentSample(Now now) {
+        return currentMinimum != NONE && now.nanos() - lastSampleNanos < 2 * bucketNanos;
     }
 
     /// Returns how far this node's clock is ahead, in milliseconds. May be called only while [#isKnown] is true.
     long leadMillis(Now now) {
-        rotateBuckets(now);
         // (own wall clock - own monotonic clock) + (own monotonic clock - peer's wall clock)
         return now.ownMillis() - monotonicMillis(now.nanos()) + Math.min(currentMinimum, previousMinimum);
     }
@@ -72,16 +84,6 @@ final class ClockOffsetWindow {
             lastOffsetMillis = Math.min(currentMinimum, previousMinimum);
         }
         return now.ownMillis() - monotonicMillis(now.nanos()) + lastOffsetMillis;
-    }
-
-    private void rotateBuckets(Now now) {
-        long ageNanos = now.nanos() - bucketStartNanos;
-        if (isEmpty() || ageNanos >= bucketNanos) {
-            // After a whole window, even the current bucket is too old to keep.
-            previousMinimum = ageNanos < 2 * bucketNanos ? currentMinimum : NONE;
-            currentMinimum = NONE;
-            bucketStartNanos = now.nanos();
-        }
     }
 
     static long monotonicMillis(long nanos) {

@@ -170,6 +170,36 @@ class ClockGuardTest {
         assertFalse(a.view().clock().isSkewed());
     }
 
+    /// A node that is cut off cannot forward its clients' writes, so they would get `CLOCKAHEAD`.
+    @Test
+    void isNotAheadBecauseTheLastHeartbeatsBeforeASilenceWereLate() {
+        for (long promptMillis = 1_000; promptMillis < 3_000; promptMillis += 250) {
+            Member a = Member.started("a", 3);
+            hearFor(a, promptMillis, 0, 0);
+            a.pass(600);
+            hearFor(a, 250, -600, -600);
+            assertNotSkewedDuringSilence(a);
+        }
+    }
+
+    @Test
+    void isNotAheadBecauseOfOneBurstOfLateHeartbeats() {
+        Member a = Member.started("a", 3);
+        a.pass(5_000);
+        for (long age = 5_000; age > 4_000; age -= 250) {
+            a.hear(Member.heartbeat("b", 20), -age);
+            a.hear(Member.heartbeat("c", 20), -age);
+        }
+        assertNotSkewedDuringSilence(a);
+    }
+
+    private static void assertNotSkewedDuringSilence(Member a) {
+        for (long silence = 0; silence < 4_000; silence += 50) {
+            a.pass(50);
+            assertFalse(a.view().clock().isSkewed(), "after a silence of " + silence + " ms");
+        }
+    }
+
     /// Heartbeats that waited while this node was paused are old. They do not show that other clocks are
     /// behind.
     @Test

@@ -33,11 +33,13 @@ class ClockOffsetWindowTest {
     }
 
     @Test
-    void keepsASampleForOneToTwoSeconds() {
+    void keepsSamplesUntilTheSilenceLastsTwoSeconds() {
         window.addSample(WALL, at(0));
+        window.addSample(WALL + 500, at(500));
+        assertFalse(window.isKnown(at(999)));
         assertTrue(window.isKnown(at(1_000)));
-        assertTrue(window.isKnown(at(1_999)));
-        assertFalse(window.isKnown(at(3_000)));
+        assertTrue(window.isKnown(at(2_499)));
+        assertFalse(window.isKnown(at(2_500)));
     }
 
     /// After a network partition, the first messages may have been delayed for the whole duration of the partition.
