@@ -88,6 +88,7 @@ final class DiskLosses {
         cluster.awaitReady(List.of(victim));
         inspection.readIfServed(victim);
         plans.watch(asked, Cluster.REPLICAS);
+        inspection.resolveTransactionsOf(victim);
     }
 
     /// Silently rolls a disk back to a snapshot that was taken while its node was running. The writes after the

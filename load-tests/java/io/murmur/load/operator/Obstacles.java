@@ -2,8 +2,13 @@ package io.murmur.load.operator;
 
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.server.http.status.PlanDocument;
 import java.io.IOException;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /// The self-repair actions in which a repair is due, but must wait for the operator.
 ///
@@ -75,7 +80,7 @@ record Obstacles(
     /// Kills one of four members while the disk of another is full, and then enlarges that disk.
     void fullDisk() throws IOException {
         setPaused(cluster, cluster.members(), true);
-        SmallDisk disk = SmallDisk.mount(cluster, others().getLast());
+        SmallDisk disk = SmallDisk.mount(cluster, otherWithFewestReplicas());
         setPaused(cluster, cluster.members(), false);
         ledgers.expectError("DISKFULL");
         disk.fill();
@@ -89,6 +94,14 @@ record Obstacles(
         ledgers.expectError("");
         setPaused(cluster, cluster.members(), true);
         disk.unmount();
+    }
+
+    /// Returns a member that gains replicas in the rebuild. One with a high weight may have them all already.
+    private int otherWithFewestReplicas() throws IOException {
+        Map<String, Integer> replicas = cluster.questions().plan(victim).nodes().stream()
+                .collect(Collectors.toMap(PlanDocument.Node::name, PlanDocument.Node::replicas, Integer::sum));
+        return Collections.min(
+                others(), Comparator.comparingInt(node -> replicas.getOrDefault(MurmurFleet.name(node), 0)));
     }
 
     /// Checks that these nodes report a state and stay in it. If it needs an operator, `murmur status` must fail.
