@@ -1,5 +1,6 @@
 package io.murmur.load.clients;
 
+import io.murmur.load.drill.Findings;
 import io.murmur.load.drill.Folders;
 import io.murmur.load.target.MurmurFleet;
 import java.io.IOException;
@@ -25,8 +26,7 @@ public final class ClientsTest implements Callable<Integer> {
 
     @Parameters(
             paramLabel = "NAME",
-            description = "Clients to test, as directory names in load-tests/checks/clients.d (default: all "
-                    + "installed clients).")
+            description = "Clients to test, as directory names in load-tests/checks/clients.d (default: all).")
     private List<String> names = new ArrayList<>();
 
     @Option(
@@ -71,6 +71,7 @@ public final class ClientsTest implements Callable<Integer> {
         ClientCluster.Timing pace =
                 new ClientCluster.Timing((long) (steadySeconds * 1000), (long) (deadSeconds * 1000), gapSeconds);
         boolean allPassed = true;
+        boolean allInstalled = true;
         try (MurmurFleet fleet = new MurmurFleet(murmur.toAbsolutePath(), data.resolve("murmur"), Map.of())) {
             ClientCluster stage = new ClientCluster(fleet, pace, data);
             stage.open();
@@ -79,9 +80,10 @@ public final class ClientsTest implements Callable<Integer> {
                 ClientResult told = stage.runClient(client);
                 System.out.println(told.line());
                 allPassed &= told.hasPassed() || (!told.isInstalled() && names.isEmpty());
+                allInstalled &= told.isInstalled();
             }
         }
-        return allPassed ? 0 : 1;
+        return Findings.exitCode(allPassed, allInstalled);
     }
 
     private List<String> chosen() throws IOException {

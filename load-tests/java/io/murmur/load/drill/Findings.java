@@ -11,8 +11,11 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
-/// Collects the lines of a drill's report and the violations that the drill found.
+/// Collects the lines of a drill's report, the violations that the drill found, and the parts that it could not show.
 public final class Findings {
+
+    /// The exit code of a run that found no violation, but did not show all that it was meant to show.
+    public static final int INCOMPLETE = 3;
 
     /// The errors that clients must expect when a node stops (`src/docs/clients.md`, "Errors"). "no answer" stands
     /// for a lost connection.
@@ -24,6 +27,7 @@ public final class Findings {
 
     private final List<String> lines = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
+    private final List<String> notShown = new ArrayList<>();
 
     public void say(String line) {
         lines.add(line);
@@ -35,6 +39,13 @@ public final class Findings {
 
     public void faults(Collection<String> messages) {
         faults.addAll(messages);
+    }
+
+    /// Records that a part of the drill did not run, or did not bring about the situation that it tests.
+    ///
+    /// @param message the part and the reason
+    public void notShown(String message) {
+        notShown.add(message);
     }
 
     /// Checks that clients got only the documented errors.
@@ -84,11 +95,33 @@ public final class Findings {
         return faults.isEmpty();
     }
 
+    public int exitCode() {
+        return exitCode(allKept(), notShown.isEmpty());
+    }
+
+    /// Returns 1 after a violation, [#INCOMPLETE] if a part was not shown, and otherwise 0.
+    public static int exitCode(boolean allKept, boolean allShown) {
+        if (!allKept) {
+            return 1;
+        }
+        return allShown ? 0 : INCOMPLETE;
+    }
+
     /// Returns the lines of the report.
     public List<String> report() {
         List<String> report = new ArrayList<>(lines);
+        notShown.forEach(part -> report.add("NOT SHOWN: " + part));
         faults.stream().limit(SHOWN_MAX).forEach(fault -> report.add("BROKEN: " + fault));
-        report.add(faults.size() + " faults: " + (allKept() ? "all guarantees held" : "PROMISES BROKEN"));
+        report.add(faults.size() + " faults: " + verdict(exitCode()));
         return report;
+    }
+
+    /// Returns the last words of a report.
+    public static String verdict(int exitCode) {
+        return switch (exitCode) {
+            case 0 -> "all guarantees held";
+            case INCOMPLETE -> "INCOMPLETE";
+            default -> "PROMISES BROKEN";
+        };
     }
 }

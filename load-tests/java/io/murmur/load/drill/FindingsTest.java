@@ -56,6 +56,16 @@ final class FindingsTest {
                 findings.report().get(1));
     }
 
+    @Test
+    void exitsWithZeroOnlyIfEverythingWasShownAndHeld() {
+        assertEquals(0, findings.exitCode());
+        findings.notShown("flapping");
+        assertEquals(3, findings.exitCode());
+        assertEquals(List.of("NOT SHOWN: flapping", "0 faults: INCOMPLETE"), findings.report());
+        findings.fault("a write is lost");
+        assertEquals(1, findings.exitCode());
+    }
+
     private static Event event(Event.Kind kind, long value, long endMillis) {
         return new Event(kind, 1, value, (endMillis - 5) * MILLI, endMillis * MILLI, Event.Outcome.ACKNOWLEDGED, 0);
     }

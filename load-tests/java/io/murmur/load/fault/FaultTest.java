@@ -2,6 +2,7 @@ package io.murmur.load.fault;
 
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
 import io.murmur.load.history.Load;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Fault;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The command `load-tests/run fault-test`. It exits with 0 if all guarantees held, with 1 if one was violated, with
-/// 2 if the options are invalid, and with 3 if the test cannot run on this machine.
+/// 2 if the options are invalid, and with 3 if a fault or the whole test cannot run on this machine.
 @Command(
         name = "load-tests/run fault-test",
         mixinStandardHelpOptions = true,
@@ -38,8 +39,6 @@ import picocli.CommandLine.Option;
             "Needs root, iproute2 and iptables; disk faults need gcc, and clock faults need " + "faketime."
         })
 public final class FaultTest implements Callable<Integer> {
-
-    static final int CANNOT_RUN = 3;
 
     private static final int SMALL_DATA_DIRECTORY_MIB = 700;
 
@@ -100,7 +99,7 @@ public final class FaultTest implements Callable<Integer> {
         String obstacle = Enclosure.obstacle();
         if (!obstacle.isEmpty()) {
             System.err.println("The fault test cannot run here: " + obstacle);
-            System.exit(CANNOT_RUN);
+            System.exit(Findings.INCOMPLETE);
         }
         Process inside = new ProcessBuilder(Enclosure.java("1g", Inside.class, List.of(arguments)))
                 .inheritIO()
@@ -122,7 +121,8 @@ public final class FaultTest implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
-        List<Fault> faults = faults();
+        List<Fault> faults =
+                wanted().stream().filter(fault -> obstacleTo(fault).isEmpty()).toList();
         Path data = options.newFolder();
         Network network = Network.build(nodes, retries);
         DiskFaults disks = new DiskFaults(data.toAbsolutePath());
@@ -141,21 +141,24 @@ public final class FaultTest implements Callable<Integer> {
                 scene.mountSmallVolume(SMALL_DATA_DIRECTORY_MIB);
             }
             Agreement agreement = new Agreement(program.toString(), network.host(0) + ":" + network.port(0, Site.HTTP));
-            return run(new FaultDrill(scene, plan(), agreement), faults) ? 0 : 1;
+            return run(new FaultDrill(scene, plan(), agreement), faults);
         }
     }
 
-    private List<Fault> faults() {
-        List<Fault> wanted = names.isEmpty() ? Faults.ALL : Faults.named(names);
-        List<Fault> left = wanted.stream()
-                .filter(fault -> fault.nodesMin() <= nodes)
-                .filter(fault -> ShiftedClock.isPossible() || !Faults.needClock(List.of(fault)))
-                .toList();
-        wanted.stream()
-                .filter(fault -> !left.contains(fault))
-                .forEach(fault -> System.err.println("left out: " + fault.name() + " (" + fault.what() + "), it needs "
-                        + (fault.nodesMin() > nodes ? fault.nodesMin() + " nodes" : "the Debian package faketime")));
-        return left;
+    private List<Fault> wanted() {
+        return names.isEmpty()
+                ? Faults.ALL.stream().filter(fault -> fault.nodesMin() <= nodes).toList()
+                : Faults.named(names);
+    }
+
+    /// Returns why a fault cannot be injected, or an empty string if it can.
+    private String obstacleTo(Fault fault) {
+        if (fault.nodesMin() > nodes) {
+            return "it needs " + fault.nodesMin() + " nodes";
+        }
+        return Faults.needClock(List.of(fault)) && !ShiftedClock.isPossible()
+                ? "it needs the Debian package faketime"
+                : "";
     }
 
     private FaultPlan plan() {
@@ -170,13 +173,17 @@ public final class FaultTest implements Callable<Integer> {
                 millis(firstSeconds));
     }
 
-    private boolean run(FaultDrill drill, List<Fault> faults) throws IOException {
+    /// @return the exit code
+    private int run(FaultDrill drill, List<Fault> faults) throws IOException {
         long untilNanos = System.nanoTime() + (long) (minutes * TimeUnit.MINUTES.toNanos(1));
         boolean allKept = true;
         try (FaultReport lines = new FaultReport(options.report())) {
             lines.add(Machine.description());
             lines.add(nodes + " nodes, N=3, W=R=2 and beside it W=R=1, tcp_retries2=" + retries + ", each fault for "
                     + faultSeconds + " s");
+            List<Fault> impossible =
+                    wanted().stream().filter(fault -> !faults.contains(fault)).toList();
+            impossible.forEach(fault -> lines.add("NOT SHOWN: " + fault.name() + ": " + obstacleTo(fault)));
             lines.add(Outcome.head());
             drill.begin();
             do {
@@ -186,9 +193,10 @@ public final class FaultTest implements Callable<Integer> {
                     allKept &= outcome.allKept();
                 }
             } while (System.nanoTime() < untilNanos);
-            lines.add(allKept ? "all guarantees held" : "PROMISES BROKEN");
+            int exitCode = Findings.exitCode(allKept, impossible.isEmpty());
+            lines.add(Findings.verdict(exitCode));
+            return exitCode;
         }
-        return allKept;
     }
 
     private static long millis(double seconds) {

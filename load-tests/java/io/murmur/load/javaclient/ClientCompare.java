@@ -23,9 +23,9 @@ import picocli.CommandLine.Option;
         description = {
             "Compares the throughput of Murmur's Java client, without and with its near cache, with that of Lettuce's"
                     + " cluster client. Then measures for how long the cache is stale, also while nodes fail.",
-            "Network partitions need root, iproute2 and iptables, and are skipped without them."
+            "Network partitions need root, iproute2 and iptables, and are not shown without them."
         },
-        footer = {"", "Exit code 0: all goals were met; 1: some were not; 2: invalid options."})
+        footer = {"", "Exit code 0: all goals were met; 1: some were not; 2: invalid options; 3: incomplete."})
 public final class ClientCompare implements Callable<Integer> {
 
     private enum Part {
@@ -114,7 +114,7 @@ public final class ClientCompare implements Callable<Integer> {
             findings.fault(String.valueOf(failed.getMessage()));
         }
         options.writeReport(findings.report());
-        return findings.allKept() ? 0 : 1;
+        return findings.exitCode();
     }
 
     private void compare(Cluster cluster, Throughput.Plan plan) {

@@ -27,9 +27,12 @@ import picocli.CommandLine.Option;
         description = {
             "Increments counters through Murmur's Java client and through Lettuce, while nodes are killed, paused, cut"
                     + " off, added and removed. Checks how often each increment was applied.",
-            "Network partitions need root, iproute2 and iptables, and are skipped without them."
+            "Network partitions need root, iproute2 and iptables, and are not shown without them."
         },
-        footer = {"", "Exit code 0: Murmur's client met all guarantees; 1: it did not; 2: invalid options."})
+        footer = {
+            "",
+            "Exit code 0: Murmur's client met all guarantees; 1: it did not; 2: invalid options; 3: incomplete."
+        })
 public final class ClientFaults implements Callable<Integer> {
 
     private static final long CALM_MILLIS = 2_000;
@@ -89,6 +92,9 @@ public final class ClientFaults implements Callable<Integer> {
         long faultMillis = options.checked(this::faultMillis);
         Path data = options.newFolder();
         findings.say(Machine.description());
+        if (!hasNetworks) {
+            findings.notShown("network partitions: they need root, iproute2 and iptables");
+        }
         try (Cluster cluster = new Cluster(hasNetworks, options.program(), data, MurmurFleet.SHORT_LIVED)) {
             cluster.start();
             load(cluster, faultMillis);
@@ -98,7 +104,7 @@ public final class ClientFaults implements Callable<Integer> {
             findings.fault(stage + ": " + failed.getMessage());
         }
         options.writeReport(findings.report());
-        return findings.allKept() ? 0 : 1;
+        return findings.exitCode();
     }
 
     private long faultMillis() {

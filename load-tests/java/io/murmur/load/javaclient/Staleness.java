@@ -59,6 +59,8 @@ final class Staleness {
                     String fault = hit.name().toLowerCase(Locale.ROOT).replace('_', ' ');
                     stage("leader " + fault, caching, hit, cluster.leader());
                     stage("follower " + fault, caching, hit, cluster.follower());
+                } else {
+                    findings.notShown("network partitions: they need root, iproute2 and iptables");
                 }
             }
         }

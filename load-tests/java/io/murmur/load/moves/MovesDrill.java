@@ -128,6 +128,7 @@ final class MovesDrill {
             questions.succeed(PLAN_NODE, "plan", "leave", MurmurFleet.name(0));
         });
         if (network == null) {
+            findings.notShown("network partitions: they need root, iproute2 and iptables");
             executePlan("5 for 0", true, () -> {});
         } else {
             executePlan("5 for 0, network partition", false, () -> cutAndHeal(network));

@@ -30,9 +30,12 @@ import picocli.CommandLine.Option;
         description = {
             "Grows a cluster under load from 3 to 5 nodes, shrinks it to 3 others, and replaces a"
                     + " disk. Checks the guarantees for clients.",
-            "The network partition needs root, iproute2 and iptables, and is skipped without " + "them."
+            "The network partition needs root, iproute2 and iptables, and is not shown without them."
         },
-        footer = {"", "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options."})
+        footer = {
+            "",
+            "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options; 3: incomplete."
+        })
 public final class MovesTest implements Callable<Integer> {
 
     private static final int RETRIES = 15;
@@ -131,7 +134,7 @@ public final class MovesTest implements Callable<Integer> {
         }
         lines.addAll(findings.report());
         options.writeReport(lines);
-        return findings.allKept() ? 0 : 1;
+        return findings.exitCode();
     }
 
     private MovesPlan plan() {

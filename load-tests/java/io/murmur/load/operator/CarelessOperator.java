@@ -42,9 +42,13 @@ import picocli.CommandLine.Option;
                     + "Checks that no acknowledged write is lost or applied twice, that commands did what "
                     + "they reported, that logs stay bounded, and that everything serves in the end.",
             "Network partitions need root, iproute2 and iptables, and wrong clocks need libfaketime. Without them these"
-                    + " actions are skipped."
+                    + " actions are not shown."
         },
-        footer = {"", "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options."})
+        footer = {
+            "",
+            "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options; 3: an action was not"
+                    + " shown."
+        })
 public final class CarelessOperator implements Callable<Integer> {
 
     private static final int TCP_RETRIES = 15;
@@ -149,9 +153,9 @@ public final class CarelessOperator implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<String> lines = new ArrayList<>();
-        OperatorPlan plan = options.checked(() -> plan(possibleActions(lines)));
-        lines.forEach(System.err::println);
+        List<String> skipped = new ArrayList<>();
+        OperatorPlan plan = options.checked(() -> plan(possibleActions(skipped)));
+        skipped.forEach(line -> System.err.println("skipping " + line));
         System.err.println("seed " + seed);
         Path data = options.newFolder().toAbsolutePath();
         Network network = networkObstacle.isEmpty() ? Network.build(Cluster.NODES, TCP_RETRIES) : null;
@@ -171,11 +175,13 @@ public final class CarelessOperator implements Callable<Integer> {
                     journal.println(line);
                 })) {
             Findings findings = drill.run();
+            skipped.forEach(findings::notShown);
+            List<String> lines = new ArrayList<>();
             lines.add("logs of the operator and the nodes: " + data);
             lines.add("to repeat: " + repetition(plan, drill.steps()));
             lines.addAll(findings.report());
             options.writeReport(lines);
-            return findings.allKept() ? 0 : 1;
+            return findings.exitCode();
         }
     }
 
@@ -192,11 +198,11 @@ public final class CarelessOperator implements Callable<Integer> {
         List<Action> possible = new ArrayList<>(actions.isEmpty() ? defaultActions() : actions);
         for (Action action : Action.values()) {
             if (action.needsEnclosure() && !networkObstacle.isEmpty() && possible.removeIf(action::equals)) {
-                skipped.add("SKIPPED " + action + ": " + networkObstacle);
+                skipped.add(action + ": " + networkObstacle);
             }
         }
         if (!ShiftedClock.isPossible() && possible.removeIf(Action.WRONG_CLOCKS::equals)) {
-            skipped.add("SKIPPED " + Action.WRONG_CLOCKS + ": not installed: libfaketime");
+            skipped.add(Action.WRONG_CLOCKS + ": not installed: libfaketime");
         }
         return possible;
     }

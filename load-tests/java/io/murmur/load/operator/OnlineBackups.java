@@ -43,7 +43,10 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         void on(T subject) throws IOException;
     }
 
-    void backUpAndRestore(RandomGenerator random) throws IOException {
+    /// Kills a node during a backup, and restores that backup.
+    ///
+    /// @return false if the backup had ended before the node was killed
+    boolean backUpAndRestore(RandomGenerator random) throws IOException {
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(random.nextInt(2));
@@ -56,7 +59,8 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         // The command must have learned the other nodes before the node that it asks first may fail.
         cluster.await("the backup has begun", () -> backup.isDone() || isReadAt(nodes.getFirst()) ? "" : "it has not");
         cluster.pass(random.nextInt(KILL_MILLIS_MAX));
-        cluster.say(backup.isDone() ? "the backup has ended already" : "the backup is running");
+        boolean isInTime = !backup.isDone();
+        cluster.say(isInTime ? "the backup is running" : "the backup has ended already");
         cluster.kill(victim);
         cluster.pass(DOWN_MILLIS);
         cluster.start(victim);
@@ -70,22 +74,26 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             inNewCluster(size, "", began, this::restore);
         }
         writers.use(Kind.all());
+        return isInTime;
     }
 
     /// Kills a backup and several restores, and runs the same commands again.
-    void interruptAndRerun(RandomGenerator random) throws IOException {
+    ///
+    /// @return false if the backup, or each of the restores, had ended before it could be killed
+    boolean interruptAndRerun(RandomGenerator random) throws IOException {
         inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         int node = cluster.shuffled(random).getFirst();
         int run = random.nextInt(Integer.MAX_VALUE);
         retryUntilSuccess(cluster.fleet(), "the samples are written", new Samples(Kind.all(), run, 1)::write);
         Process backup =
                 cluster.questions().begin(node, withTarget("backup", "--max-rate", SAMPLES_MIB_PER_SECOND, "--to"));
+        boolean isBackupKilled;
         try {
             cluster.await("the backup has begun", () -> !backup.isAlive() || isReadAt(node) ? "" : "it has not");
             cluster.pass(random.nextInt(INTERRUPT_MILLIS_MAX));
             requireNoFailure(backup, "the backup");
         } finally {
-            kill(backup, "the backup");
+            isBackupKilled = kill(backup, "the backup");
         }
         // The data that the interrupted backup has uploaded becomes outdated here.
         Samples samples = new Samples(Kind.all(), run, 2);
@@ -94,12 +102,13 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         cluster.say(cluster.questions().succeed(node, withTarget("backup", "--to")));
         retryUntilSuccess(cluster.fleet(), "the samples are deleted", samples::delete);
         writers.use(List.of());
+        boolean[] isRestoreKilled = {false};
         inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, questions -> {
             // A backup stores its namespaces in this order.
             for (Kind kind : Kind.all().stream()
                     .sorted(Comparator.comparing(Kind::namespace))
                     .toList()) {
-                interruptRestore(questions, samples.anyKey(kind, random), random.nextInt(3) == 0);
+                isRestoreKilled[0] |= interruptRestore(questions, samples.anyKey(kind, random), random.nextInt(3) == 0);
             }
             restore(questions);
             List<String> faults = new ArrayList<>();
@@ -112,14 +121,18 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             cluster.say("the samples have their fields, expiry times and fences");
         });
         writers.use(Kind.all());
+        return isBackupKilled && isRestoreKilled[0];
     }
 
     /// Kills a restore as soon as a key appears.
-    private void interruptRestore(AdminClient questions, String key, boolean killsNode) throws IOException {
+    ///
+    /// @return whether a restore was killed while it ran
+    private boolean interruptRestore(AdminClient questions, String key, boolean killsNode) throws IOException {
         if (questions.ask(0, "EXISTS", key).equals("1")) {
-            return;
+            return false;
         }
         Process restore = questions.begin(0, withTarget("restore", "--from"));
+        boolean isKilled;
         try {
             questions.await(
                     key + " is restored",
@@ -130,12 +143,13 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
                 questions.nodes().kill(0);
             }
         } finally {
-            kill(restore, "the restore at " + key + (killsNode ? ", with its node" : ""));
+            isKilled = kill(restore, "the restore at " + key + (killsNode ? ", with its node" : ""));
         }
         if (killsNode) {
             questions.nodes().start(0);
             questions.awaitReady(0);
         }
+        return isKilled;
     }
 
     private static void requireNoFailure(Process command, String name) throws IOException {
@@ -144,10 +158,13 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         }
     }
 
-    private void kill(Process command, String name) {
-        cluster.say((command.isAlive() ? "kill -9 " : "too late to kill ") + name);
+    /// Kills a command, and returns whether it was still running.
+    private boolean kill(Process command, String name) {
+        boolean isRunning = command.isAlive();
+        cluster.say((isRunning ? "kill -9 " : "too late to kill ") + name);
         command.descendants().forEach(ProcessHandle::destroyForcibly);
         command.destroyForcibly().onExit().join();
+        return isRunning;
     }
 
     /// Retries `work` on the first node until none of its commands fails.

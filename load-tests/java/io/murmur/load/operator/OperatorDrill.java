@@ -11,8 +11,10 @@ import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
 import java.util.EnumMap;
+import java.util.EnumSet;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -33,6 +35,8 @@ final class OperatorDrill implements AutoCloseable {
     private final DiskLosses losses;
     private final @Nullable RepairSteps repairs;
     private final Map<Action, Integer> done = new EnumMap<>(Action.class);
+    /// The actions of the steps whose checks passed, but whose timing was not as intended.
+    private final Set<Action> mistimed = EnumSet.noneOf(Action.class);
     private int steps;
 
     /// Whether the last step has ended with a checkpoint.
@@ -118,22 +122,30 @@ final class OperatorDrill implements AutoCloseable {
     }
 
     private void runStep(Action action, RandomGenerator random, RandomGenerator checks) throws IOException {
+        boolean isAsIntended;
         if (repairs == null) {
-            perform(action, random);
+            isAsIntended = perform(action, random);
         } else if (action.needsSelfRepair()) {
-            repairs.perform(action, random);
+            isAsIntended = repairs.perform(action, random);
         } else {
-            repairs.surround(action, () -> perform(action, random));
+            isAsIntended = repairs.surround(action, () -> perform(action, random));
         }
         isChecked = action.movesData() || random.nextInt(3) == 0;
         if (isChecked) {
             progress.accept("  checkpoint");
             inspection.checkpoint(checks);
         }
-        done.merge(action, 1, Integer::sum);
+        if (isAsIntended) {
+            done.merge(action, 1, Integer::sum);
+        } else {
+            mistimed.add(action);
+        }
     }
 
-    private void perform(Action action, RandomGenerator random) throws IOException {
+    /// @return whether the timing was as the action intends
+    private boolean perform(Action action, RandomGenerator random) throws IOException {
+        var backups = new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget());
+        boolean isAsIntended = true;
         switch (action) {
             case KILL -> outages.kill(random);
             case PAUSE -> outages.pause(random);
@@ -150,19 +162,20 @@ final class OperatorDrill implements AutoCloseable {
             case RESTORE -> losses.restoreOne(random);
             case RESTORE_ALL -> losses.restoreAll(random);
             case RECOVER -> losses.loseMajority(random, _ -> {});
-            case ONLINE_BACKUP ->
-                new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).backUpAndRestore(random);
-            case INTERRUPTED_BACKUP ->
-                new OnlineBackups(cluster, ledgers, writers, inspection, plan.backupTarget()).interruptAndRerun(random);
+            case ONLINE_BACKUP -> isAsIntended = backups.backUpAndRestore(random);
+            case INTERRUPTED_BACKUP -> isAsIntended = backups.interruptAndRerun(random);
             default -> throw new IllegalArgumentException(action + " needs self-repair");
         }
+        return isAsIntended;
     }
 
     private void report(Findings findings) {
         findings.say("steps completed: " + done);
-        if (repairs != null && !repairs.missed().isEmpty()) {
-            findings.say("NOT SHOWN, because the timing was never as intended: " + repairs.missed()
-                    + "; use a quieter machine, or a longer --rebuild-after");
+        for (Action action : mistimed) {
+            if (!done.containsKey(action)) {
+                findings.notShown(action + ": its timing was never as intended; use a quieter machine"
+                        + (action.needsSelfRepair() ? ", or a longer --rebuild-after" : ""));
+            }
         }
         findings.say(inspection.summary());
         for (Kind kind : Kind.all()) {

@@ -2,8 +2,6 @@ package io.murmur.load.operator;
 
 import io.murmur.load.raft.FaultInjector;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.random.RandomGenerator;
 
 /// Runs the steps of a cluster with self-repair. A step fails if the cluster makes a repair that the step does not
@@ -22,7 +20,8 @@ final class RepairSteps {
 
     /// An ordinary step.
     interface Ordinary {
-        void perform() throws IOException;
+        /// Runs the step, and returns whether its timing was as intended.
+        boolean perform() throws IOException;
     }
 
     private final Cluster cluster;
@@ -31,7 +30,6 @@ final class RepairSteps {
     private final DiskLosses losses;
     private final FaultInjector hittable;
     private final RepairSettings settings;
-    private final List<Action> missed = new ArrayList<>();
 
     RepairSteps(
             Cluster cluster,
@@ -62,18 +60,23 @@ final class RepairSteps {
     }
 
     /// Runs an ordinary step, in which self-repair must do nothing.
-    void surround(Action action, Ordinary step) throws IOException {
+    ///
+    /// @return the result of the step
+    boolean surround(Action action, Ordinary step) throws IOException {
         boolean replacesByHand = action == Action.WIPE || action == Action.WIPE_FOUNDER;
         cluster.awaitReady(cluster.members());
         Obstacles.setPaused(cluster, cluster.members(), replacesByHand || action == Action.RESIZE || hasSpareMember());
         RepairWatch watch = new RepairWatch(cluster);
-        step.perform();
+        boolean isAsIntended = step.perform();
         cluster.awaitReady(cluster.members());
         watch.requireNoOtherRepair(cluster.members());
+        return isAsIntended;
     }
 
     /// Runs a self-repair step in a healthy cluster.
-    void perform(Action action, RandomGenerator random) throws IOException {
+    ///
+    /// @return whether the timing of an attempt was as the action intends
+    boolean perform(Action action, RandomGenerator random) throws IOException {
         Obstacles.setPaused(cluster, cluster.members(), false);
         for (int attempt = 0; attempt < ATTEMPTS; attempt++) {
             if (attempt > 0) {
@@ -85,10 +88,10 @@ final class RepairSteps {
             boolean isAsIntended = attempt(action, attempt == 0, watch, random);
             watch.requireNoOtherRepair(cluster.members());
             if (isAsIntended) {
-                return;
+                return true;
             }
         }
-        missed.add(action);
+        return false;
     }
 
     /// @return whether the timing was as the action intends
@@ -118,10 +121,5 @@ final class RepairSteps {
             default -> throw new IllegalArgumentException(action + " is not an action of self-repair");
         }
         return isAsIntended;
-    }
-
-    /// Returns the steps whose checks passed, but whose timing was never as intended.
-    List<Action> missed() {
-        return List.copyOf(missed);
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.load.raft;
 
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Network;
 import io.murmur.load.target.MurmurFleet;
@@ -27,16 +28,15 @@ import picocli.CommandLine.Option;
         description = {
             "Kills, pauses and cuts off nodes while clients use raft and paxos namespaces, and "
                     + "checks that the history is linearizable.",
-            "Network faults need root, iproute2 and iptables, and are skipped without them."
+            "Network faults need root, iproute2 and iptables, and are not shown without them."
         },
         footer = {
             "",
             "Exit code 0: all guarantees held; 1: a guarantee was violated; 2: invalid options; "
-                    + "3: some histories are undecided."
+                    + "3: a fault was not shown, or some histories are undecided."
         })
 public final class RaftFaults implements Callable<Integer> {
 
-    private static final int UNDECIDED = 3;
     private static final int NODES = 3;
     private static final int RETRIES = 15;
     private static final int ROUNDS_MAX = 100;
@@ -123,7 +123,10 @@ public final class RaftFaults implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        List<NodeFault> hits = options.checked(this::hits);
+        List<NodeFault> wanted = options.checked(this::wanted);
+        List<NodeFault> hits = wanted.stream()
+                .filter(hit -> hasNetworks || !hit.needsNetwork())
+                .toList();
         RaftPlan plan = options.checked(this::plan);
         Path data = options.newFolder();
         Path histories = data.resolve("histories");
@@ -145,8 +148,11 @@ public final class RaftFaults implements Callable<Integer> {
         RaftReport report = RaftReport.of(stages, plan);
         List<String> lines = new ArrayList<>(List.of(Machine.description()));
         lines.addAll(report.lines(histories.toString()));
+        wanted.stream()
+                .filter(hit -> !hits.contains(hit))
+                .forEach(hit -> lines.add("NOT SHOWN: " + hit.shownName() + ": it needs root, iproute2 and iptables"));
         options.writeReport(lines);
-        return !report.allKept() ? 1 : report.isDecided() ? 0 : UNDECIDED;
+        return Findings.exitCode(report.allKept(), report.isDecided() && hits.equals(wanted));
     }
 
     private void hitAll(RaftDrill drill, List<NodeFault> hits, int leader) throws IOException {
@@ -172,9 +178,8 @@ public final class RaftFaults implements Callable<Integer> {
         return isServed;
     }
 
-    private List<NodeFault> hits() {
-        List<NodeFault> wanted = names.isEmpty() ? Arrays.asList(NodeFault.values()) : NodeFault.named(names);
-        return wanted.stream().filter(hit -> hasNetworks || !hit.needsNetwork()).toList();
+    private List<NodeFault> wanted() {
+        return names.isEmpty() ? Arrays.asList(NodeFault.values()) : NodeFault.named(names);
     }
 
     private RaftPlan plan() {
