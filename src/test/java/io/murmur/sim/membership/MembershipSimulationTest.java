@@ -23,7 +23,7 @@ class MembershipSimulationTest {
     @Test
     void allViewsAreCorrectAfterFaults() {
         Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
+        LongStream seeds = one == null ? LongStream.range(0, SEEDS) : LongStream.of(one);
         var broken = seeds.mapToObj(MembershipSimulation::run)
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
@@ -34,7 +34,7 @@ class MembershipSimulationTest {
     void oneWrongClockExpiresNoValueEarly() {
         var checker = new ValuesDoNotExpireEarly(SimMember::time);
         Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
+        LongStream seeds = one == null ? LongStream.range(0, SEEDS) : LongStream.of(one);
         var broken = seeds.mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
