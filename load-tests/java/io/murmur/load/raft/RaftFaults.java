@@ -148,11 +148,14 @@ public final class RaftFaults implements Callable<Integer> {
         RaftReport report = RaftReport.of(stages, plan);
         List<String> lines = new ArrayList<>(List.of(Machine.description()));
         lines.addAll(report.lines(histories.toString()));
+        String verdict = lines.removeLast();
         wanted.stream()
                 .filter(hit -> !hits.contains(hit))
                 .forEach(hit -> lines.add("NOT SHOWN: " + hit.shownName() + ": it needs root, iproute2 and iptables"));
+        int exitCode = Findings.exitCode(report.allKept(), report.isDecided() && hits.equals(wanted));
+        lines.add(report.isDecided() ? Findings.verdict(exitCode) : verdict);
         options.writeReport(lines);
-        return Findings.exitCode(report.allKept(), report.isDecided() && hits.equals(wanted));
+        return exitCode;
     }
 
     private void hitAll(RaftDrill drill, List<NodeFault> hits, int leader) throws IOException {

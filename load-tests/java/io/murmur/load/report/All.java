@@ -20,7 +20,8 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
 /// The command `load-tests/run full-report`, which measures the curves, runs several drills, and writes an HTML page.
-/// It exits with 0 if all guarantees held, with 1 if one was violated, and with 2 if the options are invalid.
+/// It exits with 0 if all guarantees held, with 1 if one was violated, with 2 if the options are invalid, and with 3
+/// if a drill was incomplete.
 @Command(
         name = "load-tests/run full-report",
         mixinStandardHelpOptions = true,
@@ -99,7 +100,7 @@ public final class All implements Callable<Integer> {
             write(findings);
         }
         System.out.println("written to " + page);
-        return findings.isAllKept() ? 0 : 1;
+        return findings.exitCode();
     }
 
     private Findings measured() throws IOException, InterruptedException {

@@ -1,5 +1,7 @@
 package io.murmur.load.report;
 
+import static io.murmur.load.drill.Findings.INCOMPLETE;
+
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -53,6 +55,7 @@ record Drill(String name, List<String> options, int minutesMax) {
     private String verdict(int exit, double minutes) {
         String words = switch (exit) {
             case 0 -> "all guarantees held";
+            case INCOMPLETE -> "incomplete";
             case EXIT_AFTER_LIMIT -> "ended after the limit of " + minutesMax + " minutes";
             default -> "failed, exit code " + exit;
         };

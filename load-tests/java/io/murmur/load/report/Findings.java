@@ -1,5 +1,7 @@
 package io.murmur.load.report;
 
+import static io.murmur.load.drill.Findings.INCOMPLETE;
+
 import java.util.ArrayList;
 import java.util.List;
 
@@ -50,8 +52,15 @@ record Findings(
         return new Findings(title, isResult, conditions, promises, sections, more, rounds);
     }
 
-    boolean isAllKept() {
-        return drills.stream().allMatch(drill -> drill.exit() == 0)
+    int exitCode() {
+        if (!isAllKept()) {
+            return 1;
+        }
+        return drills.stream().anyMatch(drill -> drill.exit() == INCOMPLETE) ? INCOMPLETE : 0;
+    }
+
+    private boolean isAllKept() {
+        return drills.stream().allMatch(drill -> drill.exit() == 0 || drill.exit() == INCOMPLETE)
                 && (!isResult || promises.stream().allMatch(PerformanceGoal::isKept));
     }
 }
