@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// Steps:
 /// 1. Wait for writes that are still in flight.
 /// 2. Read this node's clocks. They are read again periodically, because client writes keep arriving.
-/// 3. Request a page of the events that the peer has beyond these clocks.
+/// 3. Request a page of the events that the peer has beyond these clocks, with room for the [HotObjects].
 /// 4. Store the page while the next page is requested. If the node is busy with clients, pause after each page
 ///    ([Budget]).
 /// 5. When no partition is left, wait until all pages are stored.
@@ -66,6 +66,7 @@ public final class ClockCatchUp implements ExchangePhase {
     private final List<Integer> inSync = new ArrayList<>();
     private final List<Integer> differentDespiteClocks = new ArrayList<>();
     private final List<Integer> unexplained = new ArrayList<>();
+    private final HotObjects hotObjects = new HotObjects();
     private Phase phase = Phase.SETTLING;
     /// A received page that waits until the previous page is stored.
     private SyncReply.@Nullable MissingSent pendingPage;
@@ -196,7 +197,7 @@ public final class ClockCatchUp implements ExchangePhase {
             List<ReplicaClock> known = remaining.values().stream()
                     .map(PartitionProgress::toRequestClock)
                     .toList();
-            int bytes = context.budget().begin(context.settings().pageBytes(), now);
+            int bytes = context.budget().begin(context.settings().pageBytes(), now) + hotObjects.extraBytes();
             var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
             context.requests().send(context.peer(), request, now, out);
         }
@@ -212,6 +213,7 @@ public final class ClockCatchUp implements ExchangePhase {
                 return;
             }
             bytes += fetched.object().encoded().length;
+            hotObjects.onFetched(fetched.key(), fetched.object());
             context.stores().merge(fetched, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
             fetched.object().siblings().forEach(sibling -> progress.merged.add(sibling.dot()));
         }
@@ -258,6 +260,7 @@ public final class ClockCatchUp implements ExchangePhase {
         // No progress: the peer cannot read the rows of the missing events. Another replica may be able to.
         if (looked.complete() || looked.dots().isEmpty()) {
             remaining.remove(looked.partition());
+            hotObjects.clear();
         }
     }
 

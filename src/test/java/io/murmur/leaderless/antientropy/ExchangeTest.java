@@ -13,8 +13,10 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -144,6 +146,26 @@ class ExchangeTest {
             writeTo(a, from, from + 20);
         }
         assertTrue(become(MINUTES));
+    }
+
+    /// Each large value fills a page, and changes together with a small one between any two requests.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void finishesWhileValuesLargerThanPageKeepChanging(int count) {
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 16 << 20, 60_000, 64, 256, Safeguards.ALL));
+        List<Key> keys = IntStream.range(0, KEYS)
+                .mapToObj(ExchangeTest::key)
+                .filter(key -> partitions.of(key) == 0)
+                .limit(count + 1L)
+                .toList();
+        Value large = Value.of("v".repeat(5_000));
+        assertTrue(dialogue.runUntil(
+                () -> {
+                    keys.forEach(key -> a.write(WRITER, next(key), key, key.equals(keys.getLast()) ? VALUE : large));
+                    // The first event is superseded, so only a finished partition adds it to the clock.
+                    return b.hasApplied(new Dot(WRITER, 1), keys.getFirst());
+                },
+                5_000));
     }
 
     @Test
