@@ -148,7 +148,7 @@ final class ThreeNodes {
     private final Set<NodeId> full = ConcurrentHashMap.newKeySet();
     private long boots;
     private static final ExchangeSettings EXCHANGE =
-            new ExchangeSettings(100, 100, 500, 4, 64 * 1024, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
+            new ExchangeSettings(100, 100, 500, 4, 64 * 1024, 4 << 20, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
 
     ThreeNodes(Path folder) throws Exception {
         this(folder, ReplicationLimits.DEFAULT);

@@ -111,7 +111,7 @@ final class SimExchange implements Holdings {
         this.shell = shell;
         this.partitions = cluster.partitionMap().partitions();
         ExchangeSettings settings =
-                new ExchangeSettings(500, 150, 200, 4, 256, 1 << 20, 3_000, 64, 256, cluster.safeguards());
+                new ExchangeSettings(500, 150, 200, 4, 256, 4 << 20, 1 << 20, 3_000, 64, 256, cluster.safeguards());
         this.dialogues = new DialogueTable(boot);
         this.machine = new ExchangeMachine(shell.known(), settings, dialogues);
         this.exchanges = cluster.options().exchanges();

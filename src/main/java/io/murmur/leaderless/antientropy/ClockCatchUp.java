@@ -197,7 +197,8 @@ public final class ClockCatchUp implements ExchangePhase {
             List<ReplicaClock> known = remaining.values().stream()
                     .map(PartitionProgress::toRequestClock)
                     .toList();
-            int bytes = context.budget().begin(context.settings().pageBytes(), now) + hotObjects.extraBytes();
+            int bytes = context.budget().begin(context.settings().pageBytes(), now)
+                    + hotObjects.extraBytes(context.settings().hotBytesMax());
             var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
             context.requests().send(context.peer(), request, now, out);
         }

@@ -10,6 +10,7 @@ import io.murmur.machine.Safeguards;
 /// @param retryMillis the timeout after which a request is retried
 /// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
+/// @param hotBytesMax the most room that a page gets in addition, for large objects that keep changing
 /// @param bytesPerSecond the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
 ///     if the clocks explain the differences
@@ -22,6 +23,7 @@ public record ExchangeSettings(
         long retryMillis,
         int attemptsMax,
         int pageBytes,
+        int hotBytesMax,
         long bytesPerSecond,
         long compareAllMillis,
         int partitionsMax,
@@ -36,6 +38,7 @@ public record ExchangeSettings(
                 retryMillis,
                 attemptsMax,
                 pageBytes,
+                hotBytesMax,
                 bytesPerSecond,
                 compareAllMillis,
                 partitionsMax,
@@ -44,5 +47,5 @@ public record ExchangeSettings(
     }
 
     public static final ExchangeSettings DEFAULT =
-            new ExchangeSettings(1_000, 500, 500, 4, 128 * 1024, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
+            new ExchangeSettings(1_000, 500, 500, 4, 128 * 1024, 4 << 20, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
 }

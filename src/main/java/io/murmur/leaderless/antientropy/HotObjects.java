@@ -18,8 +18,6 @@ final class HotObjects {
     /// The number of large objects that are remembered. One that keeps changing returns within a few pages.
     private static final int REMEMBERED_MAX = 256;
 
-    private static final int EXTRA_BYTES_MAX = 16 << 20;
-
     /// @param hotBytes the room that the object needs, or 0 if it has not changed since it was first fetched
     private record Fetched(VersionVector context, long hotBytes) {}
 
@@ -49,9 +47,9 @@ final class HotObjects {
     }
 
     /// Returns the number of bytes to add to the next page.
-    int extraBytes() {
-        long bytes = objects.values().stream().mapToLong(Fetched::hotBytes).sum();
-        return (int) Math.min(bytes, EXTRA_BYTES_MAX);
+    int extraBytes(int max) {
+        return (int) Math.min(
+                max, objects.values().stream().mapToLong(Fetched::hotBytes).sum());
     }
 
     void clear() {

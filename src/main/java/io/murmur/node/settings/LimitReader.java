@@ -168,7 +168,8 @@ final class LimitReader {
         return murmurConfig.at("coordinator").integer("count", 1, Coordinators.COUNT_MAX);
     }
 
-    ExchangeSettings exchange() {
+    /// @param messageBytesMax the maximum size of a message, into which a page must fit
+    ExchangeSettings exchange(long messageBytesMax) {
         ConfigReader exchange = murmurConfig.at("exchange");
         ExchangeSettings defaults = ExchangeSettings.DEFAULT;
         return new ExchangeSettings(
@@ -177,6 +178,7 @@ final class LimitReader {
                 exchange.millis("ask-again-after", 10, MINUTE),
                 exchange.integer("asks-max", 1, 100),
                 (int) exchange.size("page", KIB, MIB),
+                (int) Math.min(defaults.hotBytesMax(), messageBytesMax / 4),
                 exchange.size("bytes-per-second", KIB, TIB),
                 exchange.millis("compare-all-after", SECOND, 24 * HOUR),
                 defaults.partitionsMax(),

@@ -127,7 +127,7 @@ final class SettingsReader {
         ReplicaLimits replica = limits.replica(membership);
         int coordinators = limits.coordinators();
         CoordinatorSettings coordinator = limits.coordinator();
-        ExchangeSettings exchange = limits.exchange();
+        ExchangeSettings exchange = limits.exchange(messageBytesMax);
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();
         BootstrapLimits bootstrap = limits.bootstrap();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
 import io.murmur.consensus.group.message.GroupMessage.Page;
 import io.murmur.consensus.group.rows.Row;
+import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.snapshot.SnapshotReceiver;
 import io.murmur.consensus.group.snapshot.SnapshotSender;
 import io.murmur.consensus.group.state.ResultMemory;
@@ -101,6 +102,20 @@ class SnapshotTransferTest {
         }
         assertTrue(atEnd.equals(held.rows()), "all rows as of the end");
         assertTrue(rowsSent < KEYS / 2, () -> "only what has changed: " + rowsSent);
+    }
+
+    @Test
+    void endsWhileValueOfPageSizeKeepsChanging() {
+        Key large = Key.of("a");
+        Item value = Item.text(new byte[Rows.PAGE_BYTES]);
+        for (int pages = 0; fetch.end() == null; pages++) {
+            assertTrue(pages < 10, "it ends");
+            leaders.put(large, new Row(value, ++index));
+            supply.onKeyChanged(large);
+            write(1);
+            ask(0, true);
+        }
+        assertEquals(leaders.rows(), held.rows());
     }
 
     /// The leader may have compacted the log entries after the snapshot before the receiver stored the rows.

@@ -137,7 +137,7 @@ class ExchangeTest {
 
     @Test
     void progressesWhilePeerReceivesWrites() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 1024, 1 << 20, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(1_000, 500, 500, 4, 1024, 4 << 20, 1 << 20, 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 500);
         Random random = new Random(5);
         for (int second = 0; second < 20; second++) {
@@ -152,7 +152,7 @@ class ExchangeTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void finishesWhileValuesLargerThanPageKeepChanging(int count) {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 16 << 20, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 16 << 20, 60_000, 64, 256, Safeguards.ALL));
         List<Key> keys = IntStream.range(0, KEYS)
                 .mapToObj(ExchangeTest::key)
                 .filter(key -> partitions.of(key) == 0)
@@ -229,7 +229,7 @@ class ExchangeTest {
     }
 
     private boolean adoptsWithoutStoring(Safeguards safeguards) {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 1 << 20, 60_000, 64, 256, safeguards));
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards));
         counters.clear();
         writeTo(a, 0, 1);
         Dot first = a.rowOf(key(0)).siblings().getFirst().dot();
@@ -256,7 +256,7 @@ class ExchangeTest {
 
     @Test
     void respectsFetchRateLimit() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 20_000, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 20_000, 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 1_000);
         long bytes = 1_000L * a.rowOf(key(0)).encoded().length;
         assertFalse(become(bytes / 20_000 * 900));
@@ -266,7 +266,7 @@ class ExchangeTest {
     /// Lost rows are found even if writes are in flight in both directions all the time.
     @Test
     void findsLostRowsWhileClocksNeverAgree() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 1 << 20, 5_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 5_000, 64, 256, Safeguards.ALL));
         writeBoth(0, 1_000);
         b.lose(key(3));
         for (int number = 1_000; number < 1_400 && b.rowOf(key(3)).context().size() == 0; number++) {

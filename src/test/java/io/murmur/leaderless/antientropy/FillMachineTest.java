@@ -86,7 +86,7 @@ class FillMachineTest {
 
     private static FillMachine machine(int writeQuorum, Safeguards safeguards) {
         return new FillMachine(
-                new ExchangeSettings(500, 150, 200, 4, 256, 1 << 20, 3_000, 64, 256, safeguards),
+                new ExchangeSettings(500, 150, 200, 4, 256, 4 << 20, 1 << 20, 3_000, 64, 256, safeguards),
                 new Namespaces(TestNamespace.active("default", writeQuorum, 2), List.of()),
                 new DialogueTable(1));
     }

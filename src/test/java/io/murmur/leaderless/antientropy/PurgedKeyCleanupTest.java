@@ -43,7 +43,7 @@ class PurgedKeyCleanupTest {
     }
 
     private static ExchangeSettings paced(Safeguards safeguards) {
-        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 1 << 20, 60_000, 64, 256, safeguards);
+        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards);
     }
 
     @BeforeEach

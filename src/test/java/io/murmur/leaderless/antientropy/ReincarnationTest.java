@@ -30,7 +30,7 @@ class ReincarnationTest {
     private final Partitions partitions = new Partitions(1);
 
     private static ExchangeSettings paced(Safeguards safeguards) {
-        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 1 << 20, 60_000, 64, 256, safeguards);
+        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards);
     }
 
     /// Returns how many of its own writes the node holds when it reports that the rebuild is complete.

@@ -41,6 +41,8 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotSender {
 
     private static final int PAGE_ROWS_MAX = 1_000;
+    /// The size of a page that has only changes. The transfer cannot end until all changes between two requests fit.
+    private static final int CHANGES_ONLY_BYTES = 4 * Rows.PAGE_BYTES;
     /// How long the leader keeps tracking changes for a replica that sends no requests. A replica that has all rows
     /// stores them first, and may then request more.
     private static final int IDLE_TIMEOUT_MILLIS = 10_000;
@@ -182,17 +184,18 @@ public final class SnapshotSender {
         // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
         boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
         Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
-        SortedMap<Key, @Nullable Row> changes = changesFor(receiver);
+        SortedMap<Key, @Nullable Row> changes =
+                changesFor(receiver, range == null ? CHANGES_ONLY_BYTES : Rows.PAGE_BYTES);
         boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
         SnapshotEnd end =
                 isLast ? new SnapshotEnd(appliedIndex, raft.termAt(appliedIndex), wallMillis, results.copy()) : null;
         return new Page(raft.term(), ask.transferId(), ++lastPageNumber, ask.appliedPage(), range, changes, end);
     }
 
-    private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver) {
+    private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver, int bytesMax) {
         SortedMap<Key, @Nullable Row> changes = new TreeMap<>();
         long bytes = 0;
-        while (!receiver.changed.isEmpty() && changes.size() < PAGE_ROWS_MAX && bytes < Rows.PAGE_BYTES) {
+        while (!receiver.changed.isEmpty() && changes.size() < PAGE_ROWS_MAX && bytes < bytesMax) {
             Key key = receiver.changed.removeFirst();
             Row row = rows.find(key);
             changes.put(key, row);
