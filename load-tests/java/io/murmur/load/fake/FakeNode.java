@@ -1,5 +1,6 @@
 package io.murmur.load.fake;
 
+import io.murmur.tool.PortProbe;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -101,8 +102,12 @@ public final class FakeNode implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
+        if (server.isClosed()) {
+            return;
+        }
         server.close();
         awaitAcceptor();
+        PortProbe.awaitRelease(server.getLocalPort());
         for (Socket socket : open) {
             socket.close();
         }

@@ -1,6 +1,7 @@
 package io.murmur.lab.proxy;
 
 import io.murmur.node.settings.NodePlace;
+import io.murmur.tool.PortProbe;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -32,10 +33,12 @@ public final class FaultProxy implements AutoCloseable {
 
     private record Listener(ServerSocket socket, CompletableFuture<Void> accepting) {
 
-        /// Returns when the port is free. A closed socket keeps its port until its thread has returned from `accept`.
+        /// Returns when the port is free. A closed socket keeps its port until its thread has returned from `accept`,
+        /// and while a node that is being started still has a copy of it.
         void close() {
             closeQuietly(socket);
             accepting.join();
+            PortProbe.awaitRelease(socket.getLocalPort());
         }
     }
 

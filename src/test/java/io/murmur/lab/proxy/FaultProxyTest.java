@@ -11,6 +11,7 @@ import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.load.target.Ports;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.NodePlace;
+import io.murmur.tool.PortProbe;
 import io.murmur.wire.FrameEncoder;
 import io.murmur.wire.FrameHeader;
 import io.murmur.wire.FrameLimits;
@@ -106,12 +107,20 @@ final class FaultProxyTest {
         assertArrayEquals(message, connection.callee().getInputStream().readNBytes(message.length));
     }
 
+    /// `dev` and the lab start nodes while they probe ports and restart listeners.
     @Test
-    void listensAgainImmediatelyAfterStopping() throws IOException {
-        for (int restart = 0; restart < 100; restart++) {
-            assertPasses(connect(), frameOf(0, linkPort(0)));
-            proxy.stopListening(CALLEE);
-            proxy.listen(CALLEE);
+    void listensAgainImmediatelyAfterStopping() throws Exception {
+        StartingProcesses processes = new StartingProcesses();
+        processes.start();
+        try {
+            for (int restart = 0; restart < 100; restart++) {
+                assertPasses(connect(), frameOf(0, linkPort(0)));
+                proxy.stopListening(CALLEE);
+                assertNull(PortProbe.bindError("127.0.0.1", linkPort(CALLEE)));
+                proxy.listen(CALLEE);
+            }
+        } finally {
+            processes.stop();
         }
     }
 
