@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Scripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +18,8 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the script `bin/murmur`, which it copies to a directory with a space in its name. A fake `java` prints its
 /// arguments, and a fake `mvn` writes a file when it runs.
@@ -47,8 +49,7 @@ final class LauncherTest {
             echo "built in $PWD with $*"
             mkdir -p target && echo jar >target/murmur.jar
             """);
-        Files.createDirectories(home.resolve("bin"));
-        Files.copy(Path.of("bin/murmur"), home.resolve("bin/murmur"));
+        Scripts.write(home.resolve("bin/murmur"), Files.readString(Path.of("bin/murmur")));
         environment.put("MURMUR_JAVA_HOME", jdk.toString());
         environment.put("PATH", temporary.resolve("tools") + ":/usr/bin:/bin");
         environment.put("MURMUR_HEAP_MAX", "768m");
@@ -140,6 +141,50 @@ final class LauncherTest {
                 run.output.contains("built in " + home.toRealPath()
                         + " with -q -B -Dmaven.test.skip=true -Darchive.skip=true package"),
                 run.output);
+    }
+
+    @Test
+    void buildsWithTheJdkThatItFound() throws Exception {
+        Path real = temporary.resolve("behind a wrapper");
+        script(jdk.resolve("bin/java"), "echo '    java.home = " + real + "'; echo 'openjdk version \"25\"'\n");
+        script(real.resolve("bin/javac"), "");
+        script(temporary.resolve("tools/mvn"), "echo \"[$JAVA_HOME][$1]\"; exit 7\n");
+        environment.put("JAVA_HOME", "another");
+        file(home.resolve("pom.xml"), OLD);
+        String output = run(home.resolve("bin/murmur")).output;
+        assertTrue(output.contains("[" + real + "][-q]"), output);
+        assertEquals(new Run(7, "[" + real + "][a goal]\n"), run(home.resolve("bin/murmur"), "--maven", "a goal"));
+
+        Files.delete(real.resolve("bin/javac"));
+        assertEquals("[another][]\n", run(home.resolve("bin/murmur"), "--maven").output, "a runtime cannot build");
+    }
+
+    /// The copy of the script searches below a temporary root, so that the JDKs of this machine do not count.
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "usr/lib/jvm/temurin-25",
+                "a user/.sdkman/candidates/java/25.0.1-tem",
+                "opt/homebrew/opt/openjdk",
+                "usr/local/opt/openjdk@25",
+                "home/linuxbrew/.linuxbrew/opt/openjdk@25",
+                "Library/Java/JavaVirtualMachines/temurin-25.jdk/Contents/Home",
+                "a user/Library/Java/JavaVirtualMachines/openjdk-25/Contents/Home",
+                "a user/.jdks/openjdk-25"
+            })
+    void findsJdkWhereInstallersPutIt(String directory) throws Exception {
+        Path launcher = home.resolve("bin/murmur");
+        Scripts.write(
+                launcher, Files.readString(launcher).replaceAll("(?<=[ -])/(usr|opt|home|Library)/", "\\${ROOT}$0"));
+        environment.remove("MURMUR_JAVA_HOME");
+        environment.put("ROOT", temporary.toString());
+        environment.put("HOME", temporary.resolve("a user").toString());
+        script(temporary.resolve("tools/java"), "echo 'openjdk version \"17.0.15\"' >&2\n");
+        assertTrue(run(launcher, "--print-java").output.contains("found none"));
+
+        Path java = temporary.resolve(directory).resolve("bin/java");
+        script(java, "echo 'openjdk version \"25\"' >&2\n");
+        assertEquals(new Run(0, java + "\n"), run(launcher, "--print-java"));
     }
 
     @Test
@@ -250,9 +295,7 @@ final class LauncherTest {
     }
 
     private static void script(Path path, String body) throws IOException {
-        Files.createDirectories(path.getParent());
-        Files.writeString(path, "#!/bin/sh\n" + body);
-        Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rwxr-xr-x"));
+        Scripts.write(path, "#!/bin/sh\n" + body);
     }
 
     private static void file(Path path, Instant modified) throws IOException {

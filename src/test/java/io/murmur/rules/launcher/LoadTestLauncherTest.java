@@ -4,12 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Scripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
@@ -52,13 +51,12 @@ final class LoadTestLauncherTest {
     @Test
     void passesOnArgumentsWorkingDirectoryAndExitCode(@TempDir Path temporary) throws Exception {
         Path drills = Files.createDirectories(temporary.resolve("load tests/drills"));
-        Path launcher = Files.copy(LAUNCHER, drills.resolveSibling("run"), StandardCopyOption.COPY_ATTRIBUTES);
-        Path script = Files.writeString(drills.resolve("example"), """
+        Path launcher = Scripts.write(drills.resolveSibling("run"), Files.readString(LAUNCHER));
+        Scripts.write(drills.resolve("example"), """
             #!/bin/sh
             printf '[%s]' "$(pwd -P)" "$@"
             exit 7
             """);
-        Files.setPosixFilePermissions(script, PosixFilePermissions.fromString("rwx------"));
         assertEquals(
                 new Result(7, "[" + workingDirectory.toRealPath() + "][two words][--help]"),
                 run(launcher, "example", "two words", "--help"));
