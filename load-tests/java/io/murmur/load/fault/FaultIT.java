@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// long writes take to cross a healed network partition.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Full
 final class FaultIT {
 
     @TempDir

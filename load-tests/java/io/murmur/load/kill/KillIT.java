@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.history.Load;
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// time without service.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Full
 final class KillIT {
 
     /// Outages are short and time limits are generous, so that a busy machine does not fail the test.

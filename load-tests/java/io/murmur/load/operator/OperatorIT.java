@@ -3,6 +3,7 @@ package io.murmur.load.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.load.scene.Commands;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// has a disk rolled back, and has idle namespaces. The long version is `load-tests/run operator`.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Full
 final class OperatorIT {
 
     @TempDir

@@ -4,13 +4,10 @@ import io.murmur.lab.local.FreePorts;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ThreadLocalRandom;
 
 /// Finds free ports on the loopback address.
@@ -19,7 +16,8 @@ import java.util.concurrent.ThreadLocalRandom;
 /// server's port could get that same port for its own end. The client would then be connected to itself, and the
 /// server could not restart.
 ///
-/// A process never returns the same port twice, because tests run in parallel and bind their ports later.
+/// A port stays [reserved][FreePorts] until this JVM exits. So no test in this or another JVM gets it before it is
+/// bound, or while its server restarts.
 public final class Ports {
 
     private static final Path CLIENT_RANGE = Path.of("/proc/sys/net/ipv4/ip_local_port_range");
@@ -32,55 +30,37 @@ public final class Ports {
 
     private static final int TRIES_MAX = 1_000;
 
-    private static final Set<Integer> GIVEN = ConcurrentHashMap.newKeySet();
+    private static final FreePorts RESERVED = new FreePorts();
 
     private Ports() {}
 
-    /// Reserves a port.
-    ///
-    /// @return false if it is already reserved in this process
-    public static boolean claim(int port) {
-        return GIVEN.add(port);
-    }
-
-    /// Returns distinct free ports. If another process takes a port before it is used, the server for that port
-    /// fails to start.
+    /// Reserves and returns distinct free ports.
     public static List<Integer> free(int count) throws IOException {
-        int limit = Math.min(clientPortMin(), PORT_MAX);
-        List<ServerSocket> held = new ArrayList<>();
-        try {
-            for (int tries = 0; held.size() < count; tries++) {
-                hold(ThreadLocalRandom.current().nextInt(PORT_MIN, limit), held, tries);
-            }
-            return held.stream().map(ServerSocket::getLocalPort).toList();
-        } finally {
-            for (ServerSocket socket : held) {
-                socket.close();
-            }
+        List<Integer> ports = new ArrayList<>();
+        while (ports.size() < count) {
+            ports.add(freeBase(List.of(0)));
         }
+        return List.copyOf(ports);
     }
 
-    private static void hold(int port, List<ServerSocket> held, int tries) throws IOException {
-        if (!claim(port)) {
-            if (tries >= TRIES_MAX) {
-                throw new IOException("found no unused port in " + TRIES_MAX + " tries");
-            }
-            return;
-        }
-        try {
-            held.add(new ServerSocket(port, 1, InetAddress.getLoopbackAddress()));
-        } catch (IOException e) {
-            if (tries >= TRIES_MAX) {
-                throw new IOException("found no free port in " + TRIES_MAX + " tries", e);
+    /// Reserves the ports at the given offsets from a base port, and returns that base.
+    public static synchronized int freeBase(List<Integer> offsets) throws IOException {
+        int limit = Math.min(clientPortMin(), PORT_MAX);
+        for (int tries = 0; tries < TRIES_MAX; tries++) {
+            int base = ThreadLocalRandom.current().nextInt(PORT_MIN, limit);
+            if (offsets.stream().allMatch(offset -> RESERVED.reserve(base + offset))) {
+                return base;
             }
         }
+        throw new IOException("found no free port in " + TRIES_MAX + " tries");
     }
 
     private static int clientPortMin() throws IOException {
         if (!Files.exists(CLIENT_RANGE)) {
             return CLIENT_PORT_MIN;
         }
-        String[] range = Files.readString(CLIENT_RANGE).trim().split("\\s+", -1);
+        // This file must be read in one call. `readString` would return only its first byte.
+        String[] range = Files.readAllLines(CLIENT_RANGE).getFirst().trim().split("\\s+", -1);
         return Math.max(PORT_MIN + TRIES_MAX, Integer.parseInt(range[0]));
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -75,7 +76,7 @@ final class BackupTargetIT {
 
     private Process backupWithLease() throws IOException {
         Process process = backup();
-        Tools.await("the backup has a lease", 60, () -> leases() == 1);
+        await("the backup has a lease", () -> leases() == 1);
         return process;
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ClientJarIT {
 
-    private static final String JAR = "target/client/murmur-client.jar";
+    static final String JAR = "target/client/murmur-client.jar";
     private static final int TESTS_SECONDS_MAX = 480;
     private static final String OWN_NETTY = "io/murmur/client/internal/shaded/io/netty/";
 
@@ -41,6 +42,7 @@ final class ClientJarIT {
     /// The unit tests use a copy of the client that is compiled with them. In this test, the jar comes first on the
     /// class path and hides that copy.
     @Test
+    @Full
     void passesTheTestsOfThePublicApi() throws IOException, InterruptedException {
         Tools.Ended ended = Tools.run(
                 TESTS_SECONDS_MAX,

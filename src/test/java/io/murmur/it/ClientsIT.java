@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -199,9 +200,10 @@ final class ClientsIT {
                 Tools.output(cli, "-p", port(0), "PEXPIREAT", "ends", "" + (System.currentTimeMillis() + 600))
                         .strip());
         for (int node = 0; node < fleet.size(); node++) {
-            while (!Tools.output(cli, "-p", port(node), "GET", "ends").isBlank()) {
-                Thread.onSpinWait();
-            }
+            String port = port(node);
+            await(
+                    "the value expires",
+                    () -> Tools.output(cli, "-p", port, "GET", "ends").isBlank());
             assertEquals(
                     "-2", Tools.output(cli, "-p", port(node), "TTL", "ends").strip());
             assertEquals(
@@ -333,9 +335,9 @@ final class ClientsIT {
             writeAll(lettuce, jedis, "before");
             fleet.kill(1);
             writeAll(lettuce, jedis, "without");
-            Tools.await("the dead node has no slots", 30, () -> mastersOf(client) == 2);
+            await("the dead node has no slots", Duration.ofSeconds(30), () -> mastersOf(client) == 2);
             fleet.start(1);
-            Tools.await("the node has slots again", 60, () -> mastersOf(client) == 3);
+            await("the node has slots again", () -> mastersOf(client) == 3);
             writeAll(lettuce, jedis, "after");
         }
     }
@@ -345,11 +347,11 @@ final class ClientsIT {
             RedisAdvancedClusterCommands<String, String> lettuce, JedisCluster jedis, String value) {
         for (int i = 0; i < KEYS; i++) {
             String key = "follow:" + i;
-            Tools.await("Lettuce writes " + key, 60, () -> succeeds(() -> lettuce.set(key, value)));
-            Tools.await("Jedis reads " + key, 60, () -> succeeds(() -> assertEquals(value, jedis.get(key))));
+            await("Lettuce writes " + key, () -> succeeds(() -> lettuce.set(key, value)));
+            await("Jedis reads " + key, () -> succeeds(() -> assertEquals(value, jedis.get(key))));
             String other = "follow too:" + i;
-            Tools.await("Jedis writes " + other, 60, () -> succeeds(() -> jedis.set(other, value)));
-            Tools.await("Lettuce reads " + other, 60, () -> succeeds(() -> assertEquals(value, lettuce.get(other))));
+            await("Jedis writes " + other, () -> succeeds(() -> jedis.set(other, value)));
+            await("Lettuce reads " + other, () -> succeeds(() -> assertEquals(value, lettuce.get(other))));
         }
     }
 

@@ -1,11 +1,12 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
-import io.murmur.tool.PortProbe;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -13,9 +14,9 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -51,19 +52,13 @@ final class DevIT {
         started.forEach(process -> process.onExit().join());
     }
 
+    /// Reserves all ports that `dev` derives from `--base-port`.
     static int freeBase() {
-        Random random = new Random();
-        int base = 20_000;
-        while (!isFree(base)) {
-            base = 20_000 + 400 * random.nextInt(16);
-        }
-        return base;
-    }
-
-    private static boolean isFree(int base) {
-        return IntStream.of(0, 100, 200, 300, 320)
-                .flatMap(offset -> IntStream.rangeClosed(0, 3).map(node -> base + offset + node))
-                .allMatch(port -> PortProbe.bindError(HOST, port) == null && Ports.claim(port));
+        List<Integer> offsets = IntStream.of(0, 100, 200, 300, 320)
+                .flatMap(offset -> IntStream.rangeClosed(offset, offset + 3))
+                .boxed()
+                .toList();
+        return assertDoesNotThrow(() -> Ports.freeBase(offsets));
     }
 
     private Process start(String log, String... command) throws IOException {
@@ -80,9 +75,10 @@ final class DevIT {
     }
 
     private void awaitLine(String log, String part) {
-        assertTrue(
-                Tools.isReached(90, () -> text(log).contains(part)),
-                () -> "not within 90 s: " + log + " says " + part + "\n" + text(log) + nodeLogTails());
+        await(
+                () -> log + " says " + part + "\n" + text(log) + nodeLogTails(),
+                Duration.ofSeconds(90),
+                () -> text(log).contains(part));
     }
 
     private String nodeLogTails() {
@@ -102,20 +98,8 @@ final class DevIT {
         return tails.toString();
     }
 
-    private boolean showsFailedNode(Path cli, int node) {
-        try {
-            return Tools.output(cli, "-p", port(node), "CLUSTER", "NODES").contains(",fail");
-        } catch (IOException | InterruptedException e) {
-            throw new IllegalStateException(e);
-        }
-    }
-
     private String text(String log) {
-        try {
-            return Files.readString(log(log));
-        } catch (IOException e) {
-            throw new IllegalStateException(e);
-        }
+        return Tools.read(log(log));
     }
 
     @Test
@@ -140,7 +124,10 @@ final class DevIT {
         assertEquals(
                 "OK", Tools.output(cli, "-p", port(3), "SET", "k", "without 2").strip());
         // Until node 3 detects the failure, it may forward a write to the killed node and reply UNKNOWN.
-        Tools.await("node 3 misses node 2", 90, () -> showsFailedNode(cli, 3));
+        await(
+                "node 3 misses node 2",
+                Duration.ofSeconds(90),
+                () -> Tools.output(cli, "-p", port(3), "CLUSTER", "NODES").contains(",fail"));
         assertEquals(
                 "1",
                 Tools.output(cli, "-p", port(3), "SADD", "active:cart", "milk").strip());
@@ -157,7 +144,7 @@ final class DevIT {
         assertTrue(LINKED.matcher(metrics()).find(), "frames go over links of their own");
 
         start("load", benchmark.toString(), "-p", port(1), "-t", "set", "-n", "10000000", "-r", "1000", "-q");
-        Tools.await("clients write", 60, () -> text("load").contains("SET"));
+        await("clients write", () -> text("load").contains("SET"));
         stop(again);
         stop(dev);
         assertTrue(text("dev").contains("Stopped."), text("dev"));

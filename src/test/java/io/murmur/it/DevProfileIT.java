@@ -1,13 +1,16 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.Browser;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -18,6 +21,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests `murmur dev --profile` with real nodes and a real browser.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class DevProfileIT {
 
     private static final String ZONES = "fetch('plan').then(reply => reply.json())"
@@ -45,7 +49,7 @@ final class DevProfileIT {
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().putAll(MurmurFleet.SHORT_LIVED);
         started.add(builder.start());
-        Tools.await("dev prints the sites", 180, () -> read(log).contains("murmur-2 in Ohio"));
+        await("dev prints the sites", Duration.ofMinutes(3), () -> read(log).contains("murmur-2 in Ohio"));
     }
 
     private static String read(Path log) {

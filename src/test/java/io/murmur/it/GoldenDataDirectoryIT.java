@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -11,14 +12,15 @@ import io.murmur.load.target.Ports;
 import io.murmur.storage.DataDirectories;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Test;
@@ -36,8 +38,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class GoldenDataDirectoryIT {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");
-    private static final int START_SECONDS = 120;
-    private static final int RETRIES_MAX = 20;
+    private static final Duration LIMIT = Duration.ofMinutes(2);
+
+    /// The directories whose leaderless replicas differ. Reads with R = 1 must wait until they are repaired.
+    private static final Set<String> DIVERGED = Set.of("4-limits");
+
+    /// The feature levels of the directories that may be at the current level already.
+    private static final Map<String, Integer> LEVELS = Map.of("4-limits", 15);
 
     @TempDir
     private Path folder;
@@ -45,7 +52,6 @@ final class GoldenDataDirectoryIT {
     @ParameterizedTest
     @ValueSource(strings = {"1", "1-types", "1-users"})
     void repliesMatchVersionThatWroteTheData(String name) throws Exception {
-        Path cli = Tools.installed("redis-cli");
         Path dataDirectory = unpack(GOLDEN.resolve(name + ".zip"));
         SingleNode node = SingleNode.on(dataDirectory);
         try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
@@ -55,23 +61,23 @@ final class GoldenDataDirectoryIT {
                     Files.readString(GOLDEN.resolve("node.conf")) + node.configuration() + "murmur.ports.single = "
                             + plainPort);
             Process process = nodes.startServing("node", configuration, node);
-            String dialogue = Files.readString(GOLDEN.resolve(name + ".txt"), StandardCharsets.ISO_8859_1);
-            assertEquals(dialogue, dialogueWith(cli, List.of(node.redisPort()), questionsOf(dialogue)));
-            switchDatabasesOn(cli, node, plainPort);
+            Dialogue.assertMatches(
+                    GOLDEN.resolve(name + ".txt"), List.of(node.redisAddress().getPort()));
+            switchDatabasesOn(node, plainPort);
             nodes.assertStopsCleanly(process, "node");
         }
     }
 
     @Test
     void raftNodeRepliesMatchVersionThatWroteTheData() throws Exception {
-        assertRaftDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
+        assertClusterDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
     }
 
     /// The third node was killed before the others, so it has to catch up from their logs.
     @Test
     void raftClusterRepliesMatchVersionThatWroteTheData() throws Exception {
         Path all = unpack(GOLDEN.resolve("2-raft-cluster.zip"));
-        assertRaftDialogue(
+        assertClusterDialogue(
                 "2-raft-cluster",
                 "raft.conf",
                 Map.of(),
@@ -84,40 +90,64 @@ final class GoldenDataDirectoryIT {
     void repliesOfAllProtocolsMatchVersionThatWroteTheData() throws Exception {
         assumeTrue(ShiftedClock.isPossible(), "libfaketime is not installed");
         Path all = unpack(GOLDEN.resolve("3-all.zip"));
-        assertRaftDialogue(
+        assertClusterDialogue(
                 "3-all",
                 "all.conf",
                 ShiftedClock.startingAt(Instant.parse("2026-01-01T00:10:00Z")),
                 List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
     }
 
+    /// Release d527b2a6 was killed while n0 and the other two nodes had different changes of the same collections.
+    @Test
+    void functionsLimitsAndMergedCollectionsMatchVersionThatWroteTheData() throws Exception {
+        Path all = unpack(GOLDEN.resolve("4-limits.zip"));
+        assertClusterDialogue(
+                "4-limits", "limits.conf", Map.of(), List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
+    }
+
     @Test
     void restoresPlainAndEncryptedBackupsOfAllProtocols() throws Exception {
-        Path cli = Tools.installed("redis-cli");
         Path targets = unpack(GOLDEN.resolve("3-all-backups.zip"));
-        String key = GOLDEN.resolveSibling("online-backup/key.txt").toString();
-        String dialogue = Files.readString(GOLDEN.resolve("3-all-backups.txt"), StandardCharsets.ISO_8859_1);
+        Path key = GOLDEN.resolveSibling("online-backup/key.txt");
+        assertRestores(
+                "3-all-backups",
+                "all.conf",
+                List.of(
+                        List.of("--from=" + targets.resolve("plain")),
+                        List.of("--from=" + targets.resolve("encrypted"), "--key-file=" + key)));
+    }
+
+    @Test
+    void restoresBackupOfFunctionsAndMergedCollections() throws Exception {
+        Path targets = unpack(GOLDEN.resolve("4-limits-backups.zip"));
+        assertRestores("4-limits-backups", "limits.conf", List.of(List.of("--from=" + targets.resolve("plain"))));
+    }
+
+    /// Restores one backup after another into an empty node. Each of `sources` has the options for one backup.
+    private void assertRestores(String name, String settings, List<List<String>> sources) throws Exception {
         SingleNode node = SingleNode.on(folder.resolve("data"));
-        String address = "--address=127.0.0.1:" + node.httpPort();
-        String port = Ports.free(1).getFirst().toString();
+        int port = Ports.free(1).getFirst();
         try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
-            String configuration = Files.readString(GOLDEN.resolve("all.conf")) + node.configuration()
-                    + "murmur.ports.single = " + port;
+            String configuration =
+                    Files.readString(GOLDEN.resolve(settings)) + node.configuration() + "murmur.ports.single = " + port;
             nodes.startServing("node", nodes.configure("node", configuration), node);
-
-            Tools.output(Tools.MURMUR, "restore", address, "--from=" + targets.resolve("plain"));
-            assertEquals(dialogue, dialogueWith(cli, List.of(port), questionsOf(dialogue)));
-
-            assertEquals("OK\n", Tools.output(cli, "-p", port, "FLUSHALL"));
-            Tools.output(Tools.MURMUR, "restore", address, "--from=" + targets.resolve("encrypted"), "--key-file", key);
-            assertEquals(dialogue, dialogueWith(cli, List.of(port), questionsOf(dialogue)));
+            for (List<String> source : sources) {
+                List<String> arguments = new ArrayList<>(List.of("restore", addressOf(node)));
+                arguments.addAll(source);
+                Tools.output(Tools.MURMUR, arguments.toArray(String[]::new));
+                Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(port));
+                assertEquals("OK\n", Dialogue.ask(port, "FLUSHALL"));
+            }
         }
     }
 
+    private static String addressOf(SingleNode node) {
+        return "--address=127.0.0.1:" + node.httpPort();
+    }
+
     /// Starts a node on each directory, sends requests to the nodes in turn, and compares their replicas.
-    private void assertRaftDialogue(String name, String settings, Map<String, String> clock, List<Path> dataDirectories)
-            throws Exception {
-        Path cli = Tools.installed("redis-cli");
+    private void assertClusterDialogue(
+            String name, String settings, Map<String, String> clock, List<Path> dataDirectories) throws Exception {
         int count = dataDirectories.size();
         List<SingleNode> members = new ArrayList<>();
         List<String> addresses = new ArrayList<>();
@@ -126,8 +156,7 @@ final class GoldenDataDirectoryIT {
             addresses.add("\"n%d=127.0.0.1:%d\""
                     .formatted(index, members.getLast().ports().getLast()));
         }
-        List<String> plainPorts =
-                Ports.free(count).stream().map(String::valueOf).toList();
+        List<Integer> plainPorts = Ports.free(count);
         Map<String, String> environment = new HashMap<>(MurmurFleet.SHORT_LIVED);
         environment.putAll(clock);
         try (NodeRuns nodes = new NodeRuns(folder, environment)) {
@@ -141,37 +170,41 @@ final class GoldenDataDirectoryIT {
                 nodes.start("n" + index, nodes.configure("n" + index, configuration));
             }
             for (int index = 0; index < count; index++) {
-                assertTrue(Tools.isReached(START_SECONDS, members.get(index)::isReady), nodes.log("n" + index));
+                String log = "n" + index;
+                await(() -> nodes.log(log), LIMIT, members.get(index)::isReady);
             }
-            String dialogue = Files.readString(GOLDEN.resolve(name + ".txt"), StandardCharsets.ISO_8859_1);
-            assertEquals(dialogue, dialogueWith(cli, plainPorts, questionsOf(dialogue)));
+            String address = addressOf(members.getFirst());
+            if (DIVERGED.contains(name)) {
+                await(
+                        "all replicas agree",
+                        LIMIT,
+                        () -> Tools.run(LIMIT.toSeconds(), Tools.MURMUR, "verify", address)
+                                        .exitCode()
+                                == 0);
+            }
+            Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), plainPorts);
             for (int index = 0; index < count; index++) {
                 String log = nodes.log("n" + index);
-                assertTrue(log.contains("have reached feature level " + Feature.ownLevel()), log);
+                boolean hadOwnLevel = LEVELS.getOrDefault(name, 0) == Feature.ownLevel();
+                assertEquals(!hadOwnLevel, log.contains("have reached feature level " + Feature.ownLevel()), log);
                 assertEquals(2, DataDirectories.identityFormat(dataDirectories.get(index)));
             }
-            Tools.output(
-                    Tools.MURMUR,
-                    "verify",
-                    "--address",
-                    "127.0.0.1:" + members.getFirst().httpPort());
+            Tools.output(Tools.MURMUR, "verify", address);
         }
     }
 
     /// Enables databases and checks the effect. Programs that selected another database have their keys in database
     /// 0. The keys remain there when an operator enables the other databases.
-    private static void switchDatabasesOn(Path cli, SingleNode node, int plainPort)
-            throws IOException, InterruptedException {
-        String port = Integer.toString(plainPort);
-        String[] select = {"-p", port, "-n", "1", "GET", "key-8"};
-        String before = Tools.output(cli, select);
+    private static void switchDatabasesOn(SingleNode node, int port) throws IOException, InterruptedException {
+        String select = "-n 1 GET key-8";
+        String before = Dialogue.ask(port, select);
         assertTrue(before.contains("DB index is out of range") && before.contains("after its delete"), before);
-        String said = Tools.output(Tools.MURMUR, "databases", "--on", "--address", "127.0.0.1:" + node.httpPort());
+        String said = Tools.output(Tools.MURMUR, "databases", "--on", addressOf(node));
         assertTrue(said.contains("127.0.0.1") && said.contains("are enabled on all nodes"), said);
-        assertEquals("\n", Tools.output(cli, select));
-        assertEquals("written after its delete\n", Tools.output(cli, "-p", port, "GET", "key-8"));
-        assertEquals("1\n", Tools.output(cli, "-p", port, "MOVE", "key-8", "1"));
-        assertEquals("written after its delete\n", Tools.output(cli, select));
+        assertEquals("\n", Dialogue.ask(port, select));
+        assertEquals("written after its delete\n", Dialogue.ask(port, "GET key-8"));
+        assertEquals("1\n", Dialogue.ask(port, "MOVE key-8 1"));
+        assertEquals("written after its delete\n", Dialogue.ask(port, select));
     }
 
     private Path unpack(Path zip) throws IOException {
@@ -189,32 +222,5 @@ final class GoldenDataDirectoryIT {
             }
         }
         return dataDirectory;
-    }
-
-    private static List<String> questionsOf(String dialogue) {
-        return dialogue.lines()
-                .filter(line -> line.startsWith("> "))
-                .map(line -> line.substring(2))
-                .toList();
-    }
-
-    /// Sends the same requests to each of `ports` in turn, and returns the transcript.
-    private static String dialogueWith(Path cli, List<String> ports, List<String> questions)
-            throws IOException, InterruptedException {
-        StringBuilder dialogue = new StringBuilder();
-        for (int index = 0; index < questions.size(); index++) {
-            String question = questions.get(index);
-            List<String> arguments = new ArrayList<>(List.of("-p", ports.get(index % ports.size())));
-            arguments.addAll(List.of(question.split(" ")));
-            String reply = Tools.output(cli, arguments.toArray(String[]::new));
-            // A transaction that was open at the kill keeps its keys locked until it has been recovered.
-            for (int retry = 0;
-                    retry < RETRIES_MAX && question.startsWith("EVAL ") && reply.startsWith("TRYAGAIN");
-                    retry++) {
-                reply = Tools.output(cli, arguments.toArray(String[]::new));
-            }
-            dialogue.append("> ").append(question).append('\n').append(reply);
-        }
-        return dialogue.toString();
     }
 }

@@ -1,10 +1,12 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -48,7 +50,7 @@ final class ImageIT {
                         "/etc/murmur/murmur.conf")
                 .strip();
         try {
-            Tools.await("the node in the container is ready", START_SECONDS_MAX, node::isReady);
+            await("the node in the container is ready", Duration.ofSeconds(START_SECONDS_MAX), node::isReady);
             Tools.output(docker, "exec", container, "murmur", "status");
             Tools.output(docker, "exec", container, "murmur", "verify", "--quick");
             Tools.output(docker, "stop", container);

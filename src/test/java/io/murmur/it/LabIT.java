@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,10 +10,12 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.Browser;
 import io.murmur.storage.Directories;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AfterEach;
@@ -25,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Runs `murmur lab` with real nodes. Checks only results that must hold on any machine, and no latencies.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Full
 final class LabIT {
 
     private static final String MARKUP = "</script><script>alert(1)</script>{{result}}$1";
@@ -180,7 +184,7 @@ final class LabIT {
     @Test
     void leavesNothingBehindWhenItIsStopped() throws Exception {
         Process lab = start("--protocols", "raft");
-        Tools.await("the lab has begun", 180, () -> text("err").contains("warming up"));
+        await("the lab has begun", Duration.ofMinutes(3), () -> text("err").contains("warming up"));
         List<ProcessHandle> nodes = lab.children().toList();
         assertEquals(3, nodes.size());
         lab.destroy();

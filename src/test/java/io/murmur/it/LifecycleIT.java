@@ -1,11 +1,13 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -44,7 +46,7 @@ final class LifecycleIT {
                 nodes.configure("leaving", node.configuration() + "murmur.shutdown { leave = 5 s, limit = 15 s }");
         Process first = nodes.startServing("first", leaving, node);
         first.destroy();
-        Tools.await("it is not ready", 5, () -> node.health().contains("\"ready\":false"));
+        await("it is not ready", Duration.ofSeconds(5), () -> node.health().contains("\"ready\":false"));
         assertEquals(
                 "OK", Tools.output(cli, "-p", node.redisPort(), "SET", "k", "v").strip());
         nodes.assertEnds(first, "first", 0);
@@ -91,7 +93,7 @@ final class LifecycleIT {
     void nodeWithoutPeersReportsWhyItIsNotReady() throws Exception {
         SingleNode node = SingleNode.of(folder.resolve("data"), 3);
         Process process = nodes.start("alone", nodes.configure("alone", node));
-        Tools.await("it says what it waits for", 60, () -> node.health().contains("waiting for"));
+        await("it says what it waits for", () -> node.health().contains("waiting for"));
         assertTrue(node.health().contains("\"ready\":false"), node::health);
         nodes.assertStopsCleanly(process, "alone");
     }

@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -8,13 +9,14 @@ import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests a command that keeps its leader busy for longer than any timeout between nodes.
 final class LongCommandIT {
 
-    private static final int SECONDS = 180;
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final String SETTINGS = """
         murmur.namespaces.raft { protocol = raft }
         murmur.commands { time-max = 6 s, script-steps-max = 2147483647 }
@@ -35,8 +37,8 @@ final class LongCommandIT {
                 awaitWrite(fleet, node);
             }
             // At least one of these two nodes is not the leader.
-            try (RespClient one = new RespClient(fleet.address(0), SECONDS * 1_000);
-                    RespClient other = new RespClient(fleet.address(1), SECONDS * 1_000)) {
+            try (RespClient one = new RespClient(fleet.address(0), (int) LIMIT.toMillis());
+                    RespClient other = new RespClient(fleet.address(1), (int) LIMIT.toMillis())) {
                 one.send("EVAL", ENDLESS, "1", "raft:k");
                 assertOutOfTime(one);
                 other.send("EVAL", ENDLESS, "1", "raft:k");
@@ -53,8 +55,8 @@ final class LongCommandIT {
     }
 
     private static void awaitWrite(MurmurFleet fleet, int node) {
-        Tools.await("node " + node + " takes a write", SECONDS, () -> {
-            try (RespClient client = new RespClient(fleet.address(node), SECONDS * 1_000)) {
+        await("node " + node + " takes a write", LIMIT, () -> {
+            try (RespClient client = new RespClient(fleet.address(node), (int) LIMIT.toMillis())) {
                 return "OK".equals(client.call("SET", "raft:k", "kept"));
             } catch (IOException notYet) {
                 return false;

@@ -3,9 +3,11 @@ package io.murmur.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Await;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -54,25 +56,17 @@ final class NodeRuns implements AutoCloseable {
     /// node's log and a thread dump.
     Process startServing(String log, Path configuration, SingleNode node) throws IOException, InterruptedException {
         Process process = start(log, configuration);
-        boolean ready = Tools.isReached(START_SECONDS, () -> node.isReady() || !process.isAlive());
+        boolean ready = Await.isReached(Duration.ofSeconds(START_SECONDS), () -> node.isReady() || !process.isAlive());
         if (!ready) {
             Tools.run(STOP_SECONDS, Path.of("/bin/sh"), "-c", "kill -QUIT " + process.pid());
             process.waitFor(DUMP_SECONDS, TimeUnit.SECONDS);
         }
-        assertTrue(ready && process.isAlive(), () -> "does not serve: " + logOrReason(log));
+        assertTrue(ready && process.isAlive(), () -> "does not serve: " + log(log));
         return process;
     }
 
-    private String logOrReason(String name) {
-        try {
-            return log(name);
-        } catch (IOException e) {
-            return "its log cannot be read: " + e.getMessage();
-        }
-    }
-
-    String log(String name) throws IOException {
-        return Files.readString(folder.resolve(name + ".log"));
+    String log(String name) {
+        return Tools.read(folder.resolve(name + ".log"));
     }
 
     void assertStopsCleanly(Process process, String log) throws Exception {

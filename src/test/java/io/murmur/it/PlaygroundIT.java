@@ -1,9 +1,11 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.Browser;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
@@ -11,6 +13,7 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -30,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
+@Full
 final class PlaygroundIT {
 
     private static final String MARKUP = "<script>alert(1)</script>";
@@ -50,7 +54,7 @@ final class PlaygroundIT {
                 .redirectOutput(log.toFile());
         builder.environment().putAll(MurmurFleet.SHORT_LIVED);
         dev = builder.start();
-        Tools.await("dev prints the address", 180, () -> says(log, "dashboard " + home));
+        await("dev prints the address", Duration.ofMinutes(3), () -> says(log, "dashboard " + home));
     }
 
     private static boolean says(Path log, String text) {

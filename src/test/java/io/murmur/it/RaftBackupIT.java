@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -11,6 +12,7 @@ import io.murmur.storage.rows.RowFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class RaftBackupIT {
 
-    private static final int SECONDS = 60;
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MILLIS = 5_000;
 
     @Test
@@ -49,7 +51,7 @@ final class RaftBackupIT {
             Files.move(backup, data);
             fleet.startWith(0, List.of("--accept-loss"));
             awaitAnswer(fleet, "2", "GET", "raft:late");
-            Tools.await("all replicas agree", SECONDS, () -> agree(fleet));
+            await("all replicas agree", LIMIT, () -> agree(fleet));
             fleet.kill(1);
             awaitAnswer(fleet, "1", "GET", "raft:early");
             awaitAnswer(fleet, "2", "GET", "raft:late");
@@ -57,14 +59,14 @@ final class RaftBackupIT {
     }
 
     private static boolean agree(MurmurFleet fleet) {
-        return assertDoesNotThrow(() ->
-                                Tools.run(SECONDS, Tools.MURMUR, "verify", "--quick", "--address", fleet.httpServer(0)))
+        return assertDoesNotThrow(() -> Tools.run(
+                                LIMIT.toSeconds(), Tools.MURMUR, "verify", "--quick", "--address", fleet.httpServer(0)))
                         .exitCode()
                 == 0;
     }
 
     private static void awaitAnswer(MurmurFleet fleet, String expected, String... command) {
-        Tools.await(List.of(command) + " is answered with " + expected, SECONDS, () -> {
+        await(List.of(command) + " is answered with " + expected, LIMIT, () -> {
             try (RespClient client = new RespClient(fleet.address(0), MILLIS)) {
                 return expected.equals(client.call(command));
             } catch (IOException notYet) {

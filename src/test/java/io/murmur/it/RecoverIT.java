@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Order;
@@ -26,7 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Order(2)
 final class RecoverIT {
 
-    private static final int SECONDS = 180;
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MILLIS = 5_000;
     private static final String ACCEPT_LOSS = "--accept-loss";
     private static final String WHOLE_AGAIN = "serves reads and acknowledges writes again";
@@ -40,26 +42,26 @@ final class RecoverIT {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.start(node);
             }
-            Tools.await("all serve", SECONDS, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
+            await("all serve", LIMIT, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
             fleet.kill(1);
             Path backup = folder.resolve("backup");
             run("backup", "--data", fleet.dataDirectory(1).toString(), "--to", backup.toString());
             fleet.start(1);
-            Tools.await("it is back", SECONDS, () -> serves(fleet, 1));
+            await("it is back", LIMIT, () -> serves(fleet, 1));
 
             fleet.kill(2);
             Path lost = Files.move(fleet.dataDirectory(2), folder.resolve("lost"));
             fleet.start(2);
-            Tools.await(
+            await(
                     "the blank one says what to do",
-                    SECONDS,
+                    LIMIT,
                     () -> health(fleet, 2).contains("name the nodes that are left in murmur recover"));
             run("recover", "--nodes", "murmur-0,murmur-1", "--address", fleet.httpServer(0), ACCEPT_LOSS);
-            Tools.await("it takes the place of the lost one", SECONDS, () -> timesFilled(2) == 1);
+            await("it takes the place of the lost one", LIMIT, () -> timesFilled(2) == 1);
 
             replace(fleet, 2, lost);
             fleet.start(2);
-            Tools.await("the disk that turned up is refused", SECONDS, () -> !fleet.isRunning(2));
+            await("the disk that turned up is refused", LIMIT, () -> !fleet.isRunning(2));
             assertSaid(fleet, 2, "declared this data directory lost", ACCEPT_LOSS);
             takeBack(fleet, 2);
 
@@ -67,12 +69,12 @@ final class RecoverIT {
             takeBack(fleet, 1);
 
             fleet.kill(0);
-            Tools.await("both count", SECONDS, () -> serves(fleet, 1) && serves(fleet, 2));
+            await("both count", LIMIT, () -> serves(fleet, 1) && serves(fleet, 2));
         }
     }
 
     private static void run(String... arguments) throws IOException, InterruptedException {
-        Tools.Ended ended = Tools.run(SECONDS, Tools.MURMUR, arguments);
+        Tools.Ended ended = Tools.run(LIMIT.toSeconds(), Tools.MURMUR, arguments);
         assertEquals(0, ended.exitCode(), ended::output);
     }
 
@@ -87,10 +89,10 @@ final class RecoverIT {
     private void takeBack(MurmurFleet fleet, int node) throws IOException {
         long before = timesFilled(node);
         fleet.start(node);
-        Tools.await("it is refused", SECONDS, () -> !fleet.isRunning(node));
+        await("it is refused", LIMIT, () -> !fleet.isRunning(node));
         assertSaid(fleet, node, "Start the node with " + ACCEPT_LOSS);
         fleet.startWith(node, List.of(ACCEPT_LOSS));
-        Tools.await("it fetches what it lacks", SECONDS, () -> timesFilled(node) > before);
+        await("it fetches what it lacks", LIMIT, () -> timesFilled(node) > before);
     }
 
     private static void assertSaid(MurmurFleet fleet, int node, String... parts) throws IOException {

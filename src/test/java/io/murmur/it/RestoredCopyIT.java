@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -9,6 +10,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -21,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class RestoredCopyIT {
 
-    private static final int SECONDS = 60;
+    private static final Duration LIMIT = Duration.ofSeconds(60);
     private static final int MILLIS = 5_000;
     private static final int KEYS = 50;
     private static final String ASYNCHRONOUS =
@@ -39,31 +41,31 @@ final class RestoredCopyIT {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.start(node);
             }
-            Tools.await("all serve", SECONDS, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
+            await("all serve", LIMIT, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
             fleet.kill(0);
             copy(fleet.dataDirectory(0), folder.resolve("copy"));
             fleet.start(0);
-            Tools.await("it is back", SECONDS, () -> serves(fleet, 0));
+            await("it is back", LIMIT, () -> serves(fleet, 0));
             writeAll(fleet);
             fleet.kill(0);
             Files.move(fleet.dataDirectory(0), folder.resolve("newer"));
             copy(folder.resolve("copy"), fleet.dataDirectory(0));
 
             fleet.start(0);
-            Tools.await("it stops", SECONDS, () -> !fleet.isRunning(0));
+            await("it stops", LIMIT, () -> !fleet.isRunning(0));
             assertSaid(fleet, "it was rolled back. Restore the newer data directory");
             fleet.start(0);
-            Tools.await("it is refused", SECONDS, () -> !fleet.isRunning(0));
+            await("it is refused", LIMIT, () -> !fleet.isRunning(0));
             assertSaid(fleet, "it was rolled back. Start the node with --accept-loss");
 
             Path accepted = Files.createFile(fleet.dataDirectory(0).resolve("accept-loss"));
             fleet.start(0);
-            Tools.await("it serves through the others", SECONDS, () -> serves(fleet, 0));
+            await("it serves through the others", LIMIT, () -> serves(fleet, 0));
             assertTrue(Files.notExists(accepted), "it would hide the next loss");
             readAll(fleet);
-            Tools.await("it has got everything back", SECONDS, () -> hasCaughtUp(fleet));
+            await("it has got everything back", LIMIT, () -> hasCaughtUp(fleet));
             fleet.kill(1);
-            Tools.await("two serve", SECONDS, () -> serves(fleet, 0) && serves(fleet, 2));
+            await("two serve", LIMIT, () -> serves(fleet, 0) && serves(fleet, 2));
             readAll(fleet);
         }
     }
@@ -77,19 +79,18 @@ final class RestoredCopyIT {
             for (int node = 0; node < fleet.size(); node++) {
                 fleet.start(node);
             }
-            Tools.await("all serve", SECONDS, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
+            await("all serve", LIMIT, () -> serves(fleet, 0) && serves(fleet, 1) && serves(fleet, 2));
             fleet.kill(0);
             copy(fleet.dataDirectory(0), elsewhere.dataDirectory(0));
             fleet.start(0);
             elsewhere.start(0);
-            Tools.await(
-                    "the copy listens", SECONDS, () -> answer(elsewhere, "PING").equals("PONG"));
+            await("the copy listens", LIMIT, () -> answer(elsewhere, "PING").equals("PONG"));
             assertRefused("CLUSTERDOWN", answer(elsewhere, "SET", "log:1", "v"));
             assertRefused("CLUSTERDOWN", answer(elsewhere, "GET", "log:1"));
             assertRefused("TRYAGAIN", answer(elsewhere, "ACL", "SETUSER", "alice", "on"));
-            Tools.await(
+            await(
                     "the original serves",
-                    SECONDS,
+                    LIMIT,
                     () -> answer(fleet, "SET", "log:1", "v").equals("OK"));
 
             elsewhere.kill(0);
@@ -98,9 +99,9 @@ final class RestoredCopyIT {
                     "murmur.membership.start-alone = on\n",
                     StandardOpenOption.APPEND);
             elsewhere.start(0);
-            Tools.await(
+            await(
                     "an operator allows it",
-                    SECONDS,
+                    LIMIT,
                     () -> answer(elsewhere, "SET", "log:1", "v").equals("OK"));
             assertEquals("OK", answer(elsewhere, "ACL", "SETUSER", "alice", "on"));
         }

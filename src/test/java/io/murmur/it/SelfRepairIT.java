@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -19,13 +20,13 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
-import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URLConnection;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +49,7 @@ import picocli.CommandLine;
 @Order(2)
 final class SelfRepairIT {
 
-    private static final int SECONDS = 180;
+    private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MILLIS = 5_000;
     private static final int LAST = 2;
     private static final List<String> KEYS = List.of("key", "paxos:key", "active:key");
@@ -145,7 +146,7 @@ final class SelfRepairIT {
         cluster.proxy().isolate(LAST, true);
         run(() -> new PlanCommand(Map.of(), false), "replace murmur-3");
         run(() -> new PlanCommand(Map.of(), false), "commit --no-watch");
-        Tools.await("Pekko removes it", SECONDS, () -> pekkoRemovals() > removals);
+        await("Pekko removes it", LIMIT, () -> pekkoRemovals() > removals);
         assertFalse(Files.exists(nodes.get(LAST).data().resolve("set-aside-2")));
         cluster.proxy().isolate(LAST, false);
     }
@@ -170,12 +171,11 @@ final class SelfRepairIT {
 
     private NodeStatus awaitReady(Predicate<NodeStatus> condition) {
         AtomicReference<@Nullable NodeStatus> seen = new AtomicReference<>();
-        boolean isReached = Tools.isReached(SECONDS, () -> {
+        await(() -> seen + "\n" + logOf(LAST) + "\n" + logOf(0), LIMIT, () -> {
             NodeStatus status = statusOf(LAST);
             seen.set(status);
             return status != null && status.node().isReady() && condition.test(status);
         });
-        assertTrue(isReached, () -> seen + "\n" + logOf(LAST) + "\n" + logOf(0));
         return Objects.requireNonNull(seen.get());
     }
 
@@ -199,8 +199,7 @@ final class SelfRepairIT {
     }
 
     private void awaitReply(int node, String expected, String... command) {
-        boolean isReached = Tools.isReached(SECONDS, () -> expected.equals(call(node, command)));
-        assertTrue(isReached, () -> List.of(command) + ": " + call(node, command));
+        await(() -> List.of(command) + ": " + call(node, command), LIMIT, () -> expected.equals(call(node, command)));
     }
 
     private @Nullable String call(int node, String... command) {
@@ -219,19 +218,14 @@ final class SelfRepairIT {
                 ("--address " + httpServerOf(0) + " " + line).strip().split(" ", -1);
         StringWriter printed = new StringWriter();
         PrintWriter writer = new PrintWriter(printed, true);
-        boolean hasSucceeded = Tools.isReached(SECONDS, () -> {
+        await(printed::toString, LIMIT, () -> {
             printed.getBuffer().setLength(0);
             return new CommandLine(command.get()).setOut(writer).setErr(writer).execute(arguments) == 0;
         });
-        assertTrue(hasSucceeded, printed::toString);
         return printed.toString();
     }
 
     private String logOf(int node) {
-        try {
-            return Files.readString(nodes.get(node).log());
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
+        return Tools.read(nodes.get(node).log());
     }
 }

@@ -1,8 +1,10 @@
 package io.murmur.it;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.load.target.MurmurFleet;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -10,15 +12,11 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 
-/// Runs programs and waits for conditions, with a time limit.
+/// Runs programs with a time limit.
 final class Tools {
 
     static final Path MURMUR = Path.of("bin/murmur").toAbsolutePath();
-
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
     /// The exit code and the output of a program.
     record Ended(int exitCode, String output) {}
@@ -44,10 +42,10 @@ final class Tools {
         List<String> command = new ArrayList<>(List.of(tool.toString()));
         command.addAll(List.of(arguments));
         Path output = Files.createTempFile("tool", ".txt");
-        Process process = new ProcessBuilder(command)
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile())
-                .start();
+        ProcessBuilder builder =
+                new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(output.toFile());
+        builder.environment().putAll(MurmurFleet.SHORT_LIVED);
+        Process process = builder.start();
         try {
             boolean inTime = process.waitFor(seconds, TimeUnit.SECONDS);
             String text = Files.readString(output, StandardCharsets.ISO_8859_1);
@@ -59,22 +57,8 @@ final class Tools {
         }
     }
 
-    /// Waits until `condition` holds.
-    static void await(String what, long seconds, BooleanSupplier condition) {
-        assertTrue(isReached(seconds, condition), () -> "not within " + seconds + " s: " + what);
-    }
-
-    /// Waits until `condition` holds.
-    ///
-    /// @return whether the condition held within `seconds`
-    static boolean isReached(long seconds, BooleanSupplier condition) {
-        long limit = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() >= limit) {
-                return false;
-            }
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
-        return true;
+    /// Returns the output that a process has written to a file so far.
+    static String read(Path log) {
+        return assertDoesNotThrow(() -> new String(Files.readAllBytes(log), StandardCharsets.UTF_8));
     }
 }

@@ -38,16 +38,18 @@ public final class FreePorts implements AutoCloseable {
             boolean isUsedByNode = nodes.stream()
                     .flatMap(node -> node.ports().all().stream())
                     .anyMatch(nodePort -> nodePort.number() == port);
-            if (!isUsedByNode && reserve(port) && PortProbe.bindError(DevNode.HOST, port) == null) {
+            if (!isUsedByNode && reserve(port)) {
                 return port;
             }
         }
         throw new IOException("no port from " + FIRST_PORT + " to " + END_PORT + " is free on " + DevNode.HOST);
     }
 
-    private boolean reserve(int port) {
+    /// Reserves a given port. Returns false if it is in use, or already reserved by any process.
+    public boolean reserve(int port) {
         try {
-            return reservations.add(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+            reservations.add(new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+            return PortProbe.bindError(DevNode.HOST, port) == null;
         } catch (SocketException reserved) {
             return false;
         }
