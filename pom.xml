@@ -17,22 +17,24 @@
     <scala.binary>2.13</scala.binary>
     <pekko.version>1.7.0</pekko.version>
     <pekko-http.version>1.3.0</pekko-http.version>
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
+    <jackson.version>2.21.10</jackson.version>
+    <config.version>1.4.10</config.version>
     <rocksdb.version>11.8.1</rocksdb.version>
-    <logback.version>1.6.6</logback.version>
-    <micrometer.version>1.17.0</micrometer.version>
+    <logback.version>1.6.10</logback.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <picocli.version>4.7.7</picocli.version>
     <luaj.version>3.0.1</luaj.version>
     <jspecify.version>1.0.1</jspecify.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <junit.version>5.14.4</junit.version>
-    <archunit.version>1.5.0</archunit.version>
+    <junit.version>5.14.5</junit.version>
+    <archunit.version>1.5.1</archunit.version>
     <lettuce.version>7.7.0.RELEASE</lettuce.version>
     <jazzer.version>0.30.0</jazzer.version>
     <jedis.version>8.0.2</jedis.version>
-    <kubernetes-client.version>27.0.0</kubernetes-client.version>
+    <kubernetes-client.version>27.0.1</kubernetes-client.version>
     <errorprone.version>2.52.0</errorprone.version>
-    <nullaway.version>0.13.4</nullaway.version>
+    <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
     <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
@@ -47,6 +49,7 @@
     <git-commit-id.version>9.2.0</git-commit-id.version>
     <license-maven.version>2.7.1</license-maven.version>
     <maven-assembly.version>3.8.0</maven-assembly.version>
+    <jacoco.version>0.8.16</jacoco.version>
     <jib.version>3.5.2</jib.version>
     <jib-layer-filter.version>0.3.0</jib-layer-filter.version>
 
@@ -55,6 +58,10 @@
 
     <!-- bin/murmur sets this to skip the archive and the client, because it needs only the jar. -->
     <archive.skip>false</archive.skip>
+
+    <!-- The default tier of the tests. The profile "full" overrides both; see Full and Tier in the tests. -->
+    <excludedGroups>full</excludedGroups>
+    <murmur.full>false</murmur.full>
 
     <!-- Defined as empty, so that @{argLine} also resolves in a build without a coverage agent. -->
     <argLine/>
@@ -94,6 +101,13 @@
         <scope>import</scope>
       </dependency>
       <dependency>
+        <groupId>com.fasterxml.jackson</groupId>
+        <artifactId>jackson-bom</artifactId>
+        <version>${jackson.version}</version>
+        <type>pom</type>
+        <scope>import</scope>
+      </dependency>
+      <dependency>
         <groupId>org.junit</groupId>
         <artifactId>junit-bom</artifactId>
         <version>${junit.version}</version>
@@ -121,10 +135,6 @@
     </dependency>
     <dependency>
       <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-serialization-jackson_${scala.binary}</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-stream_${scala.binary}</artifactId>
     </dependency>
     <dependency>
@@ -135,6 +145,15 @@
       <groupId>org.apache.pekko</groupId>
       <artifactId>pekko-http_${scala.binary}</artifactId>
       <version>${pekko-http.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.typesafe</groupId>
+      <artifactId>config</artifactId>
+      <version>${config.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
@@ -195,13 +214,8 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <groupId>org.apache.pekko</groupId>
-      <artifactId>pekko-persistence-testkit_${scala.binary}</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
       <groupId>com.tngtech.archunit</groupId>
-      <artifactId>archunit-junit5</artifactId>
+      <artifactId>archunit</artifactId>
       <version>${archunit.version}</version>
       <scope>test</scope>
     </dependency>
@@ -280,6 +294,8 @@
         </executions>
         <configuration>
           <version>[25,)</version>
+          <!-- Select a toolchain even if Maven runs on JDK 25, because the "java" on the PATH may be older. -->
+          <useJdk>Never</useJdk>
         </configuration>
       </plugin>
       <plugin>
@@ -336,6 +352,11 @@
             -XX:MetaspaceSize=512m -XX:ReservedCodeCacheSize=512m -XX:SweeperThreshold=50
             -XX:+UnlockDiagnosticVMOptions -XX:CompilerDirectivesFile=src/test/resources/compiler-directives.json
             -XX:+DisplayVMOutputToStderr</argLine>
+          <systemPropertyVariables>
+            <murmur.full>${murmur.full}</murmur.full>
+            <jvm.quick>${jvm.quick}</jvm.quick>
+            <murmur.skipped>target/skipped-unit-tests.txt</murmur.skipped>
+          </systemPropertyVariables>
           <!-- TestNameCheck reports any test class that matches none of these patterns. -->
           <includes>
             <include>**/*Test.java</include>
@@ -365,6 +386,8 @@
                so little CPU time that it misses its time limit. The longest classes start first (@Order), so that none
                is left running alone at the end. -->
           <systemPropertyVariables>
+            <murmur.full>${murmur.full}</murmur.full>
+            <murmur.skipped>target/skipped-integration-tests.txt</murmur.skipped>
             <junit.jupiter.execution.parallel.config.fixed.parallelism>2</junit.jupiter.execution.parallel.config.fixed.parallelism>
             <junit.jupiter.execution.parallel.config.fixed.max-pool-size>2</junit.jupiter.execution.parallel.config.fixed.max-pool-size>
           </systemPropertyVariables>
@@ -373,6 +396,7 @@
           <includes>
             <include>**/*IT.java</include>
           </includes>
+          <failIfNoTests>true</failIfNoTests>
           <trimStackTrace>false</trimStackTrace>
         </configuration>
       </plugin>
@@ -610,20 +634,62 @@
 
   <profiles>
     <profile>
-      <!-- "mvn test -Pquick" leaves out the tests that start clusters, and the two slow checks of the source. -->
-      <id>quick</id>
+      <!-- "mvn verify -Pfull" adds the tests that are marked with @Full, and runs all seeds. -->
+      <id>full</id>
+      <properties>
+        <excludedGroups/>
+        <murmur.full>true</murmur.full>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "mvn verify -Dit.test=NAME" runs only the named integration tests. -->
+      <id>one-integration-test</id>
+      <activation>
+        <property>
+          <name>it.test</name>
+        </property>
+      </activation>
       <build>
         <plugins>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-surefire-plugin</artifactId>
             <configuration>
-              <excludes combine.children="append">
-                <exclude>**/*PathTest.java</exclude>
-                <exclude>**/RunningNodesAdviceTest.java</exclude>
-                <exclude>**/rules/lint/LinterTest.java</exclude>
-                <exclude>**/rules/format/FormatTest.java</exclude>
-              </excludes>
+              <skipTests>true</skipTests>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- "mvn verify -Pcpu-times" runs one test at a time, and appends their times to target/cpu-times.tsv. -->
+      <id>cpu-times</id>
+      <properties>
+        <argLine>-Dmurmur.cpu-times=target/cpu-times.tsv -Djunit.jupiter.execution.parallel.enabled=false</argLine>
+      </properties>
+    </profile>
+    <profile>
+      <!-- "mvn verify -Pcoverage" reports the server's coverage in target/site/jacoco. It counts only what runs
+           inside the JVMs of the tests, and not the processes that they start. -->
+      <id>coverage</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.jacoco</groupId>
+            <artifactId>jacoco-maven-plugin</artifactId>
+            <version>${jacoco.version}</version>
+            <executions>
+              <execution>
+                <goals>
+                  <goal>prepare-agent</goal>
+                  <goal>report</goal>
+                </goals>
+              </execution>
+            </executions>
+            <configuration>
+              <includes>
+                <include>io/murmur/**</include>
+              </includes>
             </configuration>
           </plugin>
         </plugins>

@@ -15,12 +15,12 @@
     <project.build.outputTimestamp>2026-01-01T00:00:00Z</project.build.outputTimestamp>
 
     <!-- These versions must match the server's build, which runs the client's tests. ClientPomTest checks that. -->
-    <netty.version>4.2.20.Final</netty.version>
+    <netty.version>4.2.22.Final</netty.version>
     <caffeine.version>3.3.1</caffeine.version>
-    <jackson.version>2.21.6</jackson.version>
-    <config.version>1.4.9</config.version>
+    <jackson.version>2.21.10</jackson.version>
+    <config.version>1.4.10</config.version>
     <jspecify.version>1.0.1</jspecify.version>
-    <micrometer.version>1.17.0</micrometer.version>
+    <micrometer.version>1.17.4</micrometer.version>
     <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
     <maven-compiler.version>3.15.0</maven-compiler.version>

@@ -1,7 +1,5 @@
 package io.murmur.testing;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import java.time.Duration;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicReference;
@@ -37,7 +35,9 @@ public final class Await {
     }
 
     public static void await(Supplier<String> what, Duration limit, Callable<Boolean> condition) {
-        assertTrue(isReached(limit, condition), () -> "not within " + limit.toSeconds() + " s: " + what.get());
+        if (!isReached(limit, condition)) {
+            throw new AssertionError("not within " + limit.toSeconds() + " s: " + what.get());
+        }
     }
 
     /// Returns the first value of `source` that is expected. The failure shows the last value.

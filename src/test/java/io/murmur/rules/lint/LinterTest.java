@@ -4,8 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.sun.source.util.Plugin;
 import io.murmur.rules.tree.SourceTrees;
-import java.io.BufferedReader;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -25,11 +24,10 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Checks that the linter (Error Prone) finds nothing in any file, and that the null checks (NullAway) find nothing
 /// in the server, the client and the examples.
 ///
-/// The linter runs in parallel with the other tests, in processes that use only the C1 compiler. As a part of each
-/// compilation, it would leave the other cores idle and delay every run of a single test.
+/// One process lints each file once, beside the other tests. The checks take several times as long as compiling. As a
+/// part of each compilation, they would leave the other cores idle and delay every run of a single test.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
-@Timeout(value = 15, unit = TimeUnit.MINUTES)
 final class LinterTest {
 
     /// A source with planted faults that the linter must find, so that a disabled linter also fails the test. Null
@@ -96,75 +94,110 @@ final class LinterTest {
     private static final Path CHECKS_OFF = Path.of("src", "test", "resources", "linter-checks-off.txt");
 
     @TempDir
-    private Path folder;
+    private static Path folder;
+
+    /// The limit is 15 minutes for each of the three compilations.
+    @BeforeAll
+    @Timeout(value = 45, unit = TimeUnit.MINUTES)
+    static void lint() throws IOException, InterruptedException {
+        // The plugin is registered only here. If it were registered on the class path, every compiler would look for
+        // it, even before the plugin is compiled.
+        Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
+        Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
+
+        // The client is linted as Java 17, so that the linter does not ask for newer syntax.
+        List<String> asJava17 = options("-Xep:NullAway:WARN");
+        asJava17.addAll(List.of("--source", "17", "-Xlint:-options"));
+        List<String> command = java();
+        command.add(prepare("server", FAULTY, options("-Xep:NullAway:WARN"), LinterTest::isOfServer));
+        command.add(prepare("client", FAULTY_17, asJava17, file -> !isOfServer(file) && !SourceTrees.isTest(file)));
+        command.add(prepare("tests", FAULTY, options("-Xep:NullAway:OFF"), SourceTrees::isTest));
+
+        Path log = folder.resolve("java.log");
+        Process linter = new ProcessBuilder(command)
+                .redirectErrorStream(true)
+                .redirectOutput(log.toFile())
+                .start();
+        try {
+            assertEquals(0, linter.waitFor(), Files.readString(log));
+        } finally {
+            linter.destroyForcibly();
+        }
+    }
 
     @Test
     void findsOnlyPlantedFaultsInServer() throws IOException {
-        assertFinds(
-                SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT, FAULTY, linter("-Xep:NullAway:WARN"), LinterTest::isOfServer);
+        assertFinds(SWITCH_FAULTS + NULL_FAULT + SPLIT_FAULT, "server");
     }
 
-    /// Lints as Java 17, so that the linter does not ask for newer syntax.
     @Test
     void findsOnlyPlantedFaultsInClientAndExamples() throws IOException {
-        List<String> command = linter("-Xep:NullAway:WARN");
-        command.addAll(List.of("--source", "17", "-Xlint:-options"));
-        assertFinds(NULL_FAULT_17, FAULTY_17, command, file -> !isOfServer(file) && !SourceTrees.isTest(file));
+        assertFinds(NULL_FAULT_17, "client");
     }
 
     @Test
     void findsOnlyPlantedFaultsInTests() throws IOException {
-        assertFinds(SWITCH_FAULTS + SPLIT_FAULT, FAULTY, linter("-Xep:NullAway:OFF"), SourceTrees::isTest);
+        assertFinds(SWITCH_FAULTS + SPLIT_FAULT, "tests");
     }
 
     private static boolean isOfServer(Path file) {
         return file.startsWith(SourceTrees.SERVER);
     }
 
-    private void assertFinds(String expected, String planted, List<String> command, Predicate<Path> isChecked)
-            throws IOException {
-        Path faulty = folder.resolve("Faulty.java");
-        Files.writeString(faulty, planted);
-        // The plugin is registered only here. If it were registered on the class path, every compiler would look for
-        // it, even before the plugin is compiled.
-        Path services = Files.createDirectories(folder.resolve("META-INF").resolve("services"));
-        Files.writeString(services.resolve(Plugin.class.getName()), SealedSwitch.class.getName());
-        command.add(faulty.toString());
-        SourceTrees.files().stream().filter(isChecked).forEach(file -> command.add(file.toString()));
-        Process linter = new ProcessBuilder(command).redirectErrorStream(true).start();
-        try (BufferedReader reader = linter.inputReader()) {
-            List<String> output = reader.readAllLines();
-            String findings = output.stream()
-                    .filter(line -> line.contains(": warning: ") || line.contains("error: "))
-                    .map(line -> line.replace(faulty + ":", "") + "\n")
-                    .collect(Collectors.joining());
-            assertEquals(expected, findings, () -> String.join("\n", output));
-            // A linter that crashed or was killed may have reported the planted faults without checking all files.
-            assertEquals(0, linter.onExit().join().exitValue(), () -> String.join("\n", output));
-        } finally {
-            linter.destroyForcibly();
-        }
+    private static void assertFinds(String expected, String name) throws IOException {
+        Path directory = folder.resolve(name);
+        List<String> output = Files.readAllLines(directory.resolve(Compilations.OUTPUT));
+        String findings = output.stream()
+                .filter(line -> line.contains(": warning: ") || line.contains("error: "))
+                .map(line -> line.replace(directory.resolve("Faulty.java") + ":", "") + "\n")
+                .collect(Collectors.joining());
+        assertEquals(expected, findings, () -> String.join("\n", output));
+        // A linter that crashed may have reported the planted faults without checking all files.
+        assertEquals("exit code 0", output.getLast(), () -> String.join("\n", output));
     }
 
-    /// Returns the command that runs the compiler with its checks and stops before writing classes.
+    /// Creates and returns the directory of one of the [Compilations].
+    private static String prepare(String name, String planted, List<String> options, Predicate<Path> isChecked)
+            throws IOException {
+        Path directory = Files.createDirectory(folder.resolve(name));
+        List<String> arguments = new ArrayList<>(options);
+        arguments.add(
+                Files.writeString(directory.resolve("Faulty.java"), planted).toString());
+        SourceTrees.files().stream().filter(isChecked).forEach(file -> arguments.add(file.toString()));
+        Files.write(directory.resolve(Compilations.ARGUMENTS), arguments);
+        return directory.toString();
+    }
+
+    /// Returns the command that starts [Compilations]. It has the flags `jvm.quick` of `pom.xml`.
+    private static List<String> java() {
+        List<String> command = new ArrayList<>(List.of(
+                Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:+UseParallelGC",
+                "-Xms2g",
+                "-Xmx2g",
+                "-XX:MetaspaceSize=512m",
+                "-XX:SweeperThreshold=50",
+                "-Duser.language=en"));
+        Pattern.compile("\\S+")
+                .matcher(System.getProperty("jvm.quick", ""))
+                .results()
+                .forEach(flag -> command.add(flag.group()));
+        EXPORTED.forEach(name -> command.add("--add-opens=jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED"));
+        command.addAll(List.of("-cp", System.getProperty("java.class.path"), Compilations.class.getName()));
+        return command;
+    }
+
+    /// Returns the options that run the compiler with its checks and stop it before it writes classes.
     ///
     /// @param option an option for Error Prone
-    private List<String> linter(String option) throws IOException {
-        String classPath = System.getProperty("java.class.path");
-        List<String> command = new ArrayList<>(List.of(
-                Path.of(System.getProperty("java.home"), "bin", "javac").toString(),
-                "-J-XX:TieredStopAtLevel=1",
-                "-J-XX:+UseParallelGC",
-                "-J-Xms2g",
-                "-J-Xmx2g",
-                "-J-XX:+IgnoreUnrecognizedVMOptions",
-                "-J-XX:+UseTransparentHugePages",
+    private static List<String> options(String option) throws IOException {
+        return new ArrayList<>(List.of(
                 "-proc:none",
                 "-implicit:none",
                 "--class-path",
-                classPath,
+                System.getProperty("java.class.path"),
                 "--processor-path",
-                folder + File.pathSeparator + classPath,
+                folder.toString(),
                 "-XDcompilePolicy=simple",
                 "--should-stop=ifError=FLOW",
                 "--should-stop=ifNoError=FLOW",
@@ -172,13 +205,6 @@ final class LinterTest {
                 "1000",
                 "-Xplugin:SealedSwitch",
                 "-Xplugin:ErrorProne " + option + checksOff() + " -XepOpt:NullAway:OnlyNullMarked=true"));
-        for (String name : EXPORTED) {
-            String module = "jdk.compiler/com.sun.tools.javac." + name + "=ALL-UNNAMED";
-            command.add("-J--add-opens=" + module);
-            command.add("-J--add-exports=" + module);
-            command.add("--add-exports=" + module);
-        }
-        return command;
     }
 
     /// Returns the options that disable the checks for libraries that Murmur does not use.
