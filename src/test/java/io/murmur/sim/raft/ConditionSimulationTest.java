@@ -1,6 +1,7 @@
 package io.murmur.sim.raft;
 
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -11,7 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class ConditionSimulationTest {
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            6,
+            Seeds.of(6, 6),
             seed -> ShardSimulation.runWithConditions(seed, Safeguards.ALL),
             50,
             Map.of(ConditionWorkload.APPLIED, 120L, ConditionWorkload.NOT_APPLIED, 38L));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -18,7 +19,7 @@ final class EvictionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 30;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            8,
+            Seeds.of(8, 8),
             seed -> ShardSimulation.runWithEviction(seed, Safeguards.ALL),
             4,
             Map.of(
@@ -28,7 +29,7 @@ final class EvictionSimulationTest {
                     EvictionWorkload.RECOUNTS, 48L));
 
     private static final RaftSeeds PAXOS_SEEDS = new RaftSeeds(
-            8,
+            Seeds.of(8, 8),
             seed -> ShardSimulation.runWithPaxosEviction(seed, Safeguards.ALL),
             4,
             Map.of(EvictionWorkload.EVICTED, 250L, EvictionWorkload.KEPT, 1070L, EvictionWorkload.RECOUNTS, 48L));

@@ -7,23 +7,22 @@ import io.murmur.consensus.paxos.PaxosMeter;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
 import io.murmur.sim.Verdicts;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.LongFunction;
-import java.util.stream.LongStream;
 
 /// The seeds that the build runs for a Raft simulation, and the minimum number of cases that they must check. The
 /// test fails if a simulation stops reaching a situation, or if a checker stops evaluating cases.
 ///
-/// @param count the number of seeds that the build runs
-/// @param seedsPerUndecided the search for an order may end undecided once, plus once per this number of seeds
-/// @param minimums the minimum counts for the build's seeds, about half of the measured counts
+/// @param seedsPerUndecided the search for an order may end undecided once per this number of seeds
+/// @param minimums the minimum counts for the full tier's seeds, about half of the measured counts
 public record RaftSeeds(
-        int count, LongFunction<RaftResult> simulation, int seedsPerUndecided, Map<String, Long> minimums) {
+        Seeds seeds, LongFunction<RaftResult> simulation, int seedsPerUndecided, Map<String, Long> minimums) {
 
     static final RaftSeeds WITHOUT_SHARD = new RaftSeeds(
-            100,
+            Seeds.of(100, 100),
             seed -> RaftSimulation.run(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -36,7 +35,7 @@ public record RaftSeeds(
                     Map.entry(RaftWorkload.LAST_READS, 150L)));
 
     static final RaftSeeds WITH_PATCHES = new RaftSeeds(
-            40,
+            Seeds.of(40, 40),
             seed -> RaftSimulation.runWithPatches(seed, Safeguards.ALL),
             20,
             Map.ofEntries(
@@ -47,7 +46,7 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.WRONG_ROWS, 9L)));
 
     static final RaftSeeds WITH_PATCHES_ON_SHARDS = new RaftSeeds(
-            12,
+            Seeds.of(12, 12),
             seed -> ShardSimulation.runWithPatches(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
@@ -57,7 +56,7 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
     public static final RaftSeeds WITH_MOVES = new RaftSeeds(
-            60,
+            Seeds.of(60, 60),
             seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -71,7 +70,7 @@ public record RaftSeeds(
                     Map.entry(RaftResult.MOVES, 45L)));
 
     public static final RaftSeeds WITH_PLACEMENTS = new RaftSeeds(
-            20,
+            Seeds.of(20, 20),
             seed -> RaftSimulation.runWithPlacements(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -80,7 +79,7 @@ public record RaftSeeds(
                     Map.entry(RaftResult.PLACEMENTS, 50L)));
 
     static final RaftSeeds ON_SHARDS = new RaftSeeds(
-            30,
+            Seeds.of(30, 30),
             seed -> ShardSimulation.run(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
@@ -103,13 +102,13 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.ELECTIONS, 200L)));
 
     static final RaftSeeds WITH_LONG_COMMANDS = new RaftSeeds(
-            10,
+            Seeds.of(10, 10),
             seed -> ShardSimulation.runWithLongCommands(seed, Safeguards.ALL),
             4,
             Map.of(RaftWorkload.LINEARIZABLE, 2_000L, RaftWorkload.ORDERED_REPLIES, 100L, CommitCalls.ACROSS, 50L));
 
     static final RaftSeeds WITH_TRANSACTIONS = new RaftSeeds(
-            48,
+            Seeds.of(48, 48),
             seed -> ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -141,7 +140,7 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.ELECTIONS, 380L)));
 
     static final RaftSeeds WITH_PAXOS = new RaftSeeds(
-            30,
+            Seeds.of(30, 30),
             seed -> ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -165,7 +164,7 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.RESTORED_DISKS, 2L)));
 
     static final RaftSeeds WITH_RETRIES = new RaftSeeds(
-            12,
+            Seeds.of(12, 12),
             seed -> ShardSimulation.runWithRetries(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -175,7 +174,7 @@ public record RaftSeeds(
                     Map.entry(CommitCalls.UNKNOWN, 100L)));
 
     static final RaftSeeds WITH_FUNCTIONS = new RaftSeeds(
-            12,
+            Seeds.of(12, 12),
             seed -> ShardSimulation.runWithFunctions(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -183,15 +182,9 @@ public record RaftSeeds(
                     Map.entry(FunctionWorkload.CALLS, 550L),
                     Map.entry(FunctionWorkload.CALLS_WHILE_OUTDATED, 230L)));
 
-    /// Runs the seeds of the build, or those that `murmur.seed`, `murmur.seeds` and `murmur.from` name.
+    /// Runs the seeds, and fails if one breaks a guarantee or if together they check too little.
     public void check() {
-        Long one = Long.getLong("murmur.seed");
-        long from = one != null ? one : Long.getLong("murmur.from", 0);
-        int seeds = one != null ? 1 : Integer.getInteger("murmur.seeds", count);
-        List<RaftResult> results = SeedPool.get(() -> LongStream.range(from, from + seeds)
-                .parallel()
-                .mapToObj(simulation)
-                .toList());
+        List<RaftResult> results = SeedPool.get(() -> seeds.stream().parallel().mapToObj(simulation).toList());
         assertEquals(
                 List.of(),
                 results.stream()
@@ -201,9 +194,15 @@ public record RaftSeeds(
 
         Verdicts total = new Verdicts();
         results.forEach(result -> total.addAll(result.verdicts()));
-        assertTrue(total.get(RaftWorkload.UNDECIDED) <= 1 + seeds / seedsPerUndecided, total::toString);
+        assertTrue(total.get(RaftWorkload.UNDECIDED) <= undecidedMax(), () -> "too many undecided searches: " + total);
         Map<String, Long> scaled = new TreeMap<>(minimums);
-        scaled.replaceAll((_, least) -> least * (seeds / count));
+        scaled.replaceAll((_, least) -> seeds.minimum(least));
         assertEquals(List.of(), total.tooFew(scaled), total::toString);
+    }
+
+    /// A short run gets no extra undecided search, because that could excuse a large share of its histories.
+    private int undecidedMax() {
+        boolean isShort = seeds.count() < seeds.fullCount() && !seeds.isReplay();
+        return seeds.count() / seedsPerUndecided + (isShort ? 0 : 1);
     }
 }

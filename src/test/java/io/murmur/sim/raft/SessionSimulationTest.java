@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -19,7 +20,7 @@ final class SessionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 100;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            12,
+            Seeds.of(12, 12),
             seed -> ShardSimulation.runWithSessions(seed, Safeguards.ALL),
             50,
             Map.of(
@@ -30,7 +31,7 @@ final class SessionSimulationTest {
                     SessionWorkload.MOVED_SESSIONS, 480L));
 
     private static final RaftSeeds WITH_PATCHES = new RaftSeeds(
-            12,
+            Seeds.of(12, 12),
             seed -> ShardSimulation.runWithPatchedSessions(seed, Safeguards.ALL),
             50,
             Map.of(
