@@ -4,6 +4,7 @@ import static io.murmur.capacity.TestNodes.MIB;
 import static io.murmur.capacity.TestNodes.PARTITIONS;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.Test;
 /// returns with stale replicas, and the limit is halved.
 class SizeControlSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 10);
+    private static final Seeds SEEDS = Seeds.of(2, 10);
     private static final int STEP_MILLIS = 5;
 
     private static final class Run {
@@ -123,7 +124,7 @@ class SizeControlSimulationTest {
 
     @Test
     void keepsTheCacheWithinTenPercentOfItsLimit() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Run run = new Run(seed);
             run.run(run.turnoverMillis + 500, true, 0, 1.1);
             run.run(2_000, true, 0.9, 1.1);

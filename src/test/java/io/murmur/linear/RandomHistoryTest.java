@@ -2,8 +2,10 @@ package io.murmur.linear;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.resp.Reply;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -13,14 +15,14 @@ import org.junit.jupiter.api.Test;
 /// orders. `-Dmurmur.seeds=100000` tries more histories.
 final class RandomHistoryTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 1_000);
+    private static final Seeds SEEDS = Seeds.of(200, 1_000);
 
     private final LinearizabilityChecker checker = new LinearizabilityChecker(LinearizabilityChecker.RUNS_MAX);
 
     @Test
     void agreesWithExhaustiveSearchOnSmallHistories() {
         int wrong = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             RandomHistory kind = new RandomHistory(2 + random.nextInt(3), 1 + random.nextInt(3), 20, 20);
             List<Operation> history = kind.of(2 + random.nextInt(5), random);
@@ -32,12 +34,13 @@ final class RandomHistoryTest {
             Class<?> expected = isRight ? Verdict.Linearizable.class : Verdict.NotLinearizable.class;
             assertInstanceOf(expected, checker.check(history), "seed " + seed + ": " + history);
         }
-        assertEquals(true, wrong > SEEDS / 10 && wrong < SEEDS);
+        assertTrue(wrong >= SEEDS.minimum(101), wrong + " wrong histories");
+        assertTrue(SEEDS.count() - wrong >= SEEDS.minimum(1), wrong + " wrong histories");
     }
 
     @Test
     void checksLongHistories() {
-        for (int seed = 0; seed < SEEDS / 50; seed++) {
+        for (long seed : Seeds.of(4, 20).stream().toArray()) {
             Random random = new Random(seed);
             RandomHistory kind = new RandomHistory(1 + random.nextInt(10), 20, random.nextInt(2) * 10, 2);
             List<Operation> history = kind.of(1_000, random);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.Random;
@@ -187,7 +188,7 @@ class LogDamageTest {
     @Test
     void neverMistakesFlippedBitForEndOfLog() throws IOException {
         int refused = 0;
-        for (long seed = 0; seed < 100; seed++) {
+        for (long seed : Seeds.of(20, 100).stream().toArray()) {
             LogRun run = new LogRun(seed, Safeguards.ALL);
             assertEquals("", run.violation());
             Random random = new Random(seed);

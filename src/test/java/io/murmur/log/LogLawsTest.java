@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -12,19 +14,17 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that a log keeps every record that it reported as synced, despite power cuts, crashes and disk failures. See
 /// [LogRun].
-///
-/// `-Dmurmur.log.seeds` sets the number of seeds, and `-Dmurmur.log.seed` runs a single seed.
 class LogLawsTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.log.seeds", 500);
-    private static final long SEED = Long.getLong("murmur.log.seed", -1);
+    private static final Seeds SEEDS = Seeds.of(100, 500);
+    private static final int SEEDS_TO_NOTICE = 500;
 
     @Test
     void keepsSyncedRecords() {
-        LongStream seeds = SEED < 0 ? LongStream.range(0, SEEDS) : LongStream.of(SEED);
-        seeds.forEach(seed -> assertEquals("", new LogRun(seed, Safeguards.ALL).violation(), () -> "seed " + seed));
+        SEEDS.stream().forEach(seed -> assertEquals("", new LogRun(seed, Safeguards.ALL).violation(), () -> "seed " + seed));
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(
             names = {
@@ -37,7 +37,7 @@ class LogLawsTest {
             })
     void findsViolationWithoutSafeguard(Safeguard rule) {
         assertTrue(
-                LongStream.range(0, SEEDS)
+                LongStream.range(0, SEEDS_TO_NOTICE)
                         .anyMatch(seed -> !new LogRun(seed, Safeguards.without(rule))
                                 .violation()
                                 .isEmpty()),

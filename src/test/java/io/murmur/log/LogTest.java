@@ -1,5 +1,6 @@
 package io.murmur.log;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -141,7 +142,7 @@ class LogTest {
             LogSettings settings = new LogSettings(1 << 20, 2, 2, _ -> true, background, Safeguards.ALL);
             try (Log log = Log.open(folder.resolve("log"), settings, 0, (_, _) -> {}, files)) {
                 for (int i = 0; i < 12; i++) {
-                    awaitRoom(log);
+                    await("the log has space", log::hasSpace);
                     log.append(ByteBuffer.wrap(record));
                     log.sync();
                     log.release(Math.max(1, log.lastRecord() - 3));
@@ -153,12 +154,6 @@ class LogTest {
         }
         assertEquals(12, files.replayed.getLast());
         assertEquals(List.of(), files.failures);
-    }
-
-    private static void awaitRoom(Log log) {
-        while (!log.hasSpace()) {
-            Thread.onSpinWait();
-        }
     }
 
     private void replay(long number, ByteBuffer bytes) {

@@ -5,18 +5,23 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks that no state of the move models breaks a guarantee, and that some state does if any single [MoveRule] is
 /// left out.
+@Execution(ExecutionMode.CONCURRENT)
+@Full
 class MoveModelsTest {
 
     private static final Set<MoveRule> ALL = EnumSet.allOf(MoveRule.class);

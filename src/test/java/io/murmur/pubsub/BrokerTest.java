@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Value;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -35,7 +36,7 @@ class BrokerTest {
     /// order, starting when their subscription is confirmed.
     @Test
     void deliversEachMessageOnceAndInOrderAfterConfirmation() {
-        for (long seed = 0; seed < Long.getLong("murmur.pubsub.seeds", 20); seed++) {
+        for (long seed : Seeds.of(4, 20).stream().toArray()) {
             var cluster = new SimulatedBrokers(seed, BrokerSettings.DEFAULT);
             Random random = new Random(seed);
             List<String> sent = new ArrayList<>();

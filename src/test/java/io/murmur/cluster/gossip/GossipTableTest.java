@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.gossip.message.Version;
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.Test;
 /// hashes.
 class GossipTableTest {
 
-    private static final int SEEDS = 2_000;
+    private static final Seeds SEEDS = Seeds.of(400, 2_000);
     private static final int ORIGINS = 12;
 
     private static DatedReport known(Random random) {
@@ -39,7 +40,7 @@ class GossipTableTest {
 
     @Test
     void mergeIsCommutativeAssociativeAndIdempotent() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             GossipTable a = table(random);
             GossipTable b = table(random);
@@ -53,7 +54,7 @@ class GossipTableTest {
 
     @Test
     void keepsTheNewestReportsInAnyOrderOfArrival() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             List<DatedReport> all = new ArrayList<>();
             TreeMap<NodeId, Version> newest = new TreeMap<>();
@@ -81,7 +82,7 @@ class GossipTableTest {
 
     @Test
     void hashesAreEqualOnlyForEqualVersions() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             GossipTable a = table(random);
             GossipTable b = table(random);

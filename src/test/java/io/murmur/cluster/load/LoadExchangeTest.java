@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
@@ -15,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the exchange in a simulated cluster. `-Dmurmur.seeds=1000` runs more seeds.
 final class LoadExchangeTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 20);
+    private static final Seeds SEEDS = Seeds.of(4, 20);
     private static final int HOUR = 3_600;
 
     private final LoadCluster cluster = new LoadCluster(1);
@@ -151,7 +152,7 @@ final class LoadExchangeTest {
     /// Whatever goes wrong, a point has the true rate of its node or is missing, and the figures return afterwards.
     @Test
     void faultsCauseGapsButNoWrongRates() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             LoadCluster faulty = new LoadCluster(seed);
             Random random = new Random(seed);
             faulty.faultShare = 0.1;

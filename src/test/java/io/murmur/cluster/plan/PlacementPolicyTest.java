@@ -18,6 +18,7 @@ import io.murmur.cluster.ring.Sites;
 import io.murmur.lab.Network;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -211,7 +212,7 @@ final class PlacementPolicyTest {
     @ValueSource(strings = {"usa", "europe", "atlantic", "zones"})
     void movesNothingUnderAJitterOfAFifth(String name) {
         run(5, profile(name));
-        for (int seed = 0; seed < 10; seed++) {
+        for (long seed : Seeds.of(2, 10).stream().toArray()) {
             Random random = new Random(seed);
             assertEquals(0, run(TEN_MINUTES, () -> timesOf(profile(name), () -> random.nextDouble(0.8, 1.2))));
         }
@@ -304,7 +305,7 @@ final class PlacementPolicyTest {
     /// Puts five sites at random points of a plane.
     @Test
     void choosesTheSecondLeaderForTheTimeWhenTheFirstIsDown() {
-        for (int seed = 0; seed < 100; seed++) {
+        for (long seed : Seeds.of(20, 100).stream().toArray()) {
             cluster = new PlannedCluster(5, 5, 8, RAFT);
             double[] coordinates = new Random(seed).doubles(10, 0, 200).toArray();
             double[][] millis = new double[5][5];

@@ -10,6 +10,7 @@ import io.murmur.cluster.bootstrap.durable.Planning.Change;
 import io.murmur.cluster.bootstrap.durable.Planning.Kind;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -21,12 +22,12 @@ import org.junit.jupiter.api.Test;
 /// halfway. [PlannedCluster] checks each epoch. Use `-Dmurmur.seeds` to run more seeds.
 final class RandomPlansTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 100);
+    private static final Seeds SEEDS = Seeds.of(20, 100);
     private static final int ORDERS = 20;
 
     @Test
     void plansEndWithAllCopiesInDifferentZones() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             try {
                 new History(new Random(~seed)).run();
             } catch (AssertionError | RuntimeException failed) {

@@ -9,6 +9,7 @@ import io.murmur.cluster.ring.Move.Stage;
 import io.murmur.cluster.ring.PartitionMap.ReplicaSet;
 import io.murmur.leaderless.version.Foreign;
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Seeds;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
 import java.util.List;
@@ -65,7 +66,7 @@ final class MapFormatTest {
     @Test
     void refusesChangedBytesOrReadsAMapThatCanBeUsed() {
         byte[] body = HexFormat.of().parseHex(BODY);
-        for (int seed = 0; seed < 20_000; seed++) {
+        for (long seed : Seeds.of(4_000, 20_000).stream().toArray()) {
             PartitionMap map;
             try {
                 map = PartitionMap.decode(withChecksum(Foreign.changed(body, new Random(seed))));

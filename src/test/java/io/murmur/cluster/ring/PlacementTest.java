@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.ring.Placement.Member;
 import io.murmur.machine.NodeId;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class PlacementTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 60);
+    private static final Seeds SEEDS = Seeds.of(12, 60);
     private static final int STEPS = 10;
 
     private static List<Member> equal(int count, int zones) {
@@ -41,7 +42,7 @@ class PlacementTest {
 
     @Test
     void keepsZonesApartAndGivesEachNodeItsShare() {
-        SeedPool.run(() -> IntStream.range(0, SEEDS).parallel().forEach(seed -> {
+        SeedPool.run(() -> SEEDS.stream().parallel().forEach(seed -> {
             Random random = new Random(~seed);
             List<Member> members = equal(3 + random.nextInt(12), random.nextInt(4));
             int replicas = 3;
@@ -103,7 +104,7 @@ class PlacementTest {
     /// maps.
     @Test
     void noOtherMapNeedsFewerCopies() {
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(~seed);
             PartitionMap old = first(equal(2 + random.nextInt(4), 0), 4, 2);
             List<Member> members = IntStream.rangeClosed(2, 5)

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -80,17 +81,29 @@ final class CommitEnumerationTest {
         }
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"TWO_PHASE", "THREE_PHASE"})
     void endsAtomicallyAndAsTheClientWasTold(CommitProtocol protocol) {
+        Map<String, Integer> told = checkAndCountReplies(cases(protocol, true));
+        assertTrue(told.values().stream().allMatch(count -> count > 200), told::toString);
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"TWO_PHASE", "THREE_PHASE"})
+    void endsAtomicallyAfterOneFault(CommitProtocol protocol) {
+        checkAndCountReplies(cases(protocol, false));
+    }
+
+    private static Map<String, Integer> checkAndCountReplies(Stream<Case> cases) {
         Map<String, Integer> told = new TreeMap<>();
-        cases(protocol, true).forEach(one -> {
+        cases.forEach(one -> {
             Scene scene = one.run(Safeguards.ALL);
             assertNull(scene.violation(), one::toString);
             told.merge(scene.told, 1, Integer::sum);
         });
         assertEquals(Set.of("aborted", "committed", "unknown"), told.keySet());
-        assertTrue(told.values().stream().allMatch(count -> count > 200), told::toString);
+        return told;
     }
 
     @ParameterizedTest
@@ -113,6 +126,7 @@ final class CommitEnumerationTest {
                         .collect(Collectors.toSet()));
     }
 
+    @Full
     @ParameterizedTest
     @CsvSource({
         "REFUSE_LATE_PREPARE, THREE_PHASE, split",

@@ -14,6 +14,8 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -36,7 +38,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class CutTest {
 
-    private static final int SEEDS = 1_500;
+    private static final Seeds SEEDS = Seeds.of(300, 1_500);
     private static final List<Scene.Fault> FAULTS = List.of(Scene.Fault.values());
     private static final List<Integer> GROUPS = List.of(0, 1, 2);
 
@@ -103,7 +105,7 @@ final class CutTest {
 
     private static Map<String, Integer> verdicts(CommitProtocol protocol, Safeguards safeguards) {
         Map<String, Integer> verdicts = new TreeMap<>();
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(new SplittableRandom(seed).nextLong());
             Scene scene = new Scene(safeguards);
             Backup backup = new Backup(scene, random);
@@ -123,10 +125,11 @@ final class CutTest {
         Map<String, Integer> verdicts = verdicts(protocol, Safeguards.ALL);
         assertFalse(verdicts.containsKey("split"), verdicts::toString);
         assertTrue(
-                Stream.of("absent", "completed", "whole", "lost").allMatch(one -> verdicts.getOrDefault(one, 0) > 20),
+                Stream.of("absent", "completed", "whole", "lost").allMatch(one -> verdicts.getOrDefault(one, 0) >= SEEDS.minimum(21)),
                 verdicts::toString);
     }
 
+    @Full
     @Test
     void splitsTransactionsIfCommitsAreNotHeldBack() {
         Safeguards without = Safeguards.without(Safeguard.HOLD_COMMITS_FOR_CUT);

@@ -7,6 +7,7 @@ import io.murmur.consensus.paxos.PaxosModel.Order;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.model.StateSearch;
+import io.murmur.testing.Full;
 import java.util.List;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -17,6 +18,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Visits every state of a [PaxosModel], for every order of the ballots. Each history must be linearizable.
 @org.junit.jupiter.api.parallel.Execution(ExecutionMode.CONCURRENT)
+@Full
 final class PaxosModelTest {
 
     /// An acceptor fault multiplies the number of states by about ten, so by default only one scene has it.

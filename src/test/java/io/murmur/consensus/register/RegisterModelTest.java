@@ -10,6 +10,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.model.StateSearch;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// any time, any number of times or never, and its reply may be lost. A proposer may crash at any time, and then
 /// restarts with the first round and another value.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 class RegisterModelTest {
 
     private static final int ATTEMPTS = Integer.getInteger("murmur.attempts", 3);

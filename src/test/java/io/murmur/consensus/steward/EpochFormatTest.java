@@ -16,6 +16,7 @@ import io.murmur.consensus.register.RegisterMessage;
 import io.murmur.leaderless.version.Foreign;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.testing.Seeds;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -105,10 +106,10 @@ final class EpochFormatTest {
     void refusesChangedMessagesOrReadsValidOnes() {
         List<byte[]> samples =
                 golden().values().stream().map(EpochFormat::encode).toList();
-        for (int seed = 0; seed < 10_000; seed++) {
+        for (long seed : Seeds.of(2_000, 10_000).stream().toArray()) {
             EpochMessage message;
             try {
-                message = EpochFormat.decode(Foreign.changed(samples.get(seed % samples.size()), new Random(seed)));
+                message = EpochFormat.decode(Foreign.changed(samples.get(Math.floorMod(seed, samples.size())), new Random(seed)));
             } catch (MalformedBytes refused) {
                 continue;
             }
@@ -118,7 +119,7 @@ final class EpochFormatTest {
 
     @Test
     void refusesChangedPromisesUnlessCanonical() {
-        for (int seed = 0; seed < 5_000; seed++) {
+        for (long seed : Seeds.of(1_000, 5_000).stream().toArray()) {
             Foreign.assertRefusedOrCanonical(
                     EpochFormat.encode(PROMISE),
                     new Random(seed),

@@ -9,6 +9,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
+import io.murmur.testing.Seeds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 class PollTest {
 
     private static final Path TRANSCRIPT = Path.of("src/test/resources/scenarios/dialogue/polls.txt");
-    private static final int RUNS = 2_000;
+    private static final Seeds SEEDS = Seeds.of(400, 2_000);
 
     private record Question() implements Message {}
 
@@ -91,7 +92,7 @@ class PollTest {
     /// requests to nodes that have agreed.
     @Test
     void countsEachNodeOnceAndEnds() {
-        for (long seed = 0; seed < RUNS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             SplittableRandom random = new SplittableRandom(seed);
             List<NodeId> nodes = IntStream.range(0, 1 + random.nextInt(7))
                     .mapToObj(NodeId::new)

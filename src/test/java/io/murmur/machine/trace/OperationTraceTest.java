@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
@@ -205,7 +206,7 @@ final class OperationTraceTest {
 
     @Test
     void spansAddUpToTheTotalTime() {
-        for (int seed = 0; seed < 2_000; seed++) {
+        for (long seed : Seeds.of(400, 2_000).stream().toArray()) {
             OperationTrace trace = randomTrace(new SplittableRandom(seed));
             assertEquals(trace.answeredNanos() - trace.arrivedNanos(), total(trace), "seed " + seed);
             for (Span span : trace.path()) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.transfer.TransferWorld.Faults;
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -13,12 +14,13 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Runs many seeds with faults. No wrong message may be delivered, the limits must hold at each step, and all
-/// messages must get through after the faults end. To run more seeds, pass `-Dmurmur.transfer.seeds=20000`.
+/// messages must get through after the faults end.
 @Execution(ExecutionMode.CONCURRENT)
 class TransferSimulationTest {
 
     private static final int NODES = TransferRun.NODES;
-    private static final int SEEDS = Integer.getInteger("murmur.transfer.seeds", 250);
+    private static final Seeds SEEDS = Seeds.of(50, 250);
+    private static final Seeds FEW_SEEDS = Seeds.of(10, 50);
     private static final int MESSAGE_BYTES_MAX = TransferRun.MESSAGE_BYTES_MAX;
 
     private static void goodTimes(TransferWorld world) {
@@ -41,8 +43,8 @@ class TransferSimulationTest {
         void of(long seed);
     }
 
-    private static void forEachSeed(int seeds, Run run) {
-        for (long seed = 1; seed <= seeds; seed++) {
+    private static void forEachSeed(Seeds seeds, Run run) {
+        for (long seed : seeds.stream().toArray()) {
             try {
                 run.of(seed);
             } catch (AssertionError | RuntimeException broken) {
@@ -58,7 +60,7 @@ class TransferSimulationTest {
 
     @Test
     void deliversAllMessagesWithoutFaults() {
-        forEachSeed(SEEDS / 5, seed -> {
+        forEachSeed(FEW_SEEDS, seed -> {
             TransferLimits limits = TransferRun.limits(new SplittableRandom(seed));
             TransferWorld world = new TransferWorld(seed, NODES, limits, new TransferCheck(limits));
             List<Long> tickets = new ArrayList<>();
@@ -83,13 +85,13 @@ class TransferSimulationTest {
             taken[0] += world.check.wasTaken(ticket) ? 1 : 0;
             world.checkTheEnd();
         });
-        assertTrue(taken[0] > SEEDS * 8 / 10, taken[0] + " of " + SEEDS);
+        assertTrue(taken[0] >= SEEDS.minimum(201), taken[0] + " of " + SEEDS.count());
     }
 
     /// A node that always has more messages to send, of any size, must not prevent other nodes from sending.
     @Test
     void noSenderStarves() {
-        forEachSeed(SEEDS / 5, seed -> {
+        forEachSeed(FEW_SEEDS, seed -> {
             TransferLimits limits = TransferRun.limits(new SplittableRandom(seed));
             TransferWorld world = new TransferWorld(seed, NODES, limits, new TransferCheck(limits));
             flood(world, 1, MESSAGE_BYTES_MAX, 20);

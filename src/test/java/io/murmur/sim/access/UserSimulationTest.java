@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -12,11 +13,11 @@ import org.junit.jupiter.api.Test;
 /// Checks that after faults all nodes have the same users, with the newest change of each.
 final class UserSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 200);
+    private static final Seeds SEEDS = Seeds.of(40, 200);
 
     @Test
     void allNodesHaveNewestChangesAfterFaults() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             assertEquals(List.of(), UserSimulation.run(seed, Safeguards.ALL), "seed " + seed);
         }
     }

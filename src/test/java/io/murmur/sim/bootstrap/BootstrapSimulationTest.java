@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -19,15 +22,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BootstrapSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 2000);
+    private static final Seeds SEEDS = Seeds.of(400, 2_000);
     private static final int SEEDS_TO_NOTICE = 100;
     private static final int SEEDS_TO_A_SECOND_CLUSTER = 1000;
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
-        var broken = SeedPool.get(() -> seeds.mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> SEEDS.stream().parallel().mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst());
         broken.ifPresent(result -> fail(result.report()));
@@ -35,7 +36,7 @@ class BootstrapSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 50; seed++) {
+        for (long seed = 0; seed < Tier.choose(10, 50); seed++) {
             assertEquals(
                     BootstrapSimulation.run(seed, Safeguards.ALL),
                     BootstrapSimulation.run(seed, Safeguards.ALL),
@@ -43,12 +44,14 @@ class BootstrapSimulationTest {
         }
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"FORMATION_NEEDS_ALL", "BLANK_DOES_NOT_VOTE_IN_FORMED"})
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(isBroken(off, SEEDS_TO_NOTICE, ""), "nobody noticed in " + SEEDS_TO_NOTICE + " seeds: " + off);
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"FORMATION_NEEDS_ALL", "BLANK_DOES_NOT_VOTE_IN_FORMED"})
     void formsSecondClusterWhenSafeguardIsOff(Safeguard off) {

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -18,13 +21,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class GossipSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 200);
+    private static final Seeds SEEDS = Seeds.of(40, 200);
 
     @Test
     void allNodesKnowCurrentConditionsAfterFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS).parallel() : LongStream.of(one);
-        var broken = SeedPool.get(() -> seeds.mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> SEEDS.stream().parallel().mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst());
         broken.ifPresent(result -> fail(result.report()));
@@ -32,7 +33,7 @@ class GossipSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < Tier.choose(4, 20); seed++) {
             assertEquals(
                     GossipSimulation.run(seed, Safeguards.ALL),
                     GossipSimulation.run(seed, Safeguards.ALL),
@@ -40,11 +41,13 @@ class GossipSimulationTest {
         }
     }
 
+    @Full
     @Test
     void detectsOlderReportsWithoutVersionCheck() {
         assertNoticed(Safeguard.NEWEST_REPORT_WINS, "went back");
     }
 
+    @Full
     @Test
     void detectsIgnoredReportsOfRestartedNode() {
         assertNoticed(Safeguard.SUPERSEDE_OWN_OLD_REPORTS, "though it was said");

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.fail;
 import io.murmur.cluster.membership.TimeOfDay;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -18,13 +20,11 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class MembershipSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 1000);
+    private static final Seeds SEEDS = Seeds.of(200, 1_000);
 
     @Test
     void allViewsAreCorrectAfterFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS) : LongStream.of(one);
-        var broken = seeds.mapToObj(MembershipSimulation::run)
+        var broken = SEEDS.stream().mapToObj(MembershipSimulation::run)
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
         broken.ifPresent(result -> fail(result.report()));
@@ -33,9 +33,7 @@ class MembershipSimulationTest {
     @Test
     void oneWrongClockExpiresNoValueEarly() {
         var checker = new ValuesDoNotExpireEarly(SimMember::time);
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(0, SEEDS) : LongStream.of(one);
-        var broken = seeds.mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
+        var broken = SEEDS.stream().mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
         broken.ifPresent(result -> fail(result.report()));
@@ -55,7 +53,7 @@ class MembershipSimulationTest {
 
     @Test
     void cloneOfRunningNodeNeverServes() {
-        LongStream.range(0, 200)
+        Seeds.of(40, 200).stream()
                 .mapToObj(seed -> MembershipSimulation.runWithClone(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst()
@@ -76,7 +74,7 @@ class MembershipSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 50; seed++) {
+        for (long seed = 0; seed < Tier.choose(10, 50); seed++) {
             assertEquals(MembershipSimulation.run(seed), MembershipSimulation.run(seed), "seed " + seed);
         }
     }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -28,7 +30,7 @@ final class CommitSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 1; seed < 3; seed++) {
+        for (long seed = 1; seed < Tier.choose(2, 3); seed++) {
             assertEquals(
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL));
@@ -48,6 +50,7 @@ final class CommitSimulationTest {
 
     /// The search begins at a seed that is known to detect the missing safeguard. It continues only if a code
     /// change has altered the runs.
+    @Full
     @ParameterizedTest
     @CsvSource({
         "WRITE_WAITS_FOR_LOCK, 1",

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -19,7 +20,7 @@ final class EvictionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 30;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(8, 8),
+            Seeds.of(4, 8),
             seed -> ShardSimulation.runWithEviction(seed, Safeguards.ALL),
             4,
             Map.of(
@@ -29,7 +30,7 @@ final class EvictionSimulationTest {
                     EvictionWorkload.RECOUNTS, 48L));
 
     private static final RaftSeeds PAXOS_SEEDS = new RaftSeeds(
-            Seeds.of(8, 8),
+            Seeds.of(4, 8),
             seed -> ShardSimulation.runWithPaxosEviction(seed, Safeguards.ALL),
             4,
             Map.of(EvictionWorkload.EVICTED, 250L, EvictionWorkload.KEPT, 1070L, EvictionWorkload.RECOUNTS, 48L));
@@ -39,6 +40,7 @@ final class EvictionSimulationTest {
         PAXOS_SEEDS.check();
     }
 
+    @Full
     @Test
     void detectsEvictedLocksInPaxos() {
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
@@ -53,6 +55,7 @@ final class EvictionSimulationTest {
     }
 
     /// The search begins at a seed that is known to detect the missing safeguard.
+    @Full
     @ParameterizedTest
     @CsvSource({"EVICT_NEWEST_ROW_ONLY, 0", "EVICTION_SPARES_TRANSACTIONS, 0", "EVICTION_SPARES_LOCKS, 0"})
     void detectsDisabledSafeguard(Safeguard off, long first) {

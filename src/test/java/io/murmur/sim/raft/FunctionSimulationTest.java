@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -23,6 +24,7 @@ final class FunctionSimulationTest {
     }
 
     /// Even seeds have transactions across groups, and odd seeds have Paxos.
+    @Full
     @ParameterizedTest
     @CsvSource({"CALL_NEEDS_LATEST_FUNCTIONS, 0", "PROPOSER_READS_FUNCTIONS_VERSION, 1"})
     void detectsDisabledSafeguard(Safeguard off, long firstSeed) {

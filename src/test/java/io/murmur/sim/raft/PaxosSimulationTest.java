@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -25,6 +27,7 @@ final class PaxosSimulationTest {
     }
 
     /// Shows that the checkers work. `PaxosSafeguardsTest` covers all safeguards.
+    @Full
     @ParameterizedTest
     @EnumSource(
             names = {
@@ -45,7 +48,7 @@ final class PaxosSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 1; seed < 3; seed++) {
+        for (long seed = 1; seed < Tier.choose(2, 3); seed++) {
             assertEquals(
                     ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
                     ShardSimulation.runWithPaxos(seed, Safeguards.ALL));

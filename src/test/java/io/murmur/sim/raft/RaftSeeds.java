@@ -16,13 +16,15 @@ import java.util.function.LongFunction;
 /// The seeds that the build runs for a Raft simulation, and the minimum number of cases that they must check. The
 /// test fails if a simulation stops reaching a situation, or if a checker stops evaluating cases.
 ///
+/// @param seeds the default tier has about a fifth of the seeds, or as many as it needs to reach the minimums and each
+///     variant that the simulation derives from the seed's number
 /// @param seedsPerUndecided the search for an order may end undecided once per this number of seeds
 /// @param minimums the minimum counts for the full tier's seeds, about half of the measured counts
 public record RaftSeeds(
         Seeds seeds, LongFunction<RaftResult> simulation, int seedsPerUndecided, Map<String, Long> minimums) {
 
     static final RaftSeeds WITHOUT_SHARD = new RaftSeeds(
-            Seeds.of(100, 100),
+            Seeds.of(20, 100),
             seed -> RaftSimulation.run(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -32,10 +34,11 @@ public record RaftSeeds(
                     Map.entry(RaftWorkload.INCREMENTS, 5_000L),
                     Map.entry(RaftWorkload.JOBS, 900L),
                     Map.entry(RaftWorkload.EQUAL_ROWS, 2_500L),
-                    Map.entry(RaftWorkload.LAST_READS, 150L)));
+                    Map.entry(RaftWorkload.LAST_READS, 150L),
+                    Map.entry(RaftResult.EARLY_REPLIES, 8_000L)));
 
     static final RaftSeeds WITH_PATCHES = new RaftSeeds(
-            Seeds.of(40, 40),
+            Seeds.of(8, 40),
             seed -> RaftSimulation.runWithPatches(seed, Safeguards.ALL),
             20,
             Map.ofEntries(
@@ -46,7 +49,7 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.WRONG_ROWS, 9L)));
 
     static final RaftSeeds WITH_PATCHES_ON_SHARDS = new RaftSeeds(
-            Seeds.of(12, 12),
+            Seeds.of(3, 12),
             seed -> ShardSimulation.runWithPatches(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
@@ -56,7 +59,7 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
     public static final RaftSeeds WITH_MOVES = new RaftSeeds(
-            Seeds.of(60, 60),
+            Seeds.of(12, 60),
             seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -70,7 +73,7 @@ public record RaftSeeds(
                     Map.entry(RaftResult.MOVES, 45L)));
 
     public static final RaftSeeds WITH_PLACEMENTS = new RaftSeeds(
-            Seeds.of(20, 20),
+            Seeds.of(4, 20),
             seed -> RaftSimulation.runWithPlacements(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -79,7 +82,7 @@ public record RaftSeeds(
                     Map.entry(RaftResult.PLACEMENTS, 50L)));
 
     static final RaftSeeds ON_SHARDS = new RaftSeeds(
-            Seeds.of(30, 30),
+            Seeds.of(11, 30),
             seed -> ShardSimulation.run(seed, Safeguards.ALL),
             4,
             Map.ofEntries(
@@ -102,13 +105,13 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.ELECTIONS, 200L)));
 
     static final RaftSeeds WITH_LONG_COMMANDS = new RaftSeeds(
-            Seeds.of(10, 10),
+            Seeds.of(3, 10),
             seed -> ShardSimulation.runWithLongCommands(seed, Safeguards.ALL),
             4,
             Map.of(RaftWorkload.LINEARIZABLE, 2_000L, RaftWorkload.ORDERED_REPLIES, 100L, CommitCalls.ACROSS, 50L));
 
     static final RaftSeeds WITH_TRANSACTIONS = new RaftSeeds(
-            Seeds.of(48, 48),
+            Seeds.of(13, 48),
             seed -> ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -140,7 +143,7 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.ELECTIONS, 380L)));
 
     static final RaftSeeds WITH_PAXOS = new RaftSeeds(
-            Seeds.of(30, 30),
+            Seeds.of(7, 30),
             seed -> ShardSimulation.runWithPaxos(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -164,7 +167,7 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.RESTORED_DISKS, 2L)));
 
     static final RaftSeeds WITH_RETRIES = new RaftSeeds(
-            Seeds.of(12, 12),
+            Seeds.of(7, 12),
             seed -> ShardSimulation.runWithRetries(seed, Safeguards.ALL),
             50,
             Map.ofEntries(
@@ -174,7 +177,7 @@ public record RaftSeeds(
                     Map.entry(CommitCalls.UNKNOWN, 100L)));
 
     static final RaftSeeds WITH_FUNCTIONS = new RaftSeeds(
-            Seeds.of(12, 12),
+            Seeds.of(3, 12),
             seed -> ShardSimulation.runWithFunctions(seed, Safeguards.ALL),
             50,
             Map.ofEntries(

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -32,6 +34,7 @@ class RaftSimulationTest {
         RaftSeeds.WITH_PATCHES.check();
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"SKIP_PATCH_BEHIND_SNAPSHOT", "WRONG_BASE_NEEDS_SNAPSHOT"})
     void detectsDisabledSafeguardOfPatches(Safeguard off) {
@@ -50,7 +53,7 @@ class RaftSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 8; seed++) {
+        for (long seed = 0; seed < Tier.choose(2, 8); seed++) {
             RaftResult result = RaftSimulation.run(seed, Safeguards.ALL);
             assertEquals(result, RaftSimulation.run(seed, Safeguards.ALL), "seed " + seed);
             assertTrue(result.verdicts().get(RaftWorkload.LAST_READS) > 0, "seed " + seed);
@@ -59,6 +62,7 @@ class RaftSimulationTest {
 
     /// Switches off two safeguards, because within one term either of them is enough. `LateCommandsTest` shows why
     /// both are needed.
+    @Full
     @Test
     void detectsResentCommandThatIsOvertaken() {
         Safeguards off = Safeguards.without(Safeguard.RUN_ONCE_PER_TERM, Safeguard.LOG_BEHIND_RESENT);
@@ -68,6 +72,7 @@ class RaftSimulationTest {
                 .anyMatch(violation -> violation.startsWith("one connection read")));
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(
             value = Safeguard.class,

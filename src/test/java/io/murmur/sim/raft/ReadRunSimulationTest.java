@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -18,7 +19,7 @@ final class ReadRunSimulationTest {
     private static final int SEEDS_TO_NOTICE = 20;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(8, 8),
+            Seeds.of(4, 8),
             seed -> ShardSimulation.runWithReadRuns(seed, Safeguards.ALL),
             4,
             Map.of(ReadRunWorkload.ACCESSES, 6_000L, ReadRunWorkload.RUNS, 120L));
@@ -28,6 +29,7 @@ final class ReadRunSimulationTest {
         SEEDS.check();
     }
 
+    @Full
     @Test
     void detectsARunThatOvertakesAWrite() {
         Safeguards safeguards = Safeguards.without(Safeguard.READ_RUN_FOLLOWS_EARLIER);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -22,6 +23,7 @@ final class RetrySimulationTest {
         RaftSeeds.WITH_RETRIES.check();
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"REFUSE_SUPERSEDED", "REMEMBER_WITHOUT_EFFECT"})
     void detectsDisabledSafeguard(Safeguard off) {

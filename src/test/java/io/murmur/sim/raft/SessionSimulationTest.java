@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -20,7 +21,7 @@ final class SessionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 100;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(12, 12),
+            Seeds.of(4, 12),
             seed -> ShardSimulation.runWithSessions(seed, Safeguards.ALL),
             50,
             Map.of(
@@ -31,7 +32,7 @@ final class SessionSimulationTest {
                     SessionWorkload.MOVED_SESSIONS, 480L));
 
     private static final RaftSeeds WITH_PATCHES = new RaftSeeds(
-            Seeds.of(12, 12),
+            Seeds.of(4, 12),
             seed -> ShardSimulation.runWithPatchedSessions(seed, Safeguards.ALL),
             50,
             Map.of(
@@ -53,6 +54,7 @@ final class SessionSimulationTest {
         WITH_PATCHES.check();
     }
 
+    @Full
     @ParameterizedTest
     @CsvSource({
         "LOCAL_READ_AWAITS_INDEX, 0",

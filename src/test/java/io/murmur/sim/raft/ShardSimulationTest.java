@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -36,11 +38,12 @@ final class ShardSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));
         }
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"APPEND_IS_SYNCED", "REMEMBER_RESULTS", "RELEASE_AFTER_FLUSH", "CHECKPOINT_AFTER_SYNC"})
     void detectsDisabledSafeguard(Safeguard off) {

@@ -7,6 +7,8 @@ import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -17,14 +19,14 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class SelfRepairSimulationTest {
 
-    private static final int FROM = Integer.getInteger("murmur.from", 0);
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 40);
+    private static final Seeds SEEDS = Seeds.of(8, 40);
+
+    /// How often the full tier's seeds must reach each kind of repair, and set a volume aside.
+    private static final int CASES_MIN = 4;
 
     @Test
     void keepsWritesAndRepairsUnderFaults() {
-        Long one = Long.getLong("murmur.seed");
-        LongStream seeds = one == null ? LongStream.range(FROM, FROM + SEEDS) : LongStream.of(one);
-        List<RepairSimulation.Result> results = SeedPool.get(() -> seeds.parallel()
+        List<RepairSimulation.Result> results = SeedPool.get(() -> SEEDS.stream().parallel()
                 .mapToObj(seed -> RepairSimulation.run(seed, Safeguards.ALL))
                 .toList());
         assertEquals(
@@ -45,18 +47,21 @@ final class SelfRepairSimulationTest {
                     .filter(kind::equals)
                     .count();
             summary.append(", " + count + " " + kind);
-            assertTrue(count >= results.size() / 10, summary.toString());
+            assertTrue(count >= SEEDS.minimum(CASES_MIN), summary.toString());
         }
         int setAside = results.stream()
                 .mapToInt(RepairSimulation.Result::volumesSetAside)
                 .sum();
         summary.append(", " + setAside + " volumes set aside");
-        assertTrue(setAside >= results.size() / 10, summary.toString());
-        assertTrue(byOperator <= 1 + results.size() / 10, summary.toString());
+        assertTrue(setAside >= SEEDS.minimum(CASES_MIN), summary.toString());
+        // In a short run, one extra seed would be a large share.
+        boolean isShort = SEEDS.count() < SEEDS.fullCount() && !SEEDS.isReplay();
+        assertTrue(byOperator <= SEEDS.count() / 10 + (isShort ? 0 : 1), summary.toString());
         System.out.println(summary);
     }
 
     /// The seeds must reach the cases in which a write would be lost. `SelfRepairScenariosTest` has all safeguards.
+    @Full
     @Test
     void seedsNoticeARepairThatGivesUpSoleCopies() {
         Safeguards without = Safeguards.without(Safeguard.REPAIR_SPARES_SOLE_COPIES);

@@ -17,6 +17,7 @@ import io.murmur.resp.Reply.Simple;
 import io.murmur.resp.Reply.Verbatim;
 import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.RespVersion;
+import io.murmur.testing.Seeds;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.ByteBufUtil;
 import io.netty.buffer.Unpooled;
@@ -32,7 +33,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the decoder with the output of the server's encoder, and with bytes that are not valid RESP.
 final class ReplyDecoderTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 2_000);
+    private static final Seeds SEEDS = Seeds.of(400, 2_000);
     private static final String MARKS = "+-:,(#_$=!*~>%0129t\r\n\r\n";
 
     /// A reply as the server sends it, and as the client must decode it.
@@ -40,7 +41,7 @@ final class ReplyDecoderTest {
 
     @Test
     void decodesRepliesThatArriveInAnyPieces() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             RandomGenerator random = new SplittableRandom(seed);
             List<Sample> samples = samples(random, 4, 4);
             assertEquals(
@@ -51,7 +52,7 @@ final class ReplyDecoderTest {
     @Test
     void damagedBytesCauseOnlyDecoderExceptions() {
         int refused = 0;
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             RandomGenerator random = new SplittableRandom(seed);
             byte[] bytes = encode(samples(random, 4, 4));
             int damage = seed % 2 == 0 ? 2 : 4 * bytes.length;
@@ -65,7 +66,7 @@ final class ReplyDecoderTest {
                 refused++;
             }
         }
-        assertTrue(refused > 0);
+        assertTrue(refused >= SEEDS.minimum(1));
     }
 
     @Test

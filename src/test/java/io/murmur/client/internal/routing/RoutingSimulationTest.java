@@ -3,36 +3,28 @@ package io.murmur.client.internal.routing;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests the routing and the retries of the Java client under faults. `-Dmurmur.seeds=5000` runs more seeds, and
 /// `-Dmurmur.seed=7` runs a single seed.
+@Execution(ExecutionMode.CONCURRENT)
 final class RoutingSimulationTest {
 
-    private static final int SEEDS = Integer.getInteger("murmur.seeds", 10);
+    private static final Seeds SEEDS = Seeds.of(4, 10);
     private static final int SEARCHED_SEEDS = 30;
 
-    @Test
-    void callsEndInTimeAndWritesTakeEffectAsReported() {
-        Long one = Long.getLong("murmur.seed");
-        (one == null ? LongStream.range(0, SEEDS) : LongStream.of(one))
-                .forEach(seed -> assertEquals(
-                        List.of(),
-                        RoutingSimulation.run(seed, Sabotage.NONE).violations().stream()
-                                .limit(3)
-                                .toList(),
-                        "replay: mvn -q test -Dtest=RoutingSimulationTest -Dmurmur.seed=" + seed));
-    }
-
-    @Test
-    void coversEveryKindOfRetryAndRoute() {
-        Set<String> missing = new TreeSet<>(List.of(
+    /// The kinds of retries and routes that the seeds must reach.
+    private static final List<String> SITUATIONS = List.of(
                 "continued ANSWERED",
                 "continued UNKNOWN",
                 "NOT_EXECUTED",
@@ -49,13 +41,21 @@ final class RoutingSimulationTest {
                 "superseded",
                 "repeated with SEQ",
                 "repeated without SEQ",
-                "repeated leaderless"));
-        for (long seed = 0; seed < SEARCHED_SEEDS && !missing.isEmpty(); seed++) {
-            missing.removeAll(RoutingSimulation.run(seed, Sabotage.NONE).situations());
+                "repeated leaderless");
+
+    @Test
+    void callsEndInTimeAndWritesTakeEffectAsReported() {
+        Set<String> missing = new TreeSet<>(SITUATIONS);
+        for (long seed : SEEDS.stream().toArray()) {
+            var result = RoutingSimulation.run(seed, Sabotage.NONE);
+            assertEquals(List.of(), result.violations().stream().limit(3).toList(),
+                    "replay: mvn -q test -Dtest=RoutingSimulationTest -Dmurmur.seed=" + seed);
+            missing.removeAll(result.situations());
         }
-        assertEquals(Set.of(), missing);
+        assertTrue(missing.isEmpty() || SEEDS.isReplay(), "no seed reached " + missing);
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
     void detectsBrokenRule(Sabotage sabotage) {

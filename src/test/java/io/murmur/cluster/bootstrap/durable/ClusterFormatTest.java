@@ -14,6 +14,7 @@ import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.version.Foreign;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.testing.Seeds;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
@@ -153,10 +154,10 @@ final class ClusterFormatTest {
     void refusesChangedBytesOrReadsAValidEpoch() {
         List<byte[]> epochs =
                 PlannedCluster.history().stream().map(FormedCluster::encode).toList();
-        for (int seed = 0; seed < 10_000; seed++) {
+        for (long seed : Seeds.of(2_000, 10_000).stream().toArray()) {
             FormedCluster formed;
             try {
-                formed = FormedCluster.decode(Foreign.changed(epochs.get(seed % epochs.size()), new Random(seed)));
+                formed = FormedCluster.decode(Foreign.changed(epochs.get(Math.floorMod(seed, epochs.size())), new Random(seed)));
             } catch (MalformedBytes refused) {
                 continue;
             }

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
@@ -47,7 +48,7 @@ class DataDirectoryStartsTest {
     /// the starts since the copy was made are kept.
     @Test
     void neverReportsItsOwnWritesAsMissing() {
-        for (long seed = 0; seed < 200; seed++) {
+        for (long seed : Seeds.of(40, 200).stream().toArray()) {
             Random random = new Random(seed);
             DataDirectoryStarts starts = DataDirectoryStarts.NONE;
             List<DataDirectoryStarts.Start> heard = new ArrayList<>();

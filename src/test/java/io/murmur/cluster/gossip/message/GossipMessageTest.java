@@ -8,6 +8,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.gossip.Reports;
+import io.murmur.testing.Seeds;
 import java.util.Arrays;
 import java.util.Random;
 import java.util.function.Consumer;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// Gossip messages are read as they were written, and malformed bytes are refused.
 class GossipMessageTest {
 
-    private static final int SEEDS = 500;
+    private static final Seeds SEEDS = Seeds.of(100, 500);
 
     private static byte[] bytes(Consumer<BytesWriter> write) {
         BytesWriter out = new BytesWriter(64);
@@ -37,7 +38,7 @@ class GossipMessageTest {
 
     @Test
     void readsTheBytesItWroteAndRefusesTruncatedOnes() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             GossipMessage.Summary summary = GossipSamples.summary(random);
             assertRoundTrip(summary, bytes(summary::writeTo), GossipMessage.Summary::readFrom);
@@ -50,7 +51,7 @@ class GossipMessageTest {
 
     @Test
     void encodedReportsStayWithinTheirMaximumSize() {
-        for (long seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             Random random = new Random(seed);
             for (AgedReport report : GossipSamples.delta(random).reports()) {
                 assertTrue(bytes(report::writeTo).length <= report.bytesMax(), "seed " + seed);

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.gossip.Reports;
+import io.murmur.testing.Seeds;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,7 @@ class VersionTest {
 
     @Test
     void theOrderIsTotal() {
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed : Seeds.of(400, 2_000).stream().toArray()) {
             Random random = new Random(seed);
             Version a = Reports.version(random);
             Version b = Reports.version(random);
@@ -27,7 +28,7 @@ class VersionTest {
 
     @Test
     void supersedesEarlierReportsAndNeverGoesBack() {
-        for (long seed = 0; seed < 2_000; seed++) {
+        for (long seed : Seeds.of(400, 2_000).stream().toArray()) {
             Random random = new Random(seed);
             Version mine = Reports.version(random);
             Version past = Reports.version(random);

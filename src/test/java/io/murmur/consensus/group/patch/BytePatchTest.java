@@ -16,6 +16,7 @@ import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.FieldExpiry;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Value;
+import io.murmur.testing.Seeds;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Objects;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.Test;
 /// Tests the encoding of patches with fixed bytes, with seeded random changes and with damaged input.
 class BytePatchTest {
 
-    private static final int SEEDS = 3_000;
+    private static final Seeds SEEDS = Seeds.of(600, 3_000);
     private static final byte[] BASE = ascii("the quick brown fox jumps over the lazy dog");
     private static final byte[] RESULT = ascii("the quick red fox jumps over the lazy dog!");
 
@@ -91,7 +92,7 @@ class BytePatchTest {
     @Test
     void reproducesResultWithinLimit() {
         int patches = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             SplittableRandom random = new SplittableRandom(seed);
             int alphabet = 1 << random.nextInt(9);
             int length = seed % 100 == 0 ? BytePatch.RESULT_BYTES_MAX : random.nextInt(1_200);
@@ -108,14 +109,14 @@ class BytePatchTest {
                 assertArrayEquals(result, BytePatch.apply(base, patch), "seed " + seed);
             }
         }
-        assertTrue(patches > SEEDS * 2 / 3, patches + " patches");
+        assertTrue(patches >= SEEDS.minimum(2_001), patches + " patches");
     }
 
     @Test
     void staysSmallForSeveralInsertionsAmongSimilarElements() {
         int insertions = 3;
         long patchBytes = 0;
-        for (int seed = 0; seed < 100; seed++) {
+        for (long seed : Seeds.of(20, 100).stream().toArray()) {
             SplittableRandom random = new SplittableRandom(seed);
             TreeSet<String> elements = new TreeSet<>();
             while (elements.size() < 30) {
@@ -160,7 +161,7 @@ class BytePatchTest {
     void neverTurnsDamagedPatchIntoOtherBytes() {
         int malformed = 0;
         int refused = 0;
-        for (int seed = 0; seed < SEEDS; seed++) {
+        for (long seed : SEEDS.stream().toArray()) {
             SplittableRandom random = new SplittableRandom(seed);
             byte[] base = randomBytes(random, 600, 256);
             byte[] result = Arrays.copyOf(base, 610);
@@ -179,6 +180,6 @@ class BytePatchTest {
                 malformed++;
             }
         }
-        assertTrue(malformed > SEEDS / 10 && refused > SEEDS / 10, malformed + " malformed, " + refused + " refused");
+        assertTrue(malformed >= SEEDS.minimum(301) && refused >= SEEDS.minimum(301), malformed + " malformed, " + refused + " refused");
     }
 }
