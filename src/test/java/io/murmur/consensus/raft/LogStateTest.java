@@ -29,6 +29,18 @@ class LogStateTest {
         assertEquals(45, state.entries().baseIndex());
     }
 
+    /// The disk was restored twice, and the checkpoint is older than both suspensions.
+    @Test
+    void replayEndsOnlyTheFirstOfTwoSuspensions() {
+        state = LogState.afterCheckpoint(new RaftRecord.Ballot(1, null), 5, 1, new Membership(true, 0, 0), Safeguards.ALL);
+        state.apply(new RaftRecord.Suspended(1));
+        state.apply(new RaftRecord.SnapshotInstalled(40, 2, 1));
+        assertTrue(state.isMember());
+
+        state.apply(new RaftRecord.Suspended(2));
+        assertFalse(state.isMember());
+    }
+
     @Test
     void fetchedRowsEndSuspension() {
         state.apply(new RaftRecord.SnapshotInstalled(50, 3, 2));

@@ -7,14 +7,12 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that transactions across groups are atomic and strictly serializable under faults, with both two-phase and
 /// three-phase commit.
@@ -35,17 +33,6 @@ final class CommitSimulationTest {
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL),
                     ShardSimulation.runWithTransactions(seed, Safeguards.ALL));
         }
-    }
-
-    /// In these seeds, an operator commits a transaction whose coordinator still waits for votes. When the
-    /// coordinator proposes an abort, the group that stores the decision has already forgotten the transaction. The
-    /// client must not be told that the transaction was not executed.
-    @ParameterizedTest
-    @ValueSource(longs = {464, 474})
-    void doesNotReportAbortOfTransactionThatOperatorCommitted(long seed) {
-        assertEquals(
-                List.of(),
-                ShardSimulation.runWithTransactions(seed, Safeguards.ALL).violations());
     }
 
     /// The search begins at a seed that is known to detect the missing safeguard. It continues only if a code

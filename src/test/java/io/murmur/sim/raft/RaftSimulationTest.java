@@ -8,14 +8,12 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
 import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
-import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks that the replies of a Raft group fit one order of all commands, under any faults of nodes, disks and the
 /// network. After the faults, every client must be served and all replicas must be equal.
@@ -42,13 +40,6 @@ class RaftSimulationTest {
                 .anyMatch(seed -> !RaftSimulation.runWithPatches(seed, Safeguards.without(off))
                         .violations()
                         .isEmpty()));
-    }
-
-    /// In these seeds, replaying the log ended a suspension of the replica that had begun later.
-    @ParameterizedTest
-    @ValueSource(longs = {180_853, 202_599})
-    void keepsGuaranteesInSeedsThatOnceFailed(long seed) {
-        assertEquals(List.of(), RaftSimulation.run(seed, Safeguards.ALL).violations());
     }
 
     @Test

@@ -28,6 +28,7 @@ final class RepairCluster {
     private static final long WRITE_NANOS = 250 * World.MILLI;
     private static final long DELAY_NANOS_MAX = 20 * World.MILLI;
     private static final long LATE_NANOS_MAX = 8_000 * World.MILLI;
+    private static final long OVERTAKEN_NANOS_MIN = 3_000 * World.MILLI;
 
     /// The shape of a cluster and the settings of its only namespace.
     record Options(int nodes, int replicas, int writeQuorum, boolean isExpendable, boolean isSynced) {
@@ -66,6 +67,7 @@ final class RepairCluster {
     private final Map<NodeId, Volume> volumes = new TreeMap<>();
     private final boolean[][] isCut;
     private final RepairChecker checker;
+    private int overtakenHeartbeats;
 
     RepairCluster(World world, Options options, Safeguards safeguards) {
         this.world = world;
@@ -105,6 +107,11 @@ final class RepairCluster {
 
     RepairChecker checker() {
         return checker;
+    }
+
+    /// Returns how many heartbeats arrived when the empty successor of their sender had asked to join for seconds.
+    int overtakenHeartbeats() {
+        return overtakenHeartbeats;
     }
 
     List<RepairNode> nodes() {
@@ -188,6 +195,7 @@ final class RepairCluster {
         carry(from, receiver, () -> {
             RepairProcess process = receiver.process();
             if (process != null) {
+                overtakenHeartbeats += from.joiningNanos() >= OVERTAKEN_NANOS_MIN ? 1 : 0;
                 process.hear(heartbeat, wallMillis);
             }
         });

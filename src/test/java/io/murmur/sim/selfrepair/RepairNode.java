@@ -37,6 +37,7 @@ final class RepairNode {
     private boolean isUp;
     private @Nullable RepairProcess process;
     private long ticks;
+    private long restartedNanos;
 
     RepairNode(RepairCluster cluster, String name, Volume volume) {
         this.cluster = cluster;
@@ -65,6 +66,11 @@ final class RepairNode {
         return running != null && running.isServing();
     }
 
+    /// Returns for how long the node has asked to join with an empty volume, or 0 if it does not.
+    long joiningNanos() {
+        return isUp && volume.formed == null ? cluster.world().nanos() - restartedNanos : 0;
+    }
+
     SelfRepairStatus status() {
         return Objects.requireNonNull(process, name).status();
     }
@@ -91,6 +97,7 @@ final class RepairNode {
     void restartWith(Volume next) {
         crash();
         volume = next;
+        restartedNanos = cluster.world().nanos();
         start();
     }
 

@@ -29,6 +29,8 @@ final class RepairSimulation {
     /// The result of a run.
     ///
     /// @param neededOperator whether the operator had to replace a member or to empty a volume
+    /// @param volumesEmptied the volumes that were declared lost before they learned of their admission
+    /// @param overtakenHeartbeats see [RepairCluster#overtakenHeartbeats]
     record Result(
             long seed,
             RepairCluster.Options options,
@@ -36,7 +38,7 @@ final class RepairSimulation {
             List<RepairRecord.Kind> repairs,
             int writes,
             int volumesSetAside,
-            boolean neededOperator,
+            boolean neededOperator, int volumesEmptied, int overtakenHeartbeats,
             long traceHash) {}
 
     private final World world;
@@ -44,6 +46,7 @@ final class RepairSimulation {
     private final RepairCluster cluster;
     private int healthySeconds;
     private boolean neededOperator;
+    private int volumesEmptied;
 
     private RepairSimulation(long seed, Safeguards safeguards) {
         this.world = new World(seed);
@@ -68,7 +71,7 @@ final class RepairSimulation {
                 checker.repairs(),
                 checker.writeCount(),
                 checker.setAsideCount(),
-                simulation.neededOperator,
+                simulation.neededOperator, simulation.volumesEmptied, simulation.cluster.overtakenHeartbeats(),
                 simulation.world.traceHash());
     }
 
@@ -213,6 +216,7 @@ final class RepairSimulation {
                 node.restartWith(cluster.volumeOf(member.node()));
             } else if (node.volume().formed == null && latest.lostNodes().contains(node.volume().node)) {
                 neededOperator = true;
+                volumesEmptied++;
                 node.restartEmpty();
             }
         }

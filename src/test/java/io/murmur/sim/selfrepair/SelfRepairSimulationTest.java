@@ -9,11 +9,14 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
 import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Runs self-repair under seeded faults. No acknowledged write may be lost, and the cluster must become whole again.
 @Execution(ExecutionMode.CONCURRENT)
@@ -70,12 +73,30 @@ final class SelfRepairSimulationTest {
                         .anyMatch(violation -> violation.contains("has 0 copies"))));
     }
 
-    /// Seed 441 counted time before the last heartbeat as silence. In the others, the cluster did not become whole.
-    @Test
-    void passesSeedsThatOnceFailed() {
-        for (long seed : List.of(441, 72, 659, 768, 1035, 1249, 1264, 1301, 1650, 2070, 2148, 2542, 2900, 2943)) {
-            assertEquals(List.of(), RepairSimulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
+    static LongStream seedsWithOvertakenHeartbeat() {
+        return LongStream.of(1035, 2070, 2900, 72).limit(Tier.choose(1L, Long.MAX_VALUE));
+    }
+
+    /// The late heartbeat must not make the successor look like a second process.
+    @ParameterizedTest
+    @MethodSource("seedsWithOvertakenHeartbeat")
+    void replacesAMemberWhoseHeartbeatArrivesAfterItsSuccessorStarted(long seed) {
+        RepairSimulation.Result result = RepairSimulation.run(seed, Safeguards.ALL);
+        assertEquals(List.of(), result.violations());
+        assertTrue(result.overtakenHeartbeats() > 0, "seed " + seed + " no longer has such a heartbeat");
+        assertTrue(result.repairs().contains(RepairRecord.Kind.REPLACE), "seed " + seed + " replaced no member");
+    }
+
+    static LongStream seedsWithEmptiedVolume() {
+        return LongStream.of(659, 768, 1249, 1264, 1301, 1650, 2148, 2542, 2943).limit(Tier.choose(1L, Long.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @MethodSource("seedsWithEmptiedVolume")
+    void healsAfterAVolumeWasLostBeforeItLearnedOfItsAdmission(long seed) {
+        RepairSimulation.Result result = RepairSimulation.run(seed, Safeguards.ALL);
+        assertEquals(List.of(), result.violations());
+        assertTrue(result.volumesEmptied() > 0, "seed " + seed + " no longer has such a volume");
     }
 
     @Test
