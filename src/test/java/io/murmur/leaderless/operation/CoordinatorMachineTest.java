@@ -355,6 +355,20 @@ class CoordinatorMachineTest {
         assertEquals(List.of(failed(3, Failure.DISK_FULL)), refuseCreate(late, Refusal.DISK_FULL));
     }
 
+    /// The local replica has caught up with the session, but the next replica may not have.
+    @Test
+    void forwardsRefusedWriteWithItsSession() {
+        StoredObject seen = object(B, 5, "seen");
+        var inSession = new ClientOperation.InSession(put(KEY), seen.context());
+        var catchUp = message(ReplicaRequest.ReadAfter.class, submit(inSession).getFirst());
+        List<Output<Outcome>> begun =
+                reply(A, new ReplicaReply.Held(catchUp.routing().correlation(), seen));
+
+        Output<Outcome> forward = refuseCreate(begun, Refusal.CLOCK_AHEAD).getFirst();
+
+        assertEquals(inSession, message(PeerMessage.Forward.class, forward).operation());
+    }
+
     private List<Output<Outcome>> refuseCreate(List<Output<Outcome>> begun, Refusal reason) {
         ReplicaRequest.CreateEvent create = message(ReplicaRequest.CreateEvent.class, begun.getFirst());
         return reply(A, new ReplicaReply.Refused(create.routing().correlation(), reason));

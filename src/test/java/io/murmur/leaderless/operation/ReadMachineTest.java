@@ -166,6 +166,25 @@ class ReadMachineTest {
         assertEquals(List.of(shown(StoredObject.ABSENT)), stand.reply(B, heldAnew(StoredObject.ABSENT)));
     }
 
+    /// A holds data that B and C have purged. They reject the repair until anti-entropy has found the difference,
+    /// which can take longer than all rounds of a read.
+    @Test
+    void resendsRejectedRepairWhenNoRereadIsLeft() {
+        int lastRepair = 15;
+        begin(2, 2);
+        for (int repair = REPAIRING; repair <= lastRepair; repair += 2) {
+            long asking = routing(repair - 1).correlation();
+            stand.reply(A, new ReplicaReply.Held(asking, NEW));
+            stand.reply(B, new ReplicaReply.Held(asking, OLD));
+            var refused = new ReplicaReply.Refused(routing(repair).correlation(), Refusal.SEEN_BEFORE);
+            stand.reply(B, refused);
+            assertEquals(repair < lastRepair ? List.of(A, B) : List.of(), receivers(stand.reply(C, refused)));
+        }
+        assertFalse(stand.isDone());
+        assertEquals(List.of(B, C), receivers(stand.afterMillis(200)));
+        assertEquals(List.of(shown(NEW)), stand.reply(B, stored(lastRepair)));
+    }
+
     /// B has lost the value that A still holds, or B's disk is full. A was asked again after B had replied, so this
     /// is not a purge.
     @Test

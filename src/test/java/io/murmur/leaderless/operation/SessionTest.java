@@ -20,7 +20,9 @@ import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.Distances;
 import io.murmur.leaderless.operation.quorum.Level;
+import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.ObjectDigest;
@@ -57,8 +59,12 @@ class SessionTest {
     }
 
     private void write() {
-        var machine = new WriteMachine(
-                stand.target(), OperationHarness.ticket(), PUT, new Level(1, 1), OperationHarness.SETTINGS);
+        write(stand.target());
+    }
+
+    private void write(Target target) {
+        var machine =
+                new WriteMachine(target, OperationHarness.ticket(), PUT, new Level(1, 1), OperationHarness.SETTINGS);
         machine.configure(SEEN, OperationHarness.LIMITS::resendMillis);
         phase = CATCHING_UP;
         assertEquals(List.of(asked(A, readAfter(0), WAITS)), stand.begin(machine));
@@ -163,6 +169,19 @@ class SessionTest {
         assertEquals(
                 created(WAITS),
                 stand.reply(A, new ReplicaReply.Stored(routing(MERGING).correlation())));
+    }
+
+    /// The event that the session has seen exists only on the leaving node, until that node hands it to B.
+    @Test
+    void writeWaitsWhileAFormerReplicaHandsOverItsRows() {
+        write(new Target(
+                A, 5, 7, stand.target().voters(), List.of(), true, OperationHarness.CORRELATION, Distances.NEAR));
+        stand.reply(A, behind(OLD));
+        stand.reply(B, behind(OLD));
+        assertEquals(List.of(), stand.reply(C, behind(OLD)));
+
+        assertEquals(List.of(A, B, C), receivers(stand.afterMillis(200)));
+        assertEquals(List.of(sent(A, OperationHarness.merge(MERGING, NEW))), stand.reply(B, held(NEW)));
     }
 
     /// The value was deleted and purged in the meantime, so nothing is left to supersede.

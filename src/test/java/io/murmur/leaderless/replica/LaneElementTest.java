@@ -254,6 +254,17 @@ class LaneElementTest {
         assertEquals(List.of("x", "y"), members(lane, LATER));
     }
 
+    /// The second event is not refused, although the concurrent value is all that is left of the key.
+    @Test
+    void theOnlyElementIgnoresTheExpiryOfAValueOfAnotherType() {
+        write(peer, new Mutation.Set(Value.of("v"), SOON));
+        write(lane, add("x"));
+        write(lane, remove("x"));
+        lane.handle(lane.merge("k", peer.row("k")));
+        write(lane, add("x"), Attempt.SUPERSEDE);
+        assertEquals(List.of("x"), members(lane, LATER));
+    }
+
     /// The value was written by a clock far ahead, whose time is not adopted. The element must still be newer,
     /// or the key would remain a string.
     @Test

@@ -1,0 +1,48 @@
+package io.murmur.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import java.util.Objects;
+import java.util.SplittableRandom;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/// Tests rules of the simulated clients and nodes. Without them, rare seeds report faults that Murmur does not have.
+class SimulatorRulesTest {
+
+    private final World world = new World(0);
+    private final SplittableRandom draws = world.stream();
+    /// The history records every operation of a client with these options.
+    private final Options options = Stream.generate(() -> Options.draw(draws))
+            .filter(drawn -> !drawn.listsKeys() && !drawn.sessions())
+            .findFirst()
+            .orElseThrow();
+    private final SimCluster cluster = SimCluster.draw(world, options, Safeguards.ALL, false);
+    private final SimNetwork network = new SimNetwork(world, options, cluster.conditions(), (_, _, _) -> {});
+
+    /// The node is down, so the first operation times out. Further writes would change replicas that are compared.
+    @Test
+    void slowClientStopsBeforeReplicasAreCompared() {
+        world.runUntil(Simulation.LAST_REQUEST_NANOS);
+        new SimClient(cluster, List.of(new SimNode(cluster, network, 0)), 1).next();
+
+        world.runUntil(2 * Simulation.LAST_REQUEST_NANOS);
+
+        assertEquals(1, cluster.history().operations().size());
+    }
+
+    /// A change makes a node announce its replicas soon. A restored node waits for that, and delays a plan meanwhile.
+    @Test
+    void nodeCountsAnEpochAsAChange() {
+        SimCluster moving = cluster.moving(network::carry);
+        SimNode node = new SimNode(moving, network, 0);
+        long before = node.changes();
+
+        node.follow(Objects.requireNonNull(moving.epochs()).latest());
+
+        assertNotEquals(before, node.changes());
+    }
+}
