@@ -1,11 +1,12 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -19,6 +20,9 @@ import org.junit.jupiter.params.provider.MethodSource;
 
 /// Simulates active replication under faults. Every guarantee must hold for every seed, and switching off any
 /// safeguard must break a guarantee.
+///
+/// Runs shift when the protocol changes. A seed that has found a bug therefore becomes a scripted test of the faulty
+/// class, or a [PinnedSeed].
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class ActiveReplicationSimulationTest {
@@ -53,7 +57,7 @@ class ActiveReplicationSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < Tier.choose(4, 20); seed++) {
             assertEquals(Simulation.run(seed, Safeguards.ALL), Simulation.run(seed, Safeguards.ALL), "seed " + seed);
         }
     }
@@ -71,47 +75,6 @@ class ActiveReplicationSimulationTest {
     @Test
     void mergesHyperLogLogsAfterReadingReplicas() {
         assertNeeded(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 7);
-        assertEquals(List.of(), Simulation.run(1_297, Safeguards.ALL).violations());
-    }
-
-    /// In these seeds, the node that wrote or read still held old data next to the new value. The other replicas
-    /// had purged the old data.
-    @Test
-    void rereadsReplicasThatPurgedTheKey() {
-        for (long seed : new long[] {22_876, 815_614}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In this seed, a write that needs all replicas was returned to a read of two replicas. The third replica then
-    /// executed the client's retry.
-    @Test
-    void retryFindsEarlierAttemptThatReadersMayHaveSeen() {
-        assertEquals(List.of(), Simulation.run(206_127, Safeguards.ALL).violations());
-    }
-
-    /// These seeds cover three cases: elements next to a value of another type, elements that had expired on one
-    /// replica only, and a retry at a replica that had lost its record of the operation.
-    @Test
-    void keepsGuaranteesInSeedsThatOnceFailed() {
-        for (long seed : new long[] {302_771, 307_439, 308_392, 350_111, 351_748}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In this seed, a data directory was lost while its node's clock was ahead. The node then treated all new
-    /// operations as forgotten, and it executed again the operations that it had really forgotten.
-    @Test
-    void asksOthersWhenReplicaForgotOperations() {
-        assertEquals(List.of(), Simulation.run(1_005_253, Safeguards.ALL).violations());
-    }
-
-    /// In this seed, a third replica restarted with an old data directory. One of the other two replicas had purged
-    /// a key, and the second had not. The restarted replica trusted the first one's report that nothing was left,
-    /// and did not ask the second.
-    @Test
-    void restoredNodeFetchesKeysPurgedByOneReplicaOnly() {
-        assertEquals(List.of(), Simulation.run(4_121_245, Safeguards.ALL).violations());
     }
 
     /// Without the safeguard, a client's retry is executed a second time.
@@ -120,92 +83,31 @@ class ActiveReplicationSimulationTest {
         assertNeeded(Safeguard.REMEMBER_OPERATIONS, 786);
     }
 
-    /// In these seeds, either scans used up the capacity of coordinators that accept two operations at a time, or
-    /// clients were still writing while the replicas were compared.
-    @Test
-    void reportsNoViolationForEffectsOfLoad() {
-        for (long seed : new long[] {11_085, 1_050_789, 1_076_364, 1_079_603, 1_068_185, 2_008_340}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// A passive write needs only one replica. In this seed, a read returned the write as soon as one replica held
-    /// it.
-    @Test
-    void keepsPassiveWriteThatWasRead() {
-        assertEquals(List.of(), Simulation.run(747, Safeguards.ALL).violations());
-    }
-
-    /// In these seeds, a passive write was forwarded. The search for an earlier attempt of that write asked all
-    /// replicas, and one of them was unreachable.
-    @Test
-    void forwardedWriteNeedsOnlyItsOwnQuorum() {
-        for (long seed : new long[] {304_724, 318_485}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In this seed, a delete from a node whose clock was ahead had hidden a value. Elements then replaced that
-    /// delete.
-    @Test
-    void neverShowsValueThatLastWriterReplaced() {
-        assertEquals(List.of(), Simulation.run(341_082, Safeguards.ALL).violations());
-    }
-
-    /// In these seeds, the node that had caught up with the session could not create the event. The next replica
-    /// did not learn what the session had seen.
-    @Test
-    void keepsForwardedWriteInItsSession() {
-        for (long seed : new long[] {406_276, 410_549}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In the first seed, replicas that had purged a key refused an increment of that key which the session had
-    /// seen. In the second seed, the only row with the expiry of an increment became corrupt.
-    @Test
-    void acceptsIncrementsAfterPurgeAndCorruption() {
-        for (long seed : new long[] {57_435, 67_293}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In these seeds, while one put waited for its disk, another put replaced the element that the first put
-    /// should have found.
-    @Test
-    void putMayReportElementReplacedMeanwhile() {
-        for (long seed : new long[] {410_741, 3_020_353}) {
-            assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations(), "seed " + seed);
-        }
-    }
-
-    /// In this seed, the coordinator had acknowledged its own event. The coordinator's row became corrupt while the
-    /// event was in flight to the other replicas.
-    @Test
-    void restoredRowHoldsAcknowledgedEvents() {
-        assertEquals(List.of(), Simulation.run(825, Safeguards.ALL).violations());
-    }
-
     private static void assertNeeded(Safeguard safeguard, long seed) {
-        assertEquals(List.of(), Simulation.run(seed, Safeguards.ALL).violations());
-        assertNotEquals(
-                List.of(), Simulation.run(seed, Safeguards.without(safeguard)).violations());
+        PinnedSeed.assertNeeds(
+                safeguard,
+                seed,
+                (tried, safeguards) -> Simulation.run(tried, safeguards).violations());
     }
 
     /// Works like [#assertNeeded], but with `ORDER_AT_FIRST_REPLICA` switched off. Each node then executes the writes
     /// of its own clients, as happens on both sides of a network partition. With that safeguard on, concurrent
     /// writes meet at the first replica, which usually knows all elements.
     private static void assertNeededWithoutOrderedAnswers(Safeguard safeguard, long seed) {
-        assertEquals(
-                List.of(),
-                Simulation.run(seed, Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA))
-                        .violations());
-        assertNotEquals(
-                List.of(),
-                Simulation.run(seed, Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA, safeguard))
-                        .violations());
+        Safeguards withoutBoth = Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA, safeguard);
+        Safeguards unordered = Safeguards.without(Safeguard.ORDER_AT_FIRST_REPLICA);
+        assertEquals(List.of(), Simulation.run(seed, unordered).violations());
+        PinnedSeed.assertReaches(
+                safeguard + " is needed",
+                seed,
+                tried -> breaksGuarantee(tried, withoutBoth) && !breaksGuarantee(tried, unordered));
     }
 
+    private static boolean breaksGuarantee(long seed, Safeguards safeguards) {
+        return !Simulation.run(seed, safeguards).violations().isEmpty();
+    }
+
+    @Full
     @ParameterizedTest
     @MethodSource("leaderlessSafeguards")
     void detectsDisabledSafeguard(Safeguard off) {
@@ -220,7 +122,7 @@ class ActiveReplicationSimulationTest {
     }
 
     private static boolean isNoticed(Safeguard off, long seed) {
-        return !Simulation.run(seed, Safeguards.without(off)).violations().isEmpty();
+        return breaksGuarantee(seed, Safeguards.without(off));
     }
 
     /// Returns the number of seeds within which the missing safeguard must be detected. `src/docs/testing.md` lists
