@@ -1,13 +1,12 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import java.util.List;
+import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -19,9 +18,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class LeaderlessEvictionSimulationTest {
 
-    private static final int SEEDS = 120;
-
-    /// The cases that the build's seeds must check: about a third of the measured numbers.
+    /// The cases that the full tier's seeds must check: about a third of the measured numbers.
     private static final Map<String, Long> MINIMUMS = Map.of(
             "EvictionsAreExact.evictions", 140L,
             "EvictionsAreExact.gone", 100L,
@@ -34,24 +31,12 @@ class LeaderlessEvictionSimulationTest {
 
     @Test
     void keepsGuaranteesWhileKeysAreEvicted() {
-        Long replayed = Long.getLong("murmur.seed");
-        long first = replayed == null ? Long.getLong("murmur.from", 0) : replayed;
-        int seeds = replayed == null ? Integer.getInteger("murmur.seeds", SEEDS) : 1;
-        var judged = new Verdicts();
-        SeedPool.run(() -> LongStream.range(first, first + seeds)
-                .parallel()
-                .mapToObj(seed -> Simulation.runWithEviction(seed, Safeguards.ALL))
-                .forEachOrdered(result -> {
-                    assertTrue(result.violations().isEmpty(), result::report);
-                    judged.addAll(result.verdicts());
-                    judged.add("moves", result.moves());
-                }));
-        assertEquals(List.of(), judged.tooFew(seeds < SEEDS ? Map.of() : MINIMUMS), judged::toString);
+        LeaderlessSeeds.check(Seeds.of(30, 120), seed -> Simulation.runWithEviction(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < 3; seed++) {
+        for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(
                     Simulation.runWithEviction(seed, Safeguards.ALL), Simulation.runWithEviction(seed, Safeguards.ALL));
         }
@@ -64,8 +49,10 @@ class LeaderlessEvictionSimulationTest {
         "EVICTION_HIDES_NO_NEWER_WRITE, 28, hidden by an eviction"
     })
     void detectsDisabledSafeguard(Safeguard off, long seed, String violation) {
-        List<String> violations =
-                Simulation.runWithEviction(seed, Safeguards.without(off)).violations();
-        assertTrue(violations.stream().anyMatch(found -> found.startsWith(violation)), violations::toString);
+        PinnedSeed.assertReaches(
+                off + " is needed",
+                seed,
+                tried -> Simulation.runWithEviction(tried, Safeguards.without(off)).violations().stream()
+                        .anyMatch(found -> found.startsWith(violation)));
     }
 }

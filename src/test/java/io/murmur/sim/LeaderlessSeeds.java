@@ -4,27 +4,32 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.LongFunction;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
+import java.util.stream.Gatherers;
 
 /// Runs a range of seeds of the leaderless [Simulation]. The test fails if a run breaks a guarantee, or if a checker
 /// evaluated too few cases in all runs together.
 ///
-/// `-Dmurmur.seeds` and `-Dmurmur.from` choose another range, and `-Dmurmur.seed` replays one seed. The minimums grow
-/// with the number of seeds. They do not apply when fewer seeds run than in the build, because rare cases may then
-/// not occur.
+/// `-Dmurmur.seeds` and `-Dmurmur.from` choose another range, and `-Dmurmur.seed` replays one seed. The minimums are
+/// proportional to the number of seeds, and rounded up.
 enum LeaderlessSeeds {
-    WITHOUT_MOVES(1000),
-    WITH_MOVES(60);
+    WITHOUT_MOVES(200, 1000),
+    WITH_MOVES(12, 60);
+
+    /// The counter of the moves that reached their joint stage.
+    private static final String MOVES = "moves";
 
     /// The number of cases of a rule that must be checked per 1,000 seeds.
     private record Minimum(String rule, long withoutMoves, long withMoves) {}
 
-    /// Most minimums are 25 to 40 percent of the measured count. A minimum of 10 marks a case that is too rare to be
-    /// required of the build's 60 seeds with moves.
+    /// Most minimums are 25 to 40 percent of the measured count. A minimum of 0 marks a rule that does not apply.
     private static final List<Minimum> MINIMUMS = List.of(
+            new Minimum(MOVES, 0, 500),
             new Minimum("AcknowledgedWritesSurvive", 93_000, 53_000),
             new Minimum("AdditionsAreCounted.answers", 120, 10),
             new Minimum("AdditionsAreCounted.gone", 860, 10),
@@ -67,6 +72,16 @@ enum LeaderlessSeeds {
             new Minimum("SyncedBeforeAnswer", 13_000, 12_000),
             new Minimum("TreesFitRows", 2_900, 3_000));
 
+    /// Rules that few runs with moves check, each with a seed that does. That seed runs if the range has no such case.
+    private static final Map<String, Long> RARE_WITH_MOVES = Map.of(
+            "AdditionsAreCounted.answers", 71L,
+            "AdditionsAreCounted.gone", 71L,
+            "AdditionsAreCounted.refusals", 71L,
+            "ElementsMatchWrites.replaced", 80L,
+            "RefusedMeansNotExecuted.takenBack", 18L,
+            "RepliesMatchSerialOrder.changes", 7L,
+            "RepliesMatchSerialOrder.increments", 1L);
+
     /// The number of seeds per batch. It limits the results in memory and the delay before a failing seed is
     /// reported.
     private static final int BATCH_SEEDS = 1000;
@@ -74,35 +89,64 @@ enum LeaderlessSeeds {
     /// One in this number of seeds purges each key separately.
     private static final int SEEDS_PER_RUN_WITHOUT_BATCHES = 4;
 
-    private final int buildSeeds;
+    private final int standardCount;
+    private final int fullCount;
 
-    LeaderlessSeeds(int buildSeeds) {
-        this.buildSeeds = buildSeeds;
+    LeaderlessSeeds(int standardCount, int fullCount) {
+        this.standardCount = standardCount;
+        this.fullCount = fullCount;
     }
 
     void check() {
-        Long replayed = Long.getLong("murmur.seed");
-        long first = replayed == null ? Long.getLong("murmur.from", 0) : replayed;
-        int seeds = replayed == null ? Integer.getInteger("murmur.seeds", buildSeeds) : 1;
-        long end = first + seeds;
-        var judged = new Verdicts();
-        long moves = 0;
-        for (long from = first; from < end; from += BATCH_SEEDS) {
-            for (Simulation.Result result : run(from, Math.min(from + BATCH_SEEDS, end))) {
-                assertTrue(result.violations().isEmpty(), result::report);
-                judged.addAll(result.verdicts());
-                moves += result.moves();
-            }
+        Seeds seeds = Seeds.of(standardCount, fullCount);
+        Verdicts judged = runAll(seeds, this::run);
+        if (this == WITH_MOVES && !seeds.isReplay()) {
+            addRareCases(judged);
         }
-        if (this == WITH_MOVES && replayed == null) {
-            assertTrue(moves >= seeds / 2, "only " + moves + " replicas have moved");
-        }
-        assertEquals(List.of(), judged.tooFew(minimums(seeds)), () -> seeds + " seeds judged " + judged);
+        assertCovers(judged, minimums(seeds));
     }
 
-    private List<Simulation.Result> run(long from, long end) {
-        return SeedPool.get(
-                () -> LongStream.range(from, end).parallel().mapToObj(this::run).toList());
+    /// Checks another variant of the simulation.
+    ///
+    /// @param fullMinimums the minimum counts for the seeds of the full tier
+    static void check(Seeds seeds, LongFunction<Simulation.Result> simulation, Map<String, Long> fullMinimums) {
+        Map<String, Long> minimums = new TreeMap<>(fullMinimums);
+        minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
+        assertCovers(runAll(seeds, simulation), minimums);
+    }
+
+    private static void assertCovers(Verdicts judged, Map<String, Long> minimums) {
+        assertEquals(List.of(), judged.tooFew(minimums), judged::toString);
+    }
+
+    private static Verdicts runAll(Seeds seeds, LongFunction<Simulation.Result> simulation) {
+        var judged = new Verdicts();
+        seeds.stream().boxed().gather(Gatherers.windowFixed(BATCH_SEEDS)).forEach(batch -> {
+            List<Simulation.Result> results = SeedPool.get(
+                    () -> batch.parallelStream().map(simulation::apply).toList());
+            for (Simulation.Result result : results) {
+                judged.addAll(verdictsOfPassed(result));
+                judged.add(MOVES, result.moves());
+            }
+        });
+        return judged;
+    }
+
+    private static Verdicts verdictsOfPassed(Simulation.Result result) {
+        assertTrue(result.violations().isEmpty(), result::report);
+        return result.verdicts();
+    }
+
+    private void addRareCases(Verdicts judged) {
+        RARE_WITH_MOVES.forEach((rule, seed) -> {
+            if (judged.get(rule) == 0) {
+                PinnedSeed.assertReaches(
+                        rule + " is checked",
+                        seed,
+                        tried -> verdictsOfPassed(run(tried)).get(rule) > 0);
+                judged.add(rule, 1);
+            }
+        });
     }
 
     private Simulation.Result run(long seed) {
@@ -114,13 +158,10 @@ enum LeaderlessSeeds {
                 : Simulation.run(seed, Safeguards.ALL);
     }
 
-    private Map<String, Long> minimums(int seeds) {
-        if (seeds < buildSeeds) {
-            return Map.of();
-        }
-        return MINIMUMS.stream()
-                .collect(Collectors.toMap(
-                        Minimum::rule,
-                        minimum -> (this == WITH_MOVES ? minimum.withMoves() : minimum.withoutMoves()) * seeds / 1000));
+    private Map<String, Long> minimums(Seeds seeds) {
+        return MINIMUMS.stream().collect(Collectors.toMap(Minimum::rule, minimum -> {
+            long perThousand = this == WITH_MOVES ? minimum.withMoves() : minimum.withoutMoves();
+            return Math.ceilDiv(seeds.minimum(perThousand * fullCount), 1000);
+        }));
     }
 }

@@ -7,36 +7,26 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.NodeId;
 import io.murmur.sim.check.ReadsAskNearestReplicas;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Runs the leaderless [Simulation] over unequal links. During the faults, nodes may believe wrong link times. Every
 /// guarantee must hold, and afterwards reads must ask the nearest replicas.
 ///
 /// `-Dmurmur.seeds` and `-Dmurmur.from` choose another range, and `-Dmurmur.seed` replays one seed.
+@Execution(ExecutionMode.CONCURRENT)
 class RegionsSimulationTest {
 
-    private static final int SEEDS = 100;
+    /// The cases that the full tier's seeds must check.
+    private static final Map<String, Long> MINIMUMS = Map.of("ReadsAskNearestReplicas", 200L, "QuorumsAreServed", 200L);
 
     @Test
     void keepsGuaranteesAndReadsFromNearestReplicas() {
-        Long replayed = Long.getLong("murmur.seed");
-        long first = replayed == null ? Long.getLong("murmur.from", 0) : replayed;
-        int seeds = replayed == null ? Integer.getInteger("murmur.seeds", SEEDS) : 1;
-        var judged = new Verdicts();
-        SeedPool.run(() -> LongStream.range(first, first + seeds)
-                .parallel()
-                .mapToObj(Simulation::runAcrossRegions)
-                .forEachOrdered(result -> {
-                    assertTrue(result.violations().isEmpty(), result::report);
-                    judged.addAll(result.verdicts());
-                }));
-        if (seeds >= SEEDS) {
-            Map<String, Long> minimums = Map.of("ReadsAskNearestReplicas", 2L * seeds, "QuorumsAreServed", 2L * seeds);
-            assertEquals(List.of(), judged.tooFew(minimums), () -> seeds + " seeds judged " + judged);
-        }
+        LeaderlessSeeds.check(Seeds.of(20, 100), Simulation::runAcrossRegions, MINIMUMS);
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.Simulation;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -24,7 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Execution(ExecutionMode.CONCURRENT)
 class DeterminismTest {
 
-    private static final int SEEDS = 15;
+    private static final int SEEDS = Tier.choose(3, 15);
     private static final long CHILD_MINUTES_MAX = 4;
     private static final List<String> HASHES = SeedHashes.of(SEEDS);
 
