@@ -58,17 +58,24 @@ final class TwoNodeExchange {
     /// @return whether `done` became true
     boolean runUntil(BooleanSupplier done, long millisMax) {
         long limit = millis + millisMax;
-        while (!done.getAsBoolean() && millis < limit) {
+        boolean isDone = done.getAsBoolean();
+        while (!isDone && millis < limit) {
             millis++;
+            boolean isTick = millis % 50 == 0;
+            if (said.isEmpty() && !isTick) {
+                // No node changes, and the condition may be expensive.
+                continue;
+            }
             for (int waiting = said.size(); waiting > 0; waiting--) {
                 hear(said.removeFirst());
             }
-            if (millis % 50 == 0) {
+            if (isTick) {
                 say(one, one.tick(now()));
                 say(two, two.tick(now()));
             }
+            isDone = done.getAsBoolean();
         }
-        return done.getAsBoolean();
+        return isDone;
     }
 
     private Now now() {

@@ -20,6 +20,7 @@ import io.murmur.leaderless.version.Foreign;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Tier;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
@@ -144,7 +145,7 @@ class LaneStateTest {
     @Test
     void refusesChangedBytesOrReadsAValidState() {
         byte[] bytes = LaneRestartTest.randomLane(1).state().toBytes();
-        for (int seed = 0; seed < 20_000; seed++) {
+        for (int seed = 0; seed < Tier.choose(4_000, 20_000); seed++) {
             byte[] changedBytes = Foreign.changed(bytes, new Random(seed));
             LaneState read = new LaneState(SELF, List.of(), LIMITS);
             try {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.Foreign;
+import io.murmur.testing.Tier;
 import java.util.ArrayDeque;
 import java.util.LinkedHashSet;
 import java.util.Random;
@@ -23,7 +24,7 @@ class OperationWindowTest {
 
     @Test
     void remembersTheLastIdsAndKnowsWhichItMayHaveForgotten() {
-        for (int seed = 0; seed < 300; seed++) {
+        for (int seed = 0; seed < Tier.choose(60, 300); seed++) {
             Random random = new Random(seed);
             int capacity = 1 + random.nextInt(8);
             OperationWindow window = new OperationWindow(capacity);

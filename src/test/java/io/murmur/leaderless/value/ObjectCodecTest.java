@@ -15,10 +15,12 @@ import io.murmur.leaderless.version.Foreign;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -60,7 +62,7 @@ class ObjectCodecTest {
 
     @Test
     void decodesWhatItEncoded() {
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = 0; seed < Tier.choose(200, 1000); seed++) {
             RandomHistory history = new RandomHistory(seed, 30);
             StoredObject object = history.anyReached().object();
             byte[] bytes = object.encoded();
@@ -90,9 +92,12 @@ class ObjectCodecTest {
 
     @Test
     void refusesChangedBytesUnlessTheyAreCanonical() {
+        List<StoredObject> objects = IntStream.range(0, 300)
+                .mapToObj(seed -> new RandomHistory(seed, 12).anyReached().object())
+                .toList();
         for (int seed = 0; seed < 30_000; seed++) {
             Random random = new Random(seed);
-            StoredObject object = new RandomHistory(seed % 300, 12).anyReached().object();
+            StoredObject object = objects.get(seed % objects.size());
             Foreign.assertRefusedOrCanonical(
                     object.encoded(),
                     random,
@@ -122,7 +127,7 @@ class ObjectCodecTest {
 
     @Test
     void digestsAreEqualExactlyWhenObjectsAre() {
-        for (int seed = 0; seed < 1000; seed++) {
+        for (int seed = 0; seed < Tier.choose(200, 1000); seed++) {
             RandomHistory history = new RandomHistory(seed, 20);
             for (int i = 0; i < 30; i++) {
                 StoredObject a = history.anyReached().object();

@@ -13,6 +13,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class ObjectMergeTest {
 
-    private static final int SEEDS = 1500;
+    private static final int SEEDS = Tier.choose(200, 1500);
     private static final int STEPS = 30;
     private static final ActorId A = new ActorId(new NodeId(1), 1);
     private static final ActorId B = new ActorId(new NodeId(2), 1);

@@ -12,6 +12,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -103,7 +104,7 @@ class StoredObjectTest {
 
     @Test
     void showsOnlyLiveSiblingsAndEachOperationOnce() {
-        for (int seed = 0; seed < 1500; seed++) {
+        for (int seed = 0; seed < Tier.choose(300, 1500); seed++) {
             RandomHistory history = new RandomHistory(seed, 30);
             for (int i = 0; i < 10; i++) {
                 StoredObject object = history.anyReached().object();

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.leaderless.operation.message.PeerMessage.Serial;
+import io.murmur.testing.Tier;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -41,7 +42,7 @@ class ForwardLogTest {
 
     @Test
     void agreesWithASetThatForgetsNothing() {
-        for (long seed = 0; seed < 20; seed++) {
+        for (long seed = 0; seed < Tier.choose(3, 20); seed++) {
             Random random = new Random(seed);
             ForwardLog tried = new ForwardLog();
             TreeSet<Long> all = new TreeSet<>();

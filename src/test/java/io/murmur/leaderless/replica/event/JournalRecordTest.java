@@ -16,6 +16,7 @@ import io.murmur.leaderless.version.Foreign;
 import io.murmur.leaderless.version.RandomVersions;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.testing.Tier;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
@@ -228,7 +229,7 @@ class JournalRecordTest {
 
     @Test
     void indexRowsAreReadAsWrittenAndRefuseChangedBytes() {
-        for (int seed = 0; seed < 3000; seed++) {
+        for (int seed = 0; seed < Tier.choose(600, 3000); seed++) {
             Random random = new Random(seed);
             StoredObject object = new RandomHistory(seed % 200, 15).anyReached().object();
             List<Provenance.Source> ways = List.of(Provenance.Source.values());

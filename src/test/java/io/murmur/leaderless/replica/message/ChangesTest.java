@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Tier;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class ChangesTest {
 
-    private static final int SEEDS = 3000;
+    private static final int SEEDS = Tier.choose(400, 3000);
     private static final int STEPS = 30;
     private static final Key KEY = Key.of("k");
     private static final Routing ROUTING = new Routing(1, 0, 1);

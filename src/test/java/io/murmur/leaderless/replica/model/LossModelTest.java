@@ -8,6 +8,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.model.StateSearch;
+import io.murmur.testing.Full;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Order;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Visits every reachable state of [LossModel]. None may declare an event void that a replica holds, lose an
 /// acknowledged event, or bring back a purged value.
+@Full
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 class LossModelTest {

@@ -8,12 +8,14 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.model.StateSearch;
+import io.murmur.testing.Full;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Visits every reachable state of [PurgeModel]. No purged value may come back in any of them.
+@Full
 @Execution(ExecutionMode.CONCURRENT)
 class PurgeModelTest {
 
