@@ -11,11 +11,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Compares the hit rate with that of exact LRU, for keys with a Zipf distribution. The client reads at one node, and
 /// writes a key after a miss. Another node has the replicas, and evicts from pages of keys with [Victims].
+@Execution(ExecutionMode.CONCURRENT)
 class HitRateTest {
 
     private static final int KEYS = 50_000;

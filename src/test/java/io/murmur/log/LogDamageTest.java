@@ -187,8 +187,9 @@ class LogDamageTest {
     /// After any history, one changed byte anywhere is either detected or harmless.
     @Test
     void neverMistakesFlippedBitForEndOfLog() throws IOException {
+        Seeds seeds = Seeds.of(20, 100);
         int refused = 0;
-        for (long seed : Seeds.of(20, 100).stream().toArray()) {
+        for (long seed : seeds.stream().toArray()) {
             LogRun run = new LogRun(seed, Safeguards.ALL);
             assertEquals("", run.violation());
             Random random = new Random(seed);
@@ -201,6 +202,6 @@ class LogDamageTest {
             assertTrue(found.isEmpty() || found.contains("the log is damaged"), "seed " + seed + ": " + found);
             refused += found.isEmpty() ? 0 : 1;
         }
-        assertTrue(refused > 10, refused + " refused");
+        assertTrue(refused >= seeds.minimum(11), refused + " refused");
     }
 }

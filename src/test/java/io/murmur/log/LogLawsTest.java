@@ -21,7 +21,8 @@ class LogLawsTest {
 
     @Test
     void keepsSyncedRecords() {
-        SEEDS.stream().forEach(seed -> assertEquals("", new LogRun(seed, Safeguards.ALL).violation(), () -> "seed " + seed));
+        SEEDS.stream()
+                .forEach(seed -> assertEquals("", new LogRun(seed, Safeguards.ALL).violation(), () -> "seed " + seed));
     }
 
     @Full

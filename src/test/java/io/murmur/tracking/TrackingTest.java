@@ -10,6 +10,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -273,6 +274,7 @@ final class TrackingTest {
         assertTrue(longestStaleMillis(storesLate) <= BOUND_MILLIS);
     }
 
+    @Full
     @ParameterizedTest
     @EnumSource(names = {"RESET_AFTER_GAP", "RESET_WHILE_SILENT", "INVALIDATE_AFTER_REPLY", "REPEAT_INVALIDATION"})
     void cacheExceedsStalenessBoundWithoutSafeguard(Safeguard rule) {

@@ -19,6 +19,7 @@ import io.murmur.lab.Network;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.testing.Seeds;
+import io.murmur.testing.Tier;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,16 +28,22 @@ import java.util.TreeMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests when leaders are placed, and where. The nodes n1, n2 and so on are assigned to the sites of a network in turn.
+@Execution(ExecutionMode.CONCURRENT)
 final class PlacementPolicyTest {
 
     private static final String RAFT = "default{protocol=raft}";
     private static final int STAY_SECONDS = 30;
-    private static final int TEN_MINUTES = 600;
+
+    /// Long enough for two further placements, if the policy wanted them.
+    private static final int LONG_SECONDS = Tier.choose(2 * STAY_SECONDS + 10, 600);
+
     private static final double[][] USA = profile("usa");
 
     /// Virginia, Ohio, Oregon, Ireland and Frankfurt.
@@ -149,14 +156,14 @@ final class PlacementPolicyTest {
                     QuorumCost.lowerBoundMicros(times, client, voters),
                     QuorumCost.waitMicros(times, client, voters.getFirst(), voters));
         }
-        assertEquals(0, run(TEN_MINUTES, profile(name)));
+        assertEquals(0, run(LONG_SECONDS, profile(name)));
     }
 
     @Test
     void leavesLeadersSpreadWhereLinksAreAboutEqual() {
         for (double[][] millis : List.of(
                 profile("room"), profile("zones"), triangle(0.5, 3, 3), triangle(50, 50, 50), triangle(48, 50, 55))) {
-            assertEquals(0, run(TEN_MINUTES, millis));
+            assertEquals(0, run(LONG_SECONDS, millis));
         }
         assertEquals(1, cluster.formed().epoch());
         assertEquals(ContactOrder.of(cluster.map()), orders());
@@ -173,7 +180,7 @@ final class PlacementPolicyTest {
     @CsvSource({"0.5, 4, 4", "0.3, 80, 80", "4, 80, 80"})
     void waitsTheMinimumStayIfOneSlowNodeExplainsTheTimes(double ab, double bc, double ac) {
         double[][] slow = triangle(ab, bc, ac);
-        assertEquals(0, run(STAY_SECONDS, slow) + run(TEN_MINUTES, profile("room")));
+        assertEquals(0, run(STAY_SECONDS, slow) + run(LONG_SECONDS, profile("room")));
         assertEquals(1, cluster.formed().epoch());
     }
 
@@ -194,15 +201,15 @@ final class PlacementPolicyTest {
 
     @Test
     void waitsTheMinimumStayForAFirstPlacementLongAfterTheStart() {
-        assertEquals(0, run(TEN_MINUTES, profile("room")) + run(STAY_SECONDS, USA));
+        assertEquals(0, run(LONG_SECONDS, profile("room")) + run(STAY_SECONDS, USA));
         assertEquals(1, run(1, USA));
     }
 
     @Test
     void proposesNothingWithoutLeadersOrLinkTimes() {
-        assertEquals(0, run(TEN_MINUTES, () -> LinkTimes.NONE));
+        assertEquals(0, run(LONG_SECONDS, () -> LinkTimes.NONE));
         cluster = new PlannedCluster(3, 3, 64);
-        assertEquals(0, run(TEN_MINUTES, USA));
+        assertEquals(0, run(LONG_SECONDS, USA));
         cluster.carryOut(cluster.namespace("jobs"));
         assertEquals(1, run(5, USA));
     }
@@ -214,7 +221,7 @@ final class PlacementPolicyTest {
         run(5, profile(name));
         for (long seed : Seeds.of(2, 10).stream().toArray()) {
             Random random = new Random(seed);
-            assertEquals(0, run(TEN_MINUTES, () -> timesOf(profile(name), () -> random.nextDouble(0.8, 1.2))));
+            assertEquals(0, run(LONG_SECONDS, () -> timesOf(profile(name), () -> random.nextDouble(0.8, 1.2))));
         }
     }
 
@@ -241,7 +248,7 @@ final class PlacementPolicyTest {
     void spreadsLeadersAgainWhenLinksBecomeEqual() {
         List<List<NodeId>> spread = orders();
         run(5, USA);
-        assertEquals(1, run(TEN_MINUTES, profile("room")));
+        assertEquals(1, run(LONG_SECONDS, profile("room")));
         assertEquals(spread, orders());
     }
 
@@ -250,7 +257,7 @@ final class PlacementPolicyTest {
         run(5, USA);
         settings = new PlacementSettings(false, settings.minimumStayMillis());
         policies.clear();
-        assertEquals(1, run(TEN_MINUTES, USA));
+        assertEquals(1, run(LONG_SECONDS, USA));
         assertEquals(Sites.NONE, cluster.formed().placement().sites());
     }
 
@@ -259,10 +266,10 @@ final class PlacementPolicyTest {
     void keepsThePlacementWhileANodeFailsAndReturns(String name) {
         run(5, USA);
         cluster.down.add(name);
-        assertEquals(0, run(TEN_MINUTES, triangle(900, 900, 73)));
+        assertEquals(0, run(LONG_SECONDS, triangle(900, 900, 73)));
         cluster.down.clear();
         policies.clear();
-        assertEquals(0, run(3, () -> LinkTimes.NONE) + run(10, triangle(200, 200, 73)) + run(TEN_MINUTES, USA));
+        assertEquals(0, run(3, () -> LinkTimes.NONE) + run(10, triangle(200, 200, 73)) + run(LONG_SECONDS, USA));
     }
 
     @Test
@@ -278,7 +285,7 @@ final class PlacementPolicyTest {
         cluster.carryOut(cluster.formed().members().stream()
                 .map(member -> new Change(Kind.ZONE, member.name(), "z" + siteOf(member.node(), USA)))
                 .toArray(Change[]::new));
-        assertEquals(1, run(TEN_MINUTES, USA));
+        assertEquals(1, run(LONG_SECONDS, USA));
         assertEquals(Map.of("n2", 32, "n5", 32), counts(0));
         assertEquals(Map.of("n1", 32, "n4", 32), counts(1));
     }
@@ -287,7 +294,7 @@ final class PlacementPolicyTest {
     @ValueSource(ints = {3, 5})
     void choosesALeaderNearTheBestForEachGroupOfFiveSites(int replicas) {
         cluster = new PlannedCluster(5, replicas, 64, RAFT);
-        assertEquals(1, run(TEN_MINUTES, FIVE_SITES));
+        assertEquals(1, run(LONG_SECONDS, FIVE_SITES));
 
         LinkTimes times = timesOf(FIVE_SITES);
         for (List<NodeId> voters : orders()) {

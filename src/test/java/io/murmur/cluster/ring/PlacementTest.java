@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.ring.Placement.Member;
 import io.murmur.machine.NodeId;
 import io.murmur.sim.SeedPool;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -145,6 +146,7 @@ class PlacementTest {
         }
     }
 
+    @Full
     @Test
     void plansForHundredNodesAndManyPartitions() {
         List<Member> members = equal(100, 5);

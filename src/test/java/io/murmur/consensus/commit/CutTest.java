@@ -125,7 +125,8 @@ final class CutTest {
         Map<String, Integer> verdicts = verdicts(protocol, Safeguards.ALL);
         assertFalse(verdicts.containsKey("split"), verdicts::toString);
         assertTrue(
-                Stream.of("absent", "completed", "whole", "lost").allMatch(one -> verdicts.getOrDefault(one, 0) >= SEEDS.minimum(21)),
+                Stream.of("absent", "completed", "whole", "lost")
+                        .allMatch(one -> verdicts.getOrDefault(one, 0) >= SEEDS.minimum(21)),
                 verdicts::toString);
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sim.World;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.LongSummaryStatistics;
@@ -81,8 +82,14 @@ final class DistantGroupTest {
                 nodes.get(2).replica.log().commitIndex());
     }
 
+    @Test
+    void handsOverUnderLoadAcrossTheLongestLink() {
+        handsOverUnderLoadInOneElection(0, 2);
+    }
+
+    @Full
     @ParameterizedTest
-    @CsvSource({"0,1", "0,2", "1,0", "1,2", "2,0", "2,1"})
+    @CsvSource({"0,1", "1,0", "1,2", "2,0", "2,1"})
     void handsOverUnderLoadInOneElection(int from, int to) {
         int third = 3 - from - to;
         List<DistantNode> nodes = elected(GLOBE, from, third, to);

@@ -32,7 +32,8 @@ class LogStateTest {
     /// The disk was restored twice, and the checkpoint is older than both suspensions.
     @Test
     void replayEndsOnlyTheFirstOfTwoSuspensions() {
-        state = LogState.afterCheckpoint(new RaftRecord.Ballot(1, null), 5, 1, new Membership(true, 0, 0), Safeguards.ALL);
+        state = LogState.afterCheckpoint(
+                new RaftRecord.Ballot(1, null), 5, 1, new Membership(true, 0, 0), Safeguards.ALL);
         state.apply(new RaftRecord.Suspended(1));
         state.apply(new RaftRecord.SnapshotInstalled(40, 2, 1));
         assertTrue(state.isMember());

@@ -109,7 +109,8 @@ final class EpochFormatTest {
         for (long seed : Seeds.of(2_000, 10_000).stream().toArray()) {
             EpochMessage message;
             try {
-                message = EpochFormat.decode(Foreign.changed(samples.get(Math.floorMod(seed, samples.size())), new Random(seed)));
+                message = EpochFormat.decode(
+                        Foreign.changed(samples.get(Math.floorMod(seed, samples.size())), new Random(seed)));
             } catch (MalformedBytes refused) {
                 continue;
             }

@@ -14,6 +14,7 @@ import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.ChunkMessage.Granted;
 import io.murmur.machine.transfer.message.ChunkMessage.Offered;
 import io.murmur.machine.transfer.message.ChunkMessage.Sent;
+import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -25,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// loosened, while the checker uses the strict limits.
 class TransferCheckTest {
 
-    private static final int SEEDS = 40;
+    private static final int SEEDS_TO_NOTICE = 40;
     private static final MemoryLimits WIDE = new MemoryLimits(1 << 20, 1 << 20, 500, 500);
     private static final Limits STRICT = Limits.SMALL
             .credit(3, 5)
@@ -74,7 +75,7 @@ class TransferCheckTest {
     void findsNothingWhenAllRulesHold() {
         TransferLimits strict =
                 STRICT.timeouts(new Timeouts(100, 3, 5_000, 2_000)).now();
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed : Seeds.of(8, 40).stream().toArray()) {
             run(seed, strict, strict);
         }
     }
@@ -82,7 +83,7 @@ class TransferCheckTest {
     @ParameterizedTest
     @MethodSource("mutants")
     void detectsLoosenedLimit(Mutant mutant) {
-        for (long seed = 1; seed <= SEEDS; seed++) {
+        for (long seed = 1; seed <= SEEDS_TO_NOTICE; seed++) {
             try {
                 run(seed, mutant.limits().now(), STRICT.now());
             } catch (Broken broken) {
@@ -163,7 +164,7 @@ class TransferCheckTest {
     void detectsMessageDeliveredTwice() {
         TransferLimits forgetful = Limits.SMALL.remembering(10, 1).now();
         boolean noticed = false;
-        for (long seed = 1; seed <= SEEDS && !noticed; seed++) {
+        for (long seed = 1; seed <= SEEDS_TO_NOTICE && !noticed; seed++) {
             TransferWorld world = new TransferWorld(seed, 2, forgetful, new TransferCheck(forgetful));
             world.faults(new Faults(10, 40, 0, 0));
             for (int i = 0; i < 12; i++) {

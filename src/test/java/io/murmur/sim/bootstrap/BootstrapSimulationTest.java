@@ -22,13 +22,15 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BootstrapSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(400, 2_000);
+    private static final Seeds SEEDS = Seeds.of(200, 2_000);
     private static final int SEEDS_TO_NOTICE = 100;
     private static final int SEEDS_TO_A_SECOND_CLUSTER = 1000;
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        var broken = SeedPool.get(() -> SEEDS.stream().parallel().mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> SEEDS.stream()
+                .parallel()
+                .mapToObj(seed -> BootstrapSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst());
         broken.ifPresent(result -> fail(result.report()));
@@ -36,7 +38,7 @@ class BootstrapSimulationTest {
 
     @Test
     void runsSeedTheSameWayTwice() {
-        for (long seed = 0; seed < Tier.choose(10, 50); seed++) {
+        for (long seed = 0; seed < Tier.choose(5, 50); seed++) {
             assertEquals(
                     BootstrapSimulation.run(seed, Safeguards.ALL),
                     BootstrapSimulation.run(seed, Safeguards.ALL),

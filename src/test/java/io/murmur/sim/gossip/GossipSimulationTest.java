@@ -25,7 +25,9 @@ class GossipSimulationTest {
 
     @Test
     void allNodesKnowCurrentConditionsAfterFaults() {
-        var broken = SeedPool.get(() -> SEEDS.stream().parallel().mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
+        var broken = SeedPool.get(() -> SEEDS.stream()
+                .parallel()
+                .mapToObj(seed -> GossipSimulation.run(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst());
         broken.ifPresent(result -> fail(result.report()));

@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.sim.gossip.SpreadPlan.Upset;
-import java.util.stream.LongStream;
+import io.murmur.testing.Full;
+import io.murmur.testing.Seeds;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -16,23 +17,31 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class SpreadTest {
 
-    private static final int SEEDS = 3;
+    private static final Seeds SEEDS = Seeds.of(3, 3);
 
     private static double meanRounds(SpreadPlan plan) {
-        return LongStream.range(0, SEEDS)
+        return SEEDS.stream()
                 .mapToDouble(seed -> Spread.run(plan, seed).rounds())
                 .average()
                 .orElseThrow();
     }
 
     @ParameterizedTest
-    @CsvSource({"10, NONE", "100, NONE", "1000, NONE", "100, CUT", "1000, CUT", "100, PAUSE", "1000, PAUSE"})
+    @CsvSource({"10, NONE", "100, NONE", "100, CUT", "100, PAUSE"})
     void reachesAllNodesWithinLogarithmicRounds(int nodes, Upset upset) {
         SpreadPlan plan = new SpreadPlan(nodes, 1, 10, upset);
         double rounds = meanRounds(plan);
         assertTrue(rounds <= plan.doublings(), () -> plan + ": " + rounds + " rounds");
     }
 
+    @Full
+    @ParameterizedTest
+    @CsvSource({"NONE", "CUT", "PAUSE"})
+    void reachesThousandNodesWithinLogarithmicRounds(Upset upset) {
+        reachesAllNodesWithinLogarithmicRounds(1_000, upset);
+    }
+
+    @Full
     @Test
     void reachesTenThousandNodesInSevenRoundsWithFanoutThree() {
         SpreadPlan plan = new SpreadPlan(10_000, 3, 10, Upset.NONE);

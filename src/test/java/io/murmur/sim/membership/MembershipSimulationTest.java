@@ -20,11 +20,12 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class MembershipSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(200, 1_000);
+    private static final Seeds SEEDS = Seeds.of(100, 1_000);
 
     @Test
     void allViewsAreCorrectAfterFaults() {
-        var broken = SEEDS.stream().mapToObj(MembershipSimulation::run)
+        var broken = SEEDS.stream()
+                .mapToObj(MembershipSimulation::run)
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
         broken.ifPresent(result -> fail(result.report()));
@@ -33,7 +34,8 @@ class MembershipSimulationTest {
     @Test
     void oneWrongClockExpiresNoValueEarly() {
         var checker = new ValuesDoNotExpireEarly(SimMember::time);
-        var broken = SEEDS.stream().mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
+        var broken = SEEDS.stream()
+                .mapToObj(seed -> MembershipSimulation.runWithOneWrongClock(seed, checker))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst();
         broken.ifPresent(result -> fail(result.report()));

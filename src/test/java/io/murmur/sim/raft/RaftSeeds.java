@@ -187,7 +187,8 @@ public record RaftSeeds(
 
     /// Runs the seeds, and fails if one breaks a guarantee or if together they check too little.
     public void check() {
-        List<RaftResult> results = SeedPool.get(() -> seeds.stream().parallel().mapToObj(simulation).toList());
+        List<RaftResult> results = SeedPool.get(
+                () -> seeds.stream().parallel().mapToObj(simulation).toList());
         assertEquals(
                 List.of(),
                 results.stream()

@@ -21,7 +21,7 @@ final class SessionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 100;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(4, 12),
+            Seeds.of(3, 12),
             seed -> ShardSimulation.runWithSessions(seed, Safeguards.ALL),
             50,
             Map.of(

@@ -38,7 +38,9 @@ final class RepairSimulation {
             List<RepairRecord.Kind> repairs,
             int writes,
             int volumesSetAside,
-            boolean neededOperator, int volumesEmptied, int overtakenHeartbeats,
+            boolean neededOperator,
+            int volumesEmptied,
+            int overtakenHeartbeats,
             long traceHash) {}
 
     private final World world;
@@ -71,7 +73,9 @@ final class RepairSimulation {
                 checker.repairs(),
                 checker.writeCount(),
                 checker.setAsideCount(),
-                simulation.neededOperator, simulation.volumesEmptied, simulation.cluster.overtakenHeartbeats(),
+                simulation.neededOperator,
+                simulation.volumesEmptied,
+                simulation.cluster.overtakenHeartbeats(),
                 simulation.world.traceHash());
     }
 

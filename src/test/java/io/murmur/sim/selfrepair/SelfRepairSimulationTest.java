@@ -29,7 +29,8 @@ final class SelfRepairSimulationTest {
 
     @Test
     void keepsWritesAndRepairsUnderFaults() {
-        List<RepairSimulation.Result> results = SeedPool.get(() -> SEEDS.stream().parallel()
+        List<RepairSimulation.Result> results = SeedPool.get(() -> SEEDS.stream()
+                .parallel()
                 .mapToObj(seed -> RepairSimulation.run(seed, Safeguards.ALL))
                 .toList());
         assertEquals(

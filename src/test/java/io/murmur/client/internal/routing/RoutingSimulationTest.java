@@ -20,35 +20,37 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class RoutingSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(4, 10);
+    private static final Seeds SEEDS = Seeds.of(8, 10);
     private static final int SEARCHED_SEEDS = 30;
 
     /// The kinds of retries and routes that the seeds must reach.
     private static final List<String> SITUATIONS = List.of(
-                "continued ANSWERED",
-                "continued UNKNOWN",
-                "NOT_EXECUTED",
-                "FAILED",
-                "refused batch",
-                "repeated batch",
-                "continued batch ANSWERED",
-                "refused behind an unknown outcome",
-                "delayed",
-                "discarded",
-                "shortcut",
-                "local read behind the leader",
-                "replica behind the session",
-                "superseded",
-                "repeated with SEQ",
-                "repeated without SEQ",
-                "repeated leaderless");
+            "continued ANSWERED",
+            "continued UNKNOWN",
+            "NOT_EXECUTED",
+            "FAILED",
+            "refused batch",
+            "repeated batch",
+            "continued batch ANSWERED",
+            "refused behind an unknown outcome",
+            "delayed",
+            "discarded",
+            "shortcut",
+            "local read behind the leader",
+            "replica behind the session",
+            "superseded",
+            "repeated with SEQ",
+            "repeated without SEQ",
+            "repeated leaderless");
 
     @Test
     void callsEndInTimeAndWritesTakeEffectAsReported() {
         Set<String> missing = new TreeSet<>(SITUATIONS);
         for (long seed : SEEDS.stream().toArray()) {
             var result = RoutingSimulation.run(seed, Sabotage.NONE);
-            assertEquals(List.of(), result.violations().stream().limit(3).toList(),
+            assertEquals(
+                    List.of(),
+                    result.violations().stream().limit(3).toList(),
                     "replay: mvn -q test -Dtest=RoutingSimulationTest -Dmurmur.seed=" + seed);
             missing.removeAll(result.situations());
         }

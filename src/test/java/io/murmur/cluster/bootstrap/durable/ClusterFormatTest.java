@@ -157,7 +157,8 @@ final class ClusterFormatTest {
         for (long seed : Seeds.of(2_000, 10_000).stream().toArray()) {
             FormedCluster formed;
             try {
-                formed = FormedCluster.decode(Foreign.changed(epochs.get(Math.floorMod(seed, epochs.size())), new Random(seed)));
+                formed = FormedCluster.decode(
+                        Foreign.changed(epochs.get(Math.floorMod(seed, epochs.size())), new Random(seed)));
             } catch (MalformedBytes refused) {
                 continue;
             }

@@ -180,6 +180,8 @@ class BytePatchTest {
                 malformed++;
             }
         }
-        assertTrue(malformed >= SEEDS.minimum(301) && refused >= SEEDS.minimum(301), malformed + " malformed, " + refused + " refused");
+        assertTrue(
+                malformed >= SEEDS.minimum(301) && refused >= SEEDS.minimum(301),
+                malformed + " malformed, " + refused + " refused");
     }
 }
