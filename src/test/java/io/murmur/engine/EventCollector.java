@@ -1,6 +1,5 @@
 package io.murmur.engine;
 
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -24,7 +23,7 @@ final class EventCollector implements AutoCloseable {
     ///
     /// @param publisher the client that marks the end. It publishes from a script, so that its message takes the
     ///     same path as the events.
-    List<String> take(ExactClient publisher) throws IOException {
+    List<String> take(RawClient publisher) throws IOException {
         publisher.ask("EVAL", "redis.call('publish', ARGV[1], '')", "0", END);
         List<String> found = new ArrayList<>();
         for (String one = subscriber.read(); !one.contains(END); one = subscriber.read()) {

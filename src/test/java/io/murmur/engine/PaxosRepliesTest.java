@@ -9,8 +9,8 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.comparison.RedisDifferences;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
+import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -103,14 +103,14 @@ final class PaxosRepliesTest {
     private static final class Side implements AutoCloseable {
 
         private final int seed;
-        private final ExactClient client;
+        private final RawClient client;
         private final EventCollector events;
 
         Side(RaftServer server, int seed) throws IOException {
             this.seed = seed;
-            this.client = new ExactClient(server.connect());
-            assertEquals("+OK\r\n", client.ask("FLUSHALL"));
-            client.ask("HELLO", Integer.toString(2 + seed % 2));
+            this.client = server.connect();
+            assertEquals("+OK\r\n", client.askExact("FLUSHALL"));
+            client.askExact("HELLO", Integer.toString(2 + seed % 2));
             this.events = new EventCollector(server.connect());
         }
 
@@ -120,7 +120,7 @@ final class PaxosRepliesTest {
             if (BLOCKING.matcher(command.getFirst()).matches()) {
                 words.addAll(0, List.of("KV.ONCE", seed + "/" + number));
             }
-            return client.ask(words.toArray(String[]::new));
+            return client.askExact(words.toArray(String[]::new));
         }
 
         List<String> takeEvents() throws IOException {

@@ -15,9 +15,9 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.comparison.RedisDifferences;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -70,8 +70,8 @@ final class RedisRepliesTest {
         List<String> failures = new ArrayList<>();
         try (RealRedis server = new RealRedis(folder, release)) {
             for (int seed = only == null ? 0 : only; seed < to; seed++) {
-                try (ExactClient redis = new ExactClient(new RawClient(server.port()));
-                        ExactClient watcher = new ExactClient(new RawClient(server.port()));
+                try (RawClient redis = new RawClient(server.port());
+                        RawClient watcher = new RawClient(server.port());
                         EventCollector events = new EventCollector(new RawClient(server.port()))) {
                     RespVersion protocol = seed % 2 == 0 ? RespVersion.RESP2 : RespVersion.RESP3;
                     new Comparison(redis, watcher, events, new MemoryKeys(), protocol, new Random(seed))
@@ -110,16 +110,16 @@ final class RedisRepliesTest {
     }
 
     private record Comparison(
-            ExactClient redis,
-            ExactClient watcher,
+            RawClient redis,
+            RawClient watcher,
             EventCollector told,
             MemoryKeys keys,
             RespVersion protocol,
             Random random) {
 
         void run(RandomCommands commands) throws IOException {
-            redis.ask("FLUSHALL");
-            redis.ask("HELLO", Integer.toString(protocol.number()));
+            redis.askExact("FLUSHALL");
+            redis.askExact("HELLO", Integer.toString(protocol.number()));
             for (int count = 0; count < COMMANDS_PER_SEED; count++) {
                 List<String> command = commands.next();
                 if (compareWhileWatching(command) instanceof Reply.Bulk payload
@@ -139,10 +139,10 @@ final class RedisRepliesTest {
             String watched = named.isEmpty() ? "k0" : named.get(random.nextInt(named.size()));
             // Deletes the key if it has expired, as WATCH does.
             keys.run("EXISTS", watched);
-            watcher.ask("WATCH", watched);
+            watcher.askExact("WATCH", watched);
             Reply reply = compare(command.toArray(String[]::new));
-            watcher.ask("MULTI");
-            boolean breaksThere = watcher.ask("EXEC").startsWith("*-1");
+            watcher.askExact("MULTI");
+            boolean breaksThere = watcher.askExact("EXEC").startsWith("*-1");
             boolean breaksHere = keys.last().triggersWatch(Key.of(watched));
             if (!RedisDifferences.mayBreakWatchAlone(command, breaksHere)) {
                 assertEquals(breaksThere, breaksHere, "whether " + command + " breaks WATCH " + watched);
@@ -155,8 +155,8 @@ final class RedisRepliesTest {
             String line = String.join(" ", command);
             Request request = Request.of(words);
             Reply reply = keys.run(request, new Client(0, protocol == RespVersion.RESP3, "", ""));
-            String theirs = keys.last().takeBlocked() == null ? redis.ask(request) : askWithoutWaiting(request);
-            RedisDifferences.assertSameReply(command, theirs, ExactClient.sent(reply, protocol), line);
+            String theirs = keys.last().takeBlocked() == null ? redis.askExact(request) : askWithoutWaiting(request);
+            RedisDifferences.assertSameReply(command, theirs, ReplyReader.exactOf(reply, protocol), line);
             List<String> theirEvents = told.take(redis);
             if (!RedisDifferences.mayCauseOtherEvents(command)) {
                 assertEquals(theirEvents, events(), line);
@@ -171,13 +171,13 @@ final class RedisRepliesTest {
 
         /// Sends a command to Redis in a transaction, where a blocking command replies at once.
         private String askWithoutWaiting(Request request) throws IOException {
-            redis.ask("MULTI");
-            redis.ask(request);
-            return ExactClient.elementsOf(redis.ask("EXEC")).getFirst();
+            redis.askExact("MULTI");
+            redis.askExact(request);
+            return ReplyReader.elementsOf(redis.askExact("EXEC")).getFirst();
         }
 
         private void swap(String key, byte[] ours) throws IOException {
-            String dumped = redis.ask("DUMP", key);
+            String dumped = redis.askExact("DUMP", key);
             byte[] theirs = dumped.substring(dumped.indexOf('\n') + 1, dumped.length() - 2)
                     .getBytes(StandardCharsets.ISO_8859_1);
             restoreOnBothSides(key, theirs);
@@ -185,15 +185,15 @@ final class RedisRepliesTest {
             restoreOnBothSides(key, ours);
             // After loading Murmur's payload, Redis chooses the encoding again.
             assertEquals(
-                    redis.ask("OBJECT", "ENCODING", key),
-                    ExactClient.sent(keys.run("OBJECT", "ENCODING", key), protocol),
+                    redis.askExact("OBJECT", "ENCODING", key),
+                    ReplyReader.exactOf(keys.run("OBJECT", "ENCODING", key), protocol),
                     key);
             compareContent(key);
         }
 
         private void restoreOnBothSides(String key, byte[] payload) throws IOException {
             assertEquals(Replies.OK, keys.run(MemoryKeys.restoring(key, payload), Client.forDatabase(0)), key);
-            assertEquals("+OK\r\n", redis.ask(MemoryKeys.restoring(key, payload)), key);
+            assertEquals("+OK\r\n", redis.askExact(MemoryKeys.restoring(key, payload)), key);
             assertEquals(told.take(redis), events(), key);
         }
 

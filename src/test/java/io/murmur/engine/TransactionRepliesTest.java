@@ -6,10 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.server.redis.comparison.RedisDifferences;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -117,16 +117,16 @@ final class TransactionRepliesTest {
                 Twins client = Twins.at(redis, murmur, 0)) {
             for (String command : commands.split("[;\n]", -1)) {
                 String[] words = command.split(" ", -1);
-                assertEquals(client.theirs().ask(words), client.ours().ask(words), command);
+                assertEquals(client.theirs().askExact(words), client.ours().askExact(words), command);
             }
         }
     }
 
     /// One client's connections to both servers.
-    private record Twins(ExactClient theirs, ExactClient ours) implements AutoCloseable {
+    private record Twins(RawClient theirs, RawClient ours) implements AutoCloseable {
 
         static Twins at(RealRedis redis, RaftServer murmur, int seed) throws IOException {
-            Twins twins = new Twins(new ExactClient(new RawClient(redis.port())), new ExactClient(murmur.connect()));
+            Twins twins = new Twins(new RawClient(redis.port()), murmur.connect());
             twins.tell("HELLO", seed % 2 == 0 ? "2" : "3");
             return twins;
         }
@@ -288,28 +288,28 @@ final class TransactionRepliesTest {
         private String compare(Twins sender, Sent sent) throws IOException {
             history.add(sent);
             String[] words = sent.words().toArray(String[]::new);
-            String theirs = sender.theirs().ask(words);
+            String theirs = sender.theirs().askExact(words);
             RedisDifferences.assertSameReply(
-                    sent.command(), theirs, sender.ours().ask(words), "reply");
+                    sent.command(), theirs, sender.ours().askExact(words), "reply");
             return theirs;
         }
 
         private void compareExec() throws IOException {
             history.add(Sent.of("EXEC"));
-            String theirs = client.theirs().ask("EXEC");
-            String ours = client.ours().ask("EXEC");
+            String theirs = client.theirs().askExact("EXEC");
+            String ours = client.ours().askExact("EXEC");
             if (theirs.startsWith("-EXECABORT")) {
                 // For phpredis, Murmur repeats the error for each command in a numbered database.
                 // It also accepts one DISCARD afterwards.
                 String repeated = "*" + queued.size() + "\r\n" + theirs.repeat(queued.size());
                 assertEquals(
-                        client.theirs().ask("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated, ours, "EXEC");
+                        client.theirs().askExact("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated, ours, "EXEC");
                 client.tell("DISCARD");
                 return;
             }
             assertEquals(theirs.lines().findFirst(), ours.lines().findFirst(), "EXEC");
-            List<String> theirReplies = ExactClient.elementsOf(theirs);
-            List<String> ourReplies = ExactClient.elementsOf(ours);
+            List<String> theirReplies = ReplyReader.elementsOf(theirs);
+            List<String> ourReplies = ReplyReader.elementsOf(ours);
             for (int i = 0; i < theirReplies.size(); i++) {
                 RedisDifferences.assertSameReply(
                         queued.get(i).command(), theirReplies.get(i), ourReplies.get(i), "reply " + i + " of EXEC");

@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.resp.Request;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
@@ -83,16 +82,16 @@ final class FunctionRepliesTest {
     private final List<String> differences = new ArrayList<>();
     private RealRedis redisServer;
     private RaftServer ourServer;
-    private ExactClient redis;
-    private ExactClient ours;
+    private RawClient redis;
+    private RawClient ours;
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
         redisServer = new RealRedis(folder);
-        redis = new ExactClient(new RawClient(redisServer.port()));
+        redis = new RawClient(redisServer.port());
         ourServer =
                 new RaftServer(folder.resolve("ours"), new Namespaces(Namespace.raft("default", 1, true), List.of()));
-        ours = new ExactClient(ourServer.connect());
+        ours = ourServer.connect();
     }
 
     @AfterEach
@@ -110,9 +109,9 @@ final class FunctionRepliesTest {
         Request command = Request.ofBytes(Stream.of(words)
                 .map(word -> word.getBytes(StandardCharsets.ISO_8859_1))
                 .toArray(byte[][]::new));
-        String expected = redis.ask(command);
+        String expected = redis.askExact(command);
         // Unlike Redis, Murmur names the key that a user may not access.
-        String actual = ours.ask(command).replaceFirst(": user app may not [a-z ]+'other'", "");
+        String actual = ours.askExact(command).replaceFirst(": user app may not [a-z ]+'other'", "");
         if (!expected.equals(actual)) {
             differences.add(List.of(words) + "\n  Redis: " + expected + "\n  here:  " + actual);
         }
@@ -130,16 +129,16 @@ final class FunctionRepliesTest {
                 + " end) --" + "\u00ff".repeat(100);
     }
 
-    private static String dumpOf(ExactClient client) throws IOException {
-        String reply = client.ask("FUNCTION", "DUMP");
+    private static String dumpOf(RawClient client) throws IOException {
+        String reply = client.askExact("FUNCTION", "DUMP");
         return reply.substring(reply.indexOf('\n') + 1, reply.length() - 2);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"2", "3"})
     void loadsAndCallsLibrariesAsRedisDoes(String protocol) throws IOException {
-        redis.ask("HELLO", protocol);
-        ours.ask("HELLO", protocol);
+        redis.askExact("HELLO", protocol);
+        ours.askExact("HELLO", protocol);
         for (String code : LIBRARIES.lines().toList()) {
             String expanded = code.replaceAll("\\bR(?=[({])", "redis.register_function")
                     .replaceAll("(?<= )F\\b", "function() return 1 end");
@@ -185,7 +184,7 @@ final class FunctionRepliesTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void restoresTheDumpsOfEither(boolean isFromRedis) throws IOException {
-        ExactClient source = isFromRedis ? redis : ours;
+        RawClient source = isFromRedis ? redis : ours;
         String empty = dumpOf(source);
         compare("FUNCTION", "LOAD", library("one", "f", 1));
         compare("FUNCTION", "LOAD", library("two", "g", 2));
@@ -203,8 +202,8 @@ final class FunctionRepliesTest {
         compare("FUNCTION", "RESTORE", dump, "FLUSH");
         compare("FUNCTION", "RESTORE", dump.substring(1), "FLUSH");
         compareAll("FCALL h 0;FUNCTION LIST LIBRARYNAME one WITHCODE;SET key value");
-        assertEquals(":2\r\n", ours.ask("FCALL", "g", "0"));
-        String key = source.ask("DUMP", "key");
+        assertEquals(":2\r\n", ours.askExact("FCALL", "g", "0"));
+        String key = source.askExact("DUMP", "key");
         compare("FUNCTION", "RESTORE", key.substring(key.indexOf('\n') + 1, key.length() - 2));
     }
 

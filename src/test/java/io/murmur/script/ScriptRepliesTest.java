@@ -3,7 +3,6 @@ package io.murmur.script;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.engine.keyspace.Client;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import java.io.IOException;
@@ -31,12 +30,12 @@ final class ScriptRepliesTest {
     private final ScriptedKeys ours = new ScriptedKeys();
     private final List<String> differences = new ArrayList<>();
     private RealRedis server;
-    private ExactClient redis;
+    private RawClient redis;
 
     @BeforeEach
     void start(@TempDir Path folder) throws IOException {
         server = new RealRedis(folder);
-        redis = new ExactClient(new RawClient(server.port()));
+        redis = new RawClient(server.port());
     }
 
     @AfterEach
@@ -49,7 +48,7 @@ final class ScriptRepliesTest {
     }
 
     private void compare(String... command) throws IOException {
-        String expected = withoutSignOfNan(redis.ask(command));
+        String expected = withoutSignOfNan(redis.askExact(command));
         String actual = withoutSignOfNan(ours.askExactly(command));
         if (!expected.equals(actual) && differences.size() < DIFFERENCES_SHOWN) {
             differences.add(List.of(command) + "\n  Redis: " + expected + "\n  here:  " + actual);
@@ -76,7 +75,7 @@ final class ScriptRepliesTest {
 
     @Test
     void repliesMatchRedisInResp3() throws IOException {
-        redis.ask("HELLO", "3");
+        redis.askExact("HELLO", "3");
         ours.client = new Client(0, true, "", "");
         compareExamples();
     }

@@ -12,7 +12,6 @@ import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -53,11 +52,11 @@ final class ScriptedKeys {
         }
     }
 
-    /// Runs a command, stores its changes, and returns its reply in the format of [ExactClient].
+    /// Runs a command, stores its changes, and returns its reply in the format of [ReplyReader#readExact].
     String askExactly(String... words) {
         Workspace keys = new Workspace(new SortedKeys(stored), wallMillis);
         Reply reply = engine.run(Request.of(words), keys, client);
         keys.changes().forEach((key, item) -> stored.compute(key, (_, _) -> item));
-        return ExactClient.sent(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);
+        return ReplyReader.exactOf(reply, client.isResp3() ? RespVersion.RESP3 : RespVersion.RESP2);
     }
 }

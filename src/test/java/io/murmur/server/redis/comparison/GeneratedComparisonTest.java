@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
@@ -61,7 +60,7 @@ final class GeneratedComparisonTest {
     void differsFromRedis8OnlyAsListed() throws IOException {
         try (RealRedis redis = new RealRedis(folder, Release.REDIS_8);
                 RealRedis older = new RealRedis(folder);
-                ExactClient client = new ExactClient(new RawClient(older.port()))) {
+                RawClient client = new RawClient(older.port())) {
             compare(
                     redis,
                     Release.REDIS_8,
@@ -91,7 +90,7 @@ final class GeneratedComparisonTest {
             String served;
             int port;
             // These connections must not stay open, because CLIENT KILL and CLIENT LIST would find them.
-            try (ExactClient theirs = new ExactClient(new RawClient(redis.port()));
+            try (RawClient theirs = new RawClient(redis.port());
                     RawClient ours = murmur.connect()) {
                 // Redis then ends blocked commands sooner after their timeout.
                 theirs.ask("CONFIG", "SET", "hz", "500");

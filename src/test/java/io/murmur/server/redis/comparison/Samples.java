@@ -1,7 +1,7 @@
 package io.murmur.server.redis.comparison;
 
 import io.murmur.server.redis.comparison.Forms.Place;
-import io.murmur.server.redis.fixture.ExactClient;
+import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,9 +35,9 @@ final class Samples {
     private final List<Row> rows = new ArrayList<>();
 
     /// @param redis creates the payloads for `RESTORE` and `FUNCTION RESTORE`
-    Samples(ExactClient redis) throws IOException {
-        redis.ask("RPUSH", "dumped", "a", "b");
-        redis.ask("FUNCTION", "LOAD", LIBRARY.replace("library", "restored").replace("echo", "again"));
+    Samples(RawClient redis) throws IOException {
+        redis.askExact("RPUSH", "dumped", "a", "b");
+        redis.askExact("FUNCTION", "LOAD", LIBRARY.replace("library", "restored").replace("echo", "again"));
         Map<String, String> constants = Map.of(
                 "<script>",
                 SCRIPT,
@@ -48,11 +48,11 @@ final class Samples {
                 "<new-library>",
                 LIBRARY.replace("library", "other").replace("echo", "repeat"),
                 "<dump>",
-                Syntax.contentOf(redis.ask("DUMP", "dumped")),
+                Syntax.contentOf(redis.askExact("DUMP", "dumped")),
                 "<function-dump>",
-                Syntax.contentOf(redis.ask("FUNCTION", "DUMP")));
-        redis.ask("DEL", "dumped");
-        redis.ask("FUNCTION", "FLUSH");
+                Syntax.contentOf(redis.askExact("FUNCTION", "DUMP")));
+        redis.askExact("DEL", "dumped");
+        redis.askExact("FUNCTION", "FLUSH");
         Map<String, List<String>> abbreviations = new HashMap<>();
         constants.forEach((name, value) -> abbreviations.put(name, List.of(value)));
         for (String line : Resources.read("samples.txt").lines().toList()) {

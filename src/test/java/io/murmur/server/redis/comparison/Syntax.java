@@ -1,6 +1,7 @@
 package io.murmur.server.redis.comparison;
 
-import io.murmur.server.redis.fixture.ExactClient;
+import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -29,9 +30,9 @@ record Syntax(String name, String group, List<Argument> arguments) {
     }
 
     /// Returns all commands of a Redis, sorted by name. A container such as `CLIENT` is followed by its subcommands.
-    static List<Syntax> readAll(ExactClient redis) throws IOException {
+    static List<Syntax> readAll(RawClient redis) throws IOException {
         List<Syntax> commands = new ArrayList<>();
-        addCommands(redis.ask("COMMAND", "DOCS"), commands);
+        addCommands(redis.askExact("COMMAND", "DOCS"), commands);
         commands.sort(Comparator.comparing(Syntax::name));
         return commands;
     }
@@ -62,9 +63,9 @@ record Syntax(String name, String group, List<Argument> arguments) {
 
     private static List<Argument> argumentsIn(Map<String, String> parent) throws IOException {
         List<Argument> arguments = new ArrayList<>();
-        for (String argument : ExactClient.elementsOf(parent.getOrDefault("arguments", "*0\r\n"))) {
+        for (String argument : ReplyReader.elementsOf(parent.getOrDefault("arguments", "*0\r\n"))) {
             Map<String, String> fields = fieldsOf(argument);
-            List<String> flags = ExactClient.elementsOf(fields.getOrDefault("flags", "*0\r\n")).stream()
+            List<String> flags = ReplyReader.elementsOf(fields.getOrDefault("flags", "*0\r\n")).stream()
                     .map(flag -> flag.substring(1).strip())
                     .toList();
             arguments.add(new Argument(
@@ -74,7 +75,7 @@ record Syntax(String name, String group, List<Argument> arguments) {
     }
 
     private static Map<String, String> fieldsOf(String map) throws IOException {
-        List<String> elements = ExactClient.elementsOf(map);
+        List<String> elements = ReplyReader.elementsOf(map);
         Map<String, String> fields = new TreeMap<>();
         for (int i = 0; i < elements.size(); i += 2) {
             fields.put(contentOf(elements.get(i)), elements.get(i + 1));

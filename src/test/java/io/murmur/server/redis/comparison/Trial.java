@@ -1,7 +1,7 @@
 package io.murmur.server.redis.comparison;
 
 import io.murmur.resp.RespVersion;
-import io.murmur.server.redis.fixture.ExactClient;
+import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -157,7 +157,7 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
         String reply = String.join("", replies);
         String watch = "";
         if (way == Way.MULTI && reply.startsWith("+OK\r\n+QUEUED\r\n*1\r\n") && replies.size() == 3) {
-            reply = ExactClient.elementsOf(replies.getLast()).getFirst();
+            reply = ReplyReader.elementsOf(replies.getLast()).getFirst();
         } else if (way == Way.MULTI && reply.startsWith("+OK\r\n")) {
             reply = reply.substring("+OK\r\n".length());
         } else if (way == Way.WATCH && replies.size() == 4 && replies.get(2).equals("+OK\r\n")) {

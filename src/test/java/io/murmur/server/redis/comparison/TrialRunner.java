@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.comparison.Trial.Outcome;
-import io.murmur.server.redis.fixture.ExactClient;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.EOFException;
 import java.io.IOException;
@@ -103,11 +102,10 @@ final class TrialRunner {
         requests.forEach(request -> append(request, pipeline));
         append(List.of("QUIT"), pipeline);
         List<String> replies = new ArrayList<>();
-        RawClient connection = new RawClient(port);
-        try (ExactClient client = new ExactClient(connection)) {
+        try (RawClient client = new RawClient(port)) {
             // Another thread writes, because a server may stop reading until its replies have been read.
             CompletableFuture<Void> sent =
-                    CompletableFuture.runAsync(() -> send(pipeline, connection), Thread::startVirtualThread);
+                    CompletableFuture.runAsync(() -> send(pipeline, client), Thread::startVirtualThread);
             readAll(client, replies);
             sent.join();
         } catch (SocketTimeoutException silence) {
@@ -121,10 +119,10 @@ final class TrialRunner {
         return replies;
     }
 
-    private static void readAll(ExactClient client, List<String> replies) throws IOException {
+    private static void readAll(RawClient client, List<String> replies) throws IOException {
         try {
             while (true) {
-                replies.add(client.read());
+                replies.add(client.readExact());
             }
         } catch (EOFException _) {
             // The server has closed the connection, as QUIT asks it to.
