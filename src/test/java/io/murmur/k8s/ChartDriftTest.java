@@ -1,7 +1,6 @@
 package io.murmur.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
@@ -17,7 +16,6 @@ import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -28,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// to one of them, make the same change to the other.
 final class ChartDriftTest {
 
-    private static final @Nullable String OBSTACLE = Rendering.obstacle();
     private static final String NODES = "StatefulSet/murmur";
 
     /// The fields that may differ in every object.
@@ -134,7 +131,6 @@ final class ChartDriftTest {
     }
 
     private static Release kustomize(String directory) {
-        assumeTrue(OBSTACLE == null, () -> "the chart is not compared with kustomize here: " + OBSTACLE);
         return Release.parse(Rendering.of(Path.of("k8s", directory)));
     }
 

@@ -2,11 +2,10 @@ package io.murmur.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.testing.InstalledTool;
+import io.murmur.testing.InstalledTool.Result;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -23,9 +22,6 @@ record Helm(Path folder, String release, List<String> options) {
     static final Path CHART = Path.of("k8s/chart");
 
     private static final String PROGRAM = System.getenv().getOrDefault("HELM", "helm");
-    private static final boolean IS_INSTALLED = isInstalled();
-
-    private record Result(int exitCode, String output, String errors) {}
 
     /// Returns a Helm without a cluster, for the release `murmur`.
     static Helm in(Path folder) {
@@ -74,30 +70,12 @@ record Helm(Path folder, String release, List<String> options) {
     }
 
     private Result run(List<String> arguments, String input) throws IOException {
-        assumeTrue(IS_INSTALLED, "needs helm, on the PATH or in the variable HELM");
-        Path errors = folder.resolve("helm-errors");
-        ProcessBuilder builder = new ProcessBuilder(PROGRAM).redirectError(errors.toFile());
-        builder.command().addAll(arguments);
-        // Helm must not find the clusters, plug-ins or caches of the person who runs the tests.
-        builder.environment().clear();
-        builder.environment().put("HOME", folder.toString());
-        Process process = builder.start();
-        try (OutputStream values = process.getOutputStream()) {
-            values.write(input.getBytes(StandardCharsets.UTF_8));
-        }
-        String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        return new Result(process.onExit().join().exitValue(), output, Files.readString(errors));
-    }
-
-    private static boolean isInstalled() {
-        try {
-            Process process = new ProcessBuilder(PROGRAM, "version")
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.onExit().join().exitValue() == 0;
-        } catch (IOException missing) {
-            return false;
-        }
+        Path values = Files.writeString(folder.resolve("helm-input"), input);
+        return InstalledTool.find(PROGRAM).execute(arguments, builder -> {
+            builder.redirectInput(values.toFile());
+            // Helm must not find the clusters, plug-ins or caches of the person who runs the tests.
+            builder.environment().clear();
+            builder.environment().put("HOME", folder.toString());
+        });
     }
 }

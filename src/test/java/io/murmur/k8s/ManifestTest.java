@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
@@ -28,7 +27,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Checks the rendered base manifests. Each check also has faulty manifests that it must reject.
 final class ManifestTest {
 
-    private static final @Nullable String OBSTACLE = Rendering.obstacle();
     private static final Path BASE = Path.of("k8s/base");
     private static final String SET = "StatefulSet";
     private static final String POD = "spec/template/spec/";
@@ -310,13 +308,7 @@ final class ManifestTest {
     }
 
     private static List<Map<String, Object>> rendered() {
-        assumeTrue(OBSTACLE == null, () -> "the meaning of manifests is not checked here: " + OBSTACLE);
-        return Manifests.documents(Base.YAML);
-    }
-
-    /// Renders the base once, and only if a test needs it, because rendering is not possible on every machine.
-    private static final class Base {
-        private static final String YAML = Rendering.of(BASE);
+        return Manifests.documents(Rendering.of(BASE));
     }
 
     private static ManifestCheck question(String name, Predicate<SemanticChecks> answer, Edit... faults) {

@@ -3,7 +3,6 @@ package io.murmur.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.typesafe.config.ConfigFactory;
 import io.kubernetes.client.openapi.models.V1CronJob;
@@ -11,8 +10,8 @@ import io.kubernetes.client.openapi.models.V1Pod;
 import io.kubernetes.client.openapi.models.V1PodSpec;
 import io.kubernetes.client.util.Yaml;
 import io.murmur.cli.backup.BackupCommand;
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -25,7 +24,6 @@ import java.util.TreeSet;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -34,7 +32,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Checks the rendered overlays. Also checks that the alerts and the dashboard query only metrics that exist.
 final class OverlayTest {
 
-    private static final @Nullable String OBSTACLE = Rendering.obstacle();
     private static final Path BACKUP = Path.of("k8s/backup");
     private static final Path MONITORING = Path.of("k8s/components/monitoring");
     private static final String RUNBOOKS = "src/docs/runbooks.md";
@@ -198,9 +195,7 @@ final class OverlayTest {
                 .findFirst()
                 .orElseThrow()
                 .replace(" > murmur-alerts.yml", "");
-        Process shell = new ProcessBuilder("sh", "-c", command).start();
-        String printed = new String(shell.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, shell.waitFor());
+        String printed = InstalledTool.find("sh").run("-c", command);
         Map<String, Object> alone = Manifests.documents(printed).getFirst();
         Map<String, Object> framed = Manifests.documents(Files.readString(MONITORING.resolve("alerts.yaml")))
                 .getFirst();
@@ -239,7 +234,6 @@ final class OverlayTest {
     }
 
     private static List<Map<String, Object>> rendered(Path folder) {
-        assumeTrue(OBSTACLE == null, () -> "overlays are not rendered here: " + OBSTACLE);
         return Manifests.documents(Rendering.of(folder));
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.tls;
 
-import io.murmur.server.redis.fixture.InstalledTool;
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -19,12 +19,12 @@ public final class OpenSsl {
     /// Runs an `openssl` command.
     ///
     /// @param command the arguments, separated by spaces. `@` is replaced by the path of the test's directory.
-    public void run(String command) throws IOException, InterruptedException {
+    public void run(String command) throws IOException {
         tool.run(command.replace("@", folder + "/").split(" "));
     }
 
     /// Creates a self-signed authority in `NAME.pem` and `NAME.key`.
-    public void authority(String name) throws IOException, InterruptedException {
+    public void authority(String name) throws IOException {
         run("req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -days 80 -subj /CN=" + name + " -keyout @"
                 + name + ".key -out @" + name + ".pem");
     }
@@ -32,7 +32,7 @@ public final class OpenSsl {
     /// Creates `NAME.pem` and `NAME.key`. The certificate is signed by `issuer`.
     ///
     /// @param extensions lines such as `basicConstraints=CA:TRUE`
-    public void issue(String name, String issuer, String... extensions) throws IOException, InterruptedException {
+    public void issue(String name, String issuer, String... extensions) throws IOException {
         run("req -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=" + name + " -keyout @" + name
                 + ".key -out @" + name + ".csr");
         Files.writeString(folder.resolve(name + ".ext"), String.join("\n", extensions) + "\n");

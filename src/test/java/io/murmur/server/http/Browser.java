@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import io.murmur.server.redis.fixture.InstalledTool;
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.net.URI;
 import java.net.http.HttpClient;

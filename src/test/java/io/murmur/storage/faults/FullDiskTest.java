@@ -15,6 +15,7 @@ import io.murmur.storage.NumberedEvent;
 import io.murmur.storage.Opening;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
@@ -44,29 +45,21 @@ class FullDiskTest {
     private Path folder;
 
     private Path disk;
+    private boolean isMounted;
 
     @BeforeEach
     void mount() throws Exception {
         disk = Files.createDirectories(folder.resolve("disk"));
-        assumeTrue(
-                isDone("mount", "-t", "tmpfs", "-o", "size=160m", "murmur-test", disk.toString()),
-                "a full disk needs root, who may mount a small file system");
+        List<String> arguments = List.of("-t", "tmpfs", "-o", "size=160m", "murmur-test", disk.toString());
+        isMounted = InstalledTool.find("mount").execute(arguments, _ -> {}).exitCode() == 0;
+        assumeTrue(isMounted, "needs the permission to mount a tmpfs, which only root has on Linux");
     }
 
     @AfterEach
     void unmount() throws Exception {
-        isDone("umount", disk.toString());
-    }
-
-    private static boolean isDone(String... command) throws InterruptedException {
-        try {
-            Process process = new ProcessBuilder(command)
-                    .redirectErrorStream(true)
-                    .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-                    .start();
-            return process.waitFor() == 0;
-        } catch (IOException absent) {
-            return false;
+        if (isMounted) {
+            // A process that another test is starting can still hold a file, so the disk may be busy.
+            InstalledTool.find("umount").run("-l", disk.toString());
         }
     }
 

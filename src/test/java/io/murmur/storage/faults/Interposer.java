@@ -1,12 +1,11 @@
 package io.murmur.storage.faults;
 
-import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -16,7 +15,7 @@ final class Interposer {
     private Interposer() {}
 
     /// Compiles `/faults/NAME.c` to a library in `folder`.
-    static Path compile(Path folder, String name) throws IOException, InterruptedException {
+    static Path compile(Path folder, String name) throws IOException {
         assumeTrue(System.getProperty("os.name").equals("Linux"), "disk faults need Linux");
         Path source = folder.resolve(name + ".c");
         try (InputStream code = Interposer.class.getResourceAsStream("/faults/" + name + ".c")) {
@@ -24,17 +23,8 @@ final class Interposer {
             Files.copy(code, source);
         }
         Path library = folder.resolve(name + ".so");
-        ProcessBuilder gcc = new ProcessBuilder(
-                "gcc", "-O2", "-fPIC", "-shared", "-o", library.toString(), source.toString(), "-ldl", "-lpthread");
-        Process process;
-        try {
-            process = gcc.redirectErrorStream(true).start();
-        } catch (IOException absent) {
-            assumeTrue(false, "disk faults need gcc: " + absent.getMessage());
-            return library;
-        }
-        String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-        assertEquals(0, process.waitFor(), said);
+        InstalledTool.find("gcc")
+                .run("-O2", "-fPIC", "-shared", "-o", library.toString(), source.toString(), "-ldl", "-lpthread");
         return library;
     }
 }
