@@ -1,5 +1,6 @@
 package io.murmur.link;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -17,7 +18,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -54,12 +55,10 @@ final class EncryptedLinksTest {
 
     /// Connects until a frame is accepted, as heartbeats do.
     private static void connect(FrameLinks from, FrameLinks to, Runnable ended) {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-        while (!from.send("there", FRAME)) {
-            assertTrue(System.nanoTime() < until);
+        await("the link opens", () -> {
             from.ensureConnected("there", 1, new FrameLinks.Place(HOST, to.port(), null), ended);
-            LockSupport.parkNanos(1_000_000);
-        }
+            return from.send("there", FRAME);
+        });
     }
 
     private void assertDelivers(@Nullable NodeTls from, @Nullable NodeTls to) throws Exception {
@@ -102,12 +101,12 @@ final class EncryptedLinksTest {
                 FrameLinks plain = listen(null);
                 FrameLinks client = listen(tls(false, "client.example.org"))) {
             connect(plain, there, () -> {});
+            // Delay the refusal until the client has sent a frame. Its link would otherwise be open only for a moment.
+            AtomicBoolean hasSent = new AtomicBoolean();
+            required.onUnknownHost(() -> await("the client sends a frame", hasSent::get));
             connect(client, there, () -> {});
-            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-            while (plain.send("there", FRAME) || client.send("there", FRAME)) {
-                assertTrue(System.nanoTime() < until);
-                LockSupport.parkNanos(1_000_000);
-            }
+            hasSent.set(true);
+            await("both links close", () -> !plain.send("there", FRAME) && !client.send("there", FRAME));
         }
         assertTrue(taken.isEmpty());
     }

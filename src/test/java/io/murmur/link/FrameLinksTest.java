@@ -1,5 +1,6 @@
 package io.murmur.link;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,9 +17,8 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,17 +52,9 @@ final class FrameLinksTest {
         return Frame.ofOwned(new byte[] {(byte) number, 1, 2});
     }
 
-    private static void await(BooleanSupplier condition) {
-        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(SECONDS_MAX);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < until);
-            LockSupport.parkNanos(1_000_000);
-        }
-    }
-
     private void connect() throws InterruptedException {
         here.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
-        await(() -> here.send("there", frame(0)));
+        await("the link opens", () -> here.send("there", frame(0)));
         assertTaken(frame(0));
     }
 
@@ -115,7 +107,7 @@ final class FrameLinksTest {
     void reconnectsToANodeThatRestartedOnAnotherPort() throws Exception {
         connect();
         there.close();
-        await(() -> !here.send("there", frame(1)));
+        await("the link closes", () -> !here.send("there", frame(1)));
         there = FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> taken::add);
         taken.clear();
         connect();
@@ -129,7 +121,7 @@ final class FrameLinksTest {
         connect();
         try (FrameLinks next = FrameLinks.listen(
                 HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> frame -> taken.add(frame(7)))) {
-            await(() -> {
+            await("a frame arrives", () -> {
                 here.ensureConnected("there", 2, new FrameLinks.Place(HOST, next.port(), null), () -> {});
                 here.send("there", frame(1));
                 return taken.contains(frame(7));
@@ -139,7 +131,7 @@ final class FrameLinksTest {
 
     @Test
     void triesUnannouncedPort() throws Exception {
-        await(() -> {
+        await("a frame arrives", () -> {
             here.tryToSend("there", new FrameLinks.Place(HOST, there.port(), null), frame(3));
             return frame(3).equals(taken.poll());
         });
@@ -151,7 +143,7 @@ final class FrameLinksTest {
     @ValueSource(strings = {"nowhere.invalid", "127.0.0.99"})
     void findsNodeAtItsAnnouncedAddress(String stale) throws Exception {
         here.ensureConnected("there", 1, new FrameLinks.Place(stale, there.port(), HOST), () -> {});
-        await(() -> here.send("there", frame(0)));
+        await("the link opens", () -> here.send("there", frame(0)));
         assertTaken(frame(0));
     }
 
@@ -159,14 +151,14 @@ final class FrameLinksTest {
     @Test
     void dropsAddressThatHostNameDoesNotResolveTo() throws Exception {
         FrameLinks.Rules rules = new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null);
-        try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 50)) {
-            await(() -> {
+        try (FrameLinks doubting = FrameLinks.listen(HOST, 0, rules, () -> taken::add, 500)) {
+            await("the link opens", () -> {
                 doubting.ensureConnected("there", 1, new FrameLinks.Place("127.0.0.99", there.port(), HOST), () -> {});
                 return doubting.send("there", frame(0));
             });
-            await(() -> !doubting.send("there", frame(0)));
+            await("the link closes", () -> !doubting.send("there", frame(0)));
             doubting.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), HOST), () -> {});
-            await(() -> doubting.send("there", frame(1)));
+            await("the link opens", () -> doubting.send("there", frame(1)));
         }
     }
 
@@ -174,7 +166,7 @@ final class FrameLinksTest {
     void noticesAtOnceThatAProcessHasEnded() throws Exception {
         Semaphore ended = new Semaphore(0);
         here.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), ended::release);
-        await(() -> here.send("there", frame(0)));
+        await("the link opens", () -> here.send("there", frame(0)));
         there.close();
         assertTrue(ended.tryAcquire(SECONDS_MAX, TimeUnit.SECONDS));
     }
@@ -187,9 +179,9 @@ final class FrameLinksTest {
             here.ensureConnected("there", 1, new FrameLinks.Place(HOST, other.getLocalPort(), null), ended::release);
             other.accept().close();
             other.accept().close();
-            await(() -> !here.send("there", frame(0)));
+            await("the link closes", () -> !here.send("there", frame(0)));
+            assertEquals(0, ended.availablePermits());
         }
-        assertEquals(0, ended.availablePermits());
     }
 
     @Test
@@ -221,11 +213,15 @@ final class FrameLinksTest {
         assertFalse(here.isFull("there"));
         try (ServerSocket unread = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             here.ensureConnected("there", 1, new FrameLinks.Place(HOST, unread.getLocalPort(), null), () -> {});
-            await(() -> here.send("there", frame(0)));
+            await("the link opens", () -> here.send("there", frame(0)));
             assertFalse(here.isFull("there"));
             Frame large = Frame.ofOwned(new byte[1 << 20]);
-            await(() -> !here.send("there", large));
-            assertTrue(here.isFull("there"));
+            // While this runs on the thread of the links, the buffer cannot drain between the two assertions.
+            Runnable fill = () -> {
+                assertFalse(IntStream.range(0, 100).allMatch(_ -> here.send("there", large)));
+                assertTrue(here.isFull("there"));
+            };
+            here.thread().executor().submit(fill).get();
         }
     }
 
@@ -240,9 +236,9 @@ final class FrameLinksTest {
         try (FrameLinks slow =
                 FrameLinks.listen(HOST, 0, new FrameLinks.Rules(() -> 8, FRAME_BYTES_MAX, null), () -> intake)) {
             slow.ensureConnected("there", 1, new FrameLinks.Place(HOST, there.port(), null), () -> {});
-            await(() -> slow.send("there", frame(0)));
+            await("the link opens", () -> slow.send("there", frame(0)));
             there.ensureConnected("slow", 1, new FrameLinks.Place(HOST, slow.port(), null), () -> {});
-            await(() -> there.send("slow", frame(0)));
+            await("the link opens", () -> there.send("slow", frame(0)));
             assertTrue(busy.tryAcquire(SECONDS_MAX, TimeUnit.SECONDS));
             Frame large = Frame.ofOwned(new byte[1 << 20]);
             boolean taken = true;

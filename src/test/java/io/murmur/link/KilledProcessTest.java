@@ -1,5 +1,6 @@
 package io.murmur.link;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.wire.Frame;
@@ -59,9 +60,7 @@ final class KilledProcessTest {
             int port = Integer.parseInt(out.readLine());
             CountDownLatch ended = new CountDownLatch(1);
             links.ensureConnected(node, 1, new FrameLinks.Place("127.0.0.1", port, null), ended::countDown);
-            while (!links.send(node, Frame.ofOwned(new byte[1]))) {
-                Thread.onSpinWait();
-            }
+            await("the link opens", () -> links.send(node, Frame.ofOwned(new byte[1])));
             process.destroyForcibly();
             return ended.await(SECONDS_MAX, TimeUnit.SECONDS);
         } finally {

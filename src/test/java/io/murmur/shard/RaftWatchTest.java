@@ -7,6 +7,7 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.shard.raft.ElectionReason;
 import io.murmur.shard.raft.RaftFigures;
 import io.murmur.storage.FreeSpace;
+import io.murmur.testing.Await;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -80,9 +81,13 @@ final class RaftWatchTest {
         shards.start(0);
         // Only a group that is in use hands over, and not right after an election. A write that arrives during
         // the handover can cause another election, and so another handover.
-        while (won(0, ElectionReason.HANDOVER) == 0 || jobs(0).local().leaders() == 0) {
-            write(1);
-        }
+        Await.await("the preferred leader leads again", () -> {
+            boolean isBack = won(0, ElectionReason.HANDOVER) > 0 && jobs(0).local().leaders() > 0;
+            if (!isBack) {
+                write(1);
+            }
+            return isBack;
+        });
         awaitLine("This node is now the leader of namespace jobs .*: n[23] handed over to the preferred leader");
     }
 

@@ -48,6 +48,7 @@ import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rows.RocksRows;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
+import io.murmur.testing.Await;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -60,6 +61,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
@@ -361,24 +363,11 @@ public final class ThreeShards implements AutoCloseable {
         on(node, () -> action.accept(Objects.requireNonNull(node.shard)));
     }
 
-    /// Waits until a condition holds for the shard of a node.
+    /// Waits until a condition holds for the shard of a node. The condition runs on the shard's thread.
     public void await(int place, Predicate<Shard> condition) {
         Node node = nodes.get(place);
-        CompletableFuture<Boolean> reached = new CompletableFuture<>();
-        var looking = node.loop.scheduleWithFixedDelay(
-                () -> {
-                    if (condition.test(Objects.requireNonNull(node.shard))) {
-                        reached.complete(true);
-                    }
-                },
-                0,
-                10,
-                TimeUnit.MILLISECONDS);
-        try {
-            reached.orTimeout(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS).join();
-        } finally {
-            looking.cancel(false);
-        }
+        Callable<Boolean> check = () -> condition.test(Objects.requireNonNull(node.shard));
+        Await.await("a condition of the shard of node " + place, () -> node.loop.submit(check).get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /// Compares the rows of a group, with a timeout that is too short to finish.

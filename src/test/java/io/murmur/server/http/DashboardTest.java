@@ -25,6 +25,7 @@ import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
+import io.murmur.testing.Full;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -39,6 +40,7 @@ import org.junit.jupiter.api.TestInstance;
 
 /// Tests the dashboard in a real browser, against a node whose state the test sets.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Full
 final class DashboardTest {
 
     private static final String MARKUP = "<script>alert(1)</script><img src=x onerror=alert(1)>";

@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import static io.murmur.server.redis.fixture.ServerFixture.await;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -76,7 +76,7 @@ final class HttpsTest {
         assertEquals(200, get(anonymous, "https://127.0.0.1:" + port));
         assertEquals(0, servers.refusedHandshakes());
         assertThrows(IOException.class, () -> get(anonymous, "http://127.0.0.1:" + port));
-        await(() -> servers.refusedHandshakes() > 0, "the plain client to be counted");
+        await("the plain client to be counted", () -> servers.refusedHandshakes() > 0);
     }
 
     @Test
@@ -85,7 +85,7 @@ final class HttpsTest {
         assertEquals(200, get(alice, "https://127.0.0.1:" + port));
         assertEquals(0, servers.refusedHandshakes());
         assertThrows(IOException.class, () -> get(anonymous, "https://127.0.0.1:" + port));
-        await(() -> servers.refusedHandshakes() > 0, "the client without a certificate to be counted");
+        await("the client without a certificate to be counted", () -> servers.refusedHandshakes() > 0);
     }
 
     @Test

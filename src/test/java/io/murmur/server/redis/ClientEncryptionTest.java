@@ -1,12 +1,12 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.tls.TestCertificates;
 import io.murmur.tls.TlsMode;
 import java.io.IOException;
@@ -69,7 +69,7 @@ final class ClientEncryptionTest {
             assertEquals("PONG", alice.ask("PING"));
             assertRefused(server.connect());
             assertRefused(server.connect(new TestCertificates(elsewhere).issue("alice")));
-            ServerFixture.await(() -> server.refused() == 2, "both to be counted");
+            await("both to be counted", () -> server.refused() == 2);
             assertEquals("PONG", alice.ask("PING"));
         }
     }
@@ -80,7 +80,7 @@ final class ClientEncryptionTest {
                 RawClient without = server.connect()) {
             assertEquals("PONG", without.ask("PING"));
             assertRefused(server.connect(server.files().expired("alice")));
-            ServerFixture.await(() -> server.refused() == 1, "the one that has expired to be counted");
+            await("the one that has expired to be counted", () -> server.refused() == 1);
         }
     }
 
@@ -101,9 +101,9 @@ final class ClientEncryptionTest {
                     client.socket().getInputStream().readAllBytes();
                 }
             }
-            ServerFixture.await(() -> server.refused() == 20, "all to be counted");
+            await("all to be counted", () -> server.refused() == 20);
             assertEquals("PONG", neighbour.ask("PING"));
-            ServerFixture.await(() -> server.fixture().server(0).connections() == 1, "the others to be gone");
+            await("the others to be gone", () -> server.fixture().server(0).connections() == 1);
         }
     }
 

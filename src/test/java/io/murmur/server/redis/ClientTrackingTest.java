@@ -1,8 +1,9 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RaftServer;
@@ -12,7 +13,6 @@ import io.murmur.server.redis.fixture.TrackingClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -160,9 +160,7 @@ final class ClientTrackingTest {
     void notifiesWriterWhenKeyExpiresDuringItsCommand() throws IOException {
         try (TrackingClient reader = TrackingClient.on(server.connect(), "BCAST NOLOOP")) {
             reader.ask("SET raft:a 1 PX 1");
-            while (!reader.ask("GET raft:a").equals("nil")) {
-                Thread.onSpinWait();
-            }
+            awaitValue("the key expires", () -> reader.ask("GET raft:a"), "nil"::equals);
             reader.await("raft:a");
         }
     }
@@ -190,10 +188,6 @@ final class ClientTrackingTest {
     }
 
     private void awaitInfo(String part) {
-        assertTimeoutPreemptively(Duration.ofSeconds(30), () -> {
-            while (!writer.ask("INFO", "clients", "stats").contains(part + "\r\n")) {
-                Thread.onSpinWait();
-            }
-        });
+        awaitValue(part, () -> writer.ask("INFO", "clients", "stats"), info -> info.contains(part + "\r\n"));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,7 +10,6 @@ import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
@@ -97,8 +97,8 @@ final class EncryptedLimitsTest {
             try (RawClient client = server.connect()) {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes());
             }
-            ServerFixture.await(() -> holdsAll(server), "all writes");
-            ServerFixture.await(() -> server.fixture().server(0).connections() == 0, "the end of the connection");
+            await("all writes", () -> holdsAll(server));
+            await("the end of the connection", () -> server.fixture().server(0).connections() == 0);
         }
     }
 
@@ -130,8 +130,8 @@ final class EncryptedLimitsTest {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
             var statistics = server.fixture().server(0).statistics();
-            ServerFixture.await(() -> statistics.evictedConnections().sum() == 1, "the slow reader to be closed");
-            ServerFixture.await(() -> server.fixture().server(0).connections() == 1, "its connection to be gone");
+            await("the slow reader to be closed", () -> statistics.evictedConnections().sum() == 1);
+            await("its connection to be gone", () -> server.fixture().server(0).connections() == 1);
             assertTrue(statistics.commands().sum() < 2_000);
             assertEquals("PONG", neighbour.ask("PING"));
         }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -42,9 +43,7 @@ class LatencyChecksTest {
             turn.markSent(now);
             trace.step(new Turn(now + 90_000), OTHER, 1, new ServiceTime(now + 90_000, 30_000, 20_000));
             trace.conclude();
-            while (System.nanoTime() < trace.answeredNanos()) {
-                Thread.onSpinWait();
-            }
+            await("the traced time has passed", () -> System.nanoTime() >= trace.answeredNanos());
             memory.submit(operation, timeoutMillis, (outcome, _) -> receiver.onOutcome(outcome, trace));
         };
     }
@@ -127,10 +126,10 @@ class LatencyChecksTest {
                 RawClient client = fixture.connect()) {
             client.send(RawClient.command(List.of("KV.DELAYS", "SET", "k", "1"))
                     + RawClient.command(List.of("KV.DELAYS", "SET", "k", "2")));
-            ServerFixture.await(() -> held.waiting() == 1, "the first write");
+            await("the first write", () -> held.waiting() == 1);
             assertTrue(held.releaseOldest());
             assertFalse(client.read().contains("door-line"));
-            ServerFixture.await(() -> held.waiting() == 1, "the second write");
+            await("the second write", () -> held.waiting() == 1);
             assertTrue(held.releaseOldest());
             assertTrue(client.read().contains("door-line"));
         }

@@ -1,6 +1,6 @@
 package io.murmur.server.redis;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -34,7 +34,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /// Tests the limits on the resources that one client can use. A client that reaches a limit must not harm other
@@ -84,8 +83,8 @@ class LimitsTest {
                 assertTrue(third.isClosedByTheServer());
             }
             second.socket().close();
-            ServerFixture.await(() -> fixture.server(0).connections() == 1, "the second to be gone");
-            ServerFixture.await(() -> answersPing(fixture), "room for another");
+            await("the second to be gone", () -> fixture.server(0).connections() == 1);
+            await("room for another", () -> answersPing(fixture));
             assertEquals("PONG", first.ask("PING"));
         }
     }
@@ -181,17 +180,13 @@ class LimitsTest {
                 pipeline.append(RawClient.command(List.of("GET", "key" + i)));
             }
             client.send(pipeline.toString());
-            ServerFixture.await(() -> held.waiting() == 8, "as many operations as may be under way");
+            await("as many operations as may be under way", () -> held.waiting() == 8);
             assertTrue(
                     fixture.server(0).statistics().commands().sum() <= 16, "took in more than it may leave unanswered");
             Random random = new Random(1);
-            AtomicLong released = new AtomicLong();
-            ServerFixture.await(
-                    () -> {
-                        released.addAndGet(held.release(random) ? 1 : 0);
-                        return released.get() == 200;
-                    },
-                    "all operations");
+            for (int i = 0; i < 200; i++) {
+                await("operation " + i, () -> held.release(random));
+            }
             for (int i = 0; i < 200; i++) {
                 assertEquals("nil", client.read());
             }
@@ -205,13 +200,13 @@ class LimitsTest {
         try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), held);
                 RawClient client = fixture.connect()) {
             client.send(RawClient.command(List.of("SET", "k", "x".repeat(60_000))));
-            ServerFixture.await(held::releaseOldest, "the write");
+            await("the write", held::releaseOldest);
             assertEquals("OK", client.read());
             client.send(RawClient.command(List.of("GET", "k")));
-            ServerFixture.await(held::releaseOldest, "a read that shows how large answers are");
+            await("a read that shows how large answers are", held::releaseOldest);
             client.read();
             client.send(RawClient.command(List.of("GET", "k")).repeat(8));
-            ServerFixture.await(() -> fixture.server(0).statistics().commands().sum() == 10, "all to be taken in");
+            await("all to be taken in", () -> fixture.server(0).statistics().commands().sum() == 10);
             assertTrue(held.waiting() <= 2, () -> held.waiting() + " reads are under way");
         }
     }
@@ -233,7 +228,7 @@ class LimitsTest {
         try (ServerFixture fixture = new ServerFixture(tight(8, roomy, 60_000), together);
                 RawClient client = fixture.connect()) {
             client.send(RawClient.command(List.of("SET", "k", "x".repeat(60_000))));
-            ServerFixture.await(held::releaseOldest, "the write");
+            await("the write", held::releaseOldest);
             assertEquals("OK", client.read());
             client.send(RawClient.command(List.of("GET", "k")).repeat(reads));
             int refused = 0;
@@ -242,7 +237,7 @@ class LimitsTest {
             }
             assertTrue(refused > 0 && refused < reads, refused + " are refused");
             client.send(RawClient.command(List.of("GET", "k")));
-            ServerFixture.await(held::releaseOldest, "another read");
+            await("another read", held::releaseOldest);
             assertFalse(client.read().startsWith("-"), "there is room again");
         }
     }
@@ -259,12 +254,12 @@ class LimitsTest {
                 open.add(fixture.connect());
                 open.getLast().send(RawClient.command(List.of("GET", "k")).repeat(each));
             }
-            ServerFixture.await(() -> fixture.server(0).statistics().commands().sum() == all, "all to be taken in");
+            await("all to be taken in", () -> fixture.server(0).statistics().commands().sum() == all);
             int pipelined = held.waiting();
             assertTrue(pipelined <= 1_024 + clients, () -> pipelined + " operations are under way");
             open.add(fixture.connect());
             open.getLast().send(RawClient.command(List.of("GET", "k")));
-            ServerFixture.await(() -> held.waiting() > pipelined, "the one that comes alone");
+            await("the one that comes alone", () -> held.waiting() > pipelined);
         } finally {
             for (RawClient client : open) {
                 client.close();
@@ -279,9 +274,7 @@ class LimitsTest {
                 RawClient slow = fixture.connect()) {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
-            ServerFixture.await(
-                    () -> fixture.server(0).statistics().evictedConnections().sum() == 1,
-                    "the slow reader to be closed");
+            await("the slow reader to be closed", () -> fixture.server(0).statistics().evictedConnections().sum() == 1);
             long taken = fixture.server(0).statistics().commands().sum();
             assertTrue(taken < 2_000, "took in " + taken + " commands of a client that reads nothing");
             assertEquals("PONG", neighbour.ask("PING"));
@@ -362,7 +355,7 @@ class LimitsTest {
                 RawClient client = fixture.connect();
                 RawClient idle = fixture.connect()) {
             client.send(RawClient.command(List.of("SET", "k", "v")));
-            ServerFixture.await(() -> held.waiting() == 1, "the write");
+            await("the write", () -> held.waiting() == 1);
             Thread stopping = Thread.ofPlatform().start(() -> fixture.server(0).stop(10_000));
             assertTrue(idle.isClosedByTheServer());
             held.release(new Random(0));
@@ -388,7 +381,7 @@ class LimitsTest {
             }
             String slot = idle.ask("CLUSTER", "KEYSLOT", "{t}");
             client.send(RawClient.command(List.of("CLUSTER", "COUNTKEYSINSLOT", slot)));
-            ServerFixture.await(() -> held.waiting() == 1, "the first page");
+            await("the first page", () -> held.waiting() == 1);
             Thread stopping = Thread.ofPlatform().start(() -> fixture.server(0).stop(10_000));
             assertTrue(idle.isClosedByTheServer());
             held.releaseOldest();
@@ -419,10 +412,8 @@ class LimitsTest {
                 RawClient two = fixture.connect()) {
             two.ask("PING");
             assertEquals("0", one.ask("CLIENT", "KILL", "MAXAGE", "3600"));
-            ServerFixture.await(
-                    () -> assertDoesNotThrow(() -> one.ask("CLIENT", "KILL", "MAXAGE", "1"))
-                            .equals("1"),
-                    "the other connection is a second old");
+            await("the other connection is a second old", () -> one.ask("CLIENT", "KILL", "MAXAGE", "1")
+                            .equals("1"));
             assertTrue(two.isClosedByTheServer());
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -104,14 +105,14 @@ class PipelineOrderTest {
                     + RawClient.command(List.of("SET", "k", "1"))
                     + RawClient.command(List.of("GET", "k")).repeat(2)
                     + RawClient.command(List.of("GET", "other")));
-            ServerFixture.await(() -> held.waiting() == 4, "three reads of k and one of other");
+            await("three reads of k and one of other", () -> held.waiting() == 4);
             // Release only these four operations. The write may start while the last of them are still held.
             for (int i = 0; i < 4; i++) {
                 assertTrue(held.releaseOldest());
             }
-            ServerFixture.await(() -> held.waiting() == 1, "the write alone");
+            await("the write alone", () -> held.waiting() == 1);
             assertTrue(held.releaseOldest());
-            ServerFixture.await(() -> held.waiting() == 2, "the reads after it");
+            await("the reads after it", () -> held.waiting() == 2);
         }
     }
 
@@ -126,10 +127,9 @@ class PipelineOrderTest {
             Random random = new Random(seed);
             thread = Thread.ofPlatform().start(() -> {
                 while (!stops.get()) {
+                    await("an operation is held", () -> stops.get() || held.waiting() > 0);
                     if (held.release(random)) {
                         worked.set(true);
-                    } else {
-                        Thread.onSpinWait();
                     }
                 }
             });
@@ -142,7 +142,7 @@ class PipelineOrderTest {
         @Override
         public void close() {
             stops.set(true);
-            ServerFixture.await(() -> !thread.isAlive(), "the releaser");
+            await("the releaser", () -> !thread.isAlive());
         }
     }
 }

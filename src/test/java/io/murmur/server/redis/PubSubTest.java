@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -77,7 +78,7 @@ class PubSubTest {
                 RawClient other = fixture.connect()) {
             subscriber.ask("SUBSCRIBE", "c");
             writer.send("PUBLISH c before\r\nSET k v\r\nPUBLISH c after\r\n");
-            ServerFixture.await(() -> held.waiting() == 1, "the SET");
+            await("the SET", () -> held.waiting() == 1);
             other.ask("PUBLISH", "c", "between");
             held.releaseOldest();
             for (String payload : List.of("before", "between", "after")) {
@@ -135,7 +136,7 @@ class PubSubTest {
             assertTrue(listed.contains("flags=P db=0 sub=0 psub=1 ssub=0") && !listed.contains("flags=N"), listed);
             assertTrue(other.ask("INFO", "stats").contains("pubsub_patterns:1"));
             assertEquals("OK", subscriber.ask("QUIT"));
-            ServerFixture.await(() -> fixture.server(0).connections() == 1, "the close");
+            await("the close", () -> fixture.server(0).connections() == 1);
             assertEquals("0", other.ask("PUBSUB", "NUMPAT"));
         }
     }

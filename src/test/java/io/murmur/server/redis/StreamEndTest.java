@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -37,8 +38,8 @@ class StreamEndTest {
             try (RawClient client = fixture.connect()) {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes(WRITES));
             }
-            ServerFixture.await(() -> holdsAll(fixture), "all writes");
-            ServerFixture.await(() -> fixture.server(0).connections() == 0, "the end of the connection");
+            await("all writes", () -> holdsAll(fixture));
+            await("the end of the connection", () -> fixture.server(0).connections() == 0);
         }
     }
 
@@ -67,15 +68,11 @@ class StreamEndTest {
             try (RawClient client = fixture.connect()) {
                 client.send(writes(writes));
             }
-            ServerFixture.await(() -> held.waiting() > 0, "the first writes");
-            long[] released = {0};
-            ServerFixture.await(
-                    () -> {
-                        released[0] += held.releaseOldest() ? 1 : 0;
-                        return released[0] == writes;
-                    },
-                    "all writes");
-            ServerFixture.await(() -> fixture.server(0).connections() == 0, "the end of the connection");
+            await("the first writes", () -> held.waiting() > 0);
+            for (int i = 0; i < writes; i++) {
+                await("write " + i, held::releaseOldest);
+            }
+            await("the end of the connection", () -> fixture.server(0).connections() == 0);
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.shard.hosting;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -23,11 +24,13 @@ final class ShardStatisticsTest {
 
     /// Sends commands until `isShown` is true. The commands go to all groups, because an unused group has no leader
     /// to fetch rows from.
-    private void await(BooleanSupplier isShown) {
-        for (int i = 0; i < 100_000 && !isShown.getAsBoolean(); i++) {
-            shards.ask(0, i % ThreeShards.PARTITIONS, 1, "GET", "k").join();
-        }
-        assertTrue(isShown.getAsBoolean());
+    private void readUntil(BooleanSupplier isShown) {
+        await("the statistics are as expected", () -> {
+            for (int partition = 0; partition < ThreeShards.PARTITIONS; partition++) {
+                shards.ask(0, partition, 1, "GET", "k").join();
+            }
+            return isShown.getAsBoolean();
+        });
     }
 
     private long keysAt(int place) {
@@ -44,11 +47,11 @@ final class ShardStatisticsTest {
         }
         for (int node = 0; node < 3; node++) {
             int place = node;
-            await(() -> keysAt(place) == 10);
+            readUntil(() -> keysAt(place) == 10);
             assertTrue(shards.statistics(place).newestMillis() >= before);
         }
         shards.ask(0, 0, 1, "DEL", "key0").join();
-        await(() -> keysAt(2) == 9);
+        readUntil(() -> keysAt(2) == 9);
         assertEquals(0, shards.statistics(1).fetching());
     }
 
@@ -60,7 +63,7 @@ final class ShardStatisticsTest {
         shards.loseDisk(2);
         shards.isWhole = false;
         shards.start(2);
-        await(() -> shards.statistics(2).fetching() > 0 || keysAt(2) == 1);
-        await(() -> shards.statistics(2).fetching() == 0 && keysAt(2) == 1);
+        readUntil(() -> shards.statistics(2).fetching() > 0 || keysAt(2) == 1);
+        readUntil(() -> shards.statistics(2).fetching() == 0 && keysAt(2) == 1);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.storage.faults;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -76,7 +77,7 @@ class FullDiskTest {
             assertTrue(dataDirectory.hasSpace());
             fillUpTo(RESERVE / 8);
             long commits = dataDirectory.counters().commits();
-            awaitRoom(dataDirectory, false);
+            await("the full disk is noticed", () -> !dataDirectory.hasSpace());
             for (int i = 0; i < 20; i++) {
                 assertRefused(DataDirectories.append(dataDirectory, "a", 101));
             }
@@ -85,7 +86,7 @@ class FullDiskTest {
             assertEquals(
                     100, new JournalStore(dataDirectory).highestSequence("a").join());
             Files.delete(disk.resolve("filler"));
-            awaitRoom(dataDirectory, true);
+            await("the free space is noticed", dataDirectory::hasSpace);
             DataDirectories.append(dataDirectory, "a", 101).join();
             assertHolds(dataDirectory, 101);
         }
@@ -100,15 +101,6 @@ class FullDiskTest {
             while (Files.getFileStore(disk).getUsableSpace() > left + MIB) {
                 filler.write(block);
             }
-        }
-    }
-
-    /// Waits until the data directory notices the change. It checks the free space twice a second.
-    private static void awaitRoom(DataDirectory dataDirectory, boolean room) {
-        long patience = System.nanoTime() + 60_000_000_000L;
-        while (dataDirectory.hasSpace() != room) {
-            assertTrue(System.nanoTime() < patience, "has room: " + dataDirectory.hasSpace());
-            Thread.onSpinWait();
         }
     }
 

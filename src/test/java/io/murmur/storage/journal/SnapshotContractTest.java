@@ -1,5 +1,6 @@
 package io.murmur.storage.journal;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
@@ -154,9 +155,7 @@ class SnapshotContractTest {
         assertEquals(sequence, saved.metadata().sequenceNr());
         timestamps.put(sequence, saved.metadata().timestamp());
         // The next snapshot must have another timestamp.
-        while (System.currentTimeMillis() <= saved.metadata().timestamp()) {
-            Thread.onSpinWait();
-        }
+        await("the clock advances", () -> System.currentTimeMillis() > saved.metadata().timestamp());
     }
 
     private void deleteRange(SnapshotSelectionCriteria criteria) {

@@ -1,5 +1,6 @@
 package io.murmur.storage.rows;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -176,9 +177,7 @@ final class RowSpaceTest {
                 if (closing.getState() == Thread.State.NEW) {
                     closing.start();
                 }
-                while (closing.isAlive() && closing.getState() != Thread.State.WAITING) {
-                    Thread.onSpinWait();
-                }
+                await("closing waits or ends", () -> !closing.isAlive() || closing.getState() == Thread.State.WAITING);
                 return true;
             };
             assertFalse(rows.reclaim(hasSpaceOnceClosing));

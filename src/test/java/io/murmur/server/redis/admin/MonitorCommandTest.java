@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +10,6 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
-import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,7 +179,7 @@ final class MonitorCommandTest {
         for (int i = 0; i < 1_500; i++) {
             assertEquals('"' + value + '"', client.ask("ECHO", value));
         }
-        ServerFixture.await(() -> server.statistics().evictedConnections().sum() == 1, "the reader is dropped");
+        await("the reader is dropped", () -> server.statistics().evictedConnections().sum() == 1);
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.murmur.server.redis.group;
 
+import static io.murmur.testing.Await.await;
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -485,9 +487,7 @@ final class GroupRouterTest {
     @Test
     void watchesKeyThatHasExpired() throws IOException {
         client.ask("SET", "raft:a", "1", "PX", "1");
-        while (!client.ask("PTTL", "raft:a").equals("-2")) {
-            Thread.onSpinWait();
-        }
+        awaitValue("the key expires", () -> client.ask("PTTL", "raft:a"), "-2"::equals);
         client.ask("SET", "raft:a", "1", "PXAT", "1");
         client.ask("WATCH", "raft:a");
         assertEquals("[OK, QUEUED, [nil]]", transact("GET raft:a"));
@@ -581,9 +581,7 @@ final class GroupRouterTest {
         other.ask("XGROUP", "CREATE", "raft:log", "workers", "$", "MKSTREAM");
         other.ask("XADD", "raft:log", "1-1", "f", "old");
         client.send("XREAD BLOCK 0 STREAMS raft:log $\r\n");
-        while (!other.ask("CLIENT", "LIST").contains("cmd=xread")) {
-            Thread.onSpinWait();
-        }
+        await("XREAD blocks", () -> other.ask("CLIENT", "LIST").contains("cmd=xread"));
         other.ask("XADD", "raft:log", "1-2", "f", "new");
         assertEquals("[[\"raft:log\", [[\"1-2\", [\"f\", \"new\"]]]]]", client.read());
         assertEquals("\"stream\"", client.ask("OBJECT", "ENCODING", "raft:log"));

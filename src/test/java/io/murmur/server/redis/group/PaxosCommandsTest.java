@@ -1,6 +1,6 @@
 package io.murmur.server.redis.group;
 
-import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,7 +8,6 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -102,8 +101,7 @@ final class PaxosCommandsTest {
     void servesABlockedClientWhenItsListIsFilled() throws IOException {
         try (RawClient waiting = server.connect()) {
             waiting.send(RawClient.command(List.of("BLPOP", "jobs", "0")));
-            ServerFixture.await(
-                    () -> assertDoesNotThrow(() -> ask("INFO clients")).contains("blocked_clients:1"), "it is blocked");
+            await("it is blocked", () -> ask("INFO clients").contains("blocked_clients:1"));
             assertEquals("2", ask("RPUSH jobs a b"));
             assertEquals("[\"jobs\", \"a\"]", waiting.read());
         }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.sentinel;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -92,23 +93,13 @@ final class SentinelPortTest {
             assertEquals("[master, 0, []]", ask(master, "ROLE"));
 
             fixture.isolate(0);
-            ServerFixture.await(
-                    () -> {
+            await("the switch is announced", () -> {
                         fixture.server(2).sentinel().tick();
-                        return hasInput(subscriber);
-                    },
-                    "the switch is announced");
+                        return subscriber.socket().getInputStream().available() > 0;
+                    });
             assertEquals(
                     "[message, +switch-master, shop 127.0.0.1 %d 127.0.0.1 %d]".formatted(plainPort(0), plainPort(1)),
                     subscriber.read().replace("\"", ""));
-        }
-    }
-
-    private static boolean hasInput(RawClient client) {
-        try {
-            return client.socket().getInputStream().available() > 0;
-        } catch (IOException e) {
-            throw new AssertionError(e);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.sentinel;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -218,7 +219,7 @@ final class SentinelTest {
             assertEquals(3, db.role().size());
 
             fixture.isolate(0);
-            ServerFixture.await(() -> !connection.isOpen() || fixture.server(0).connections() == 0, "it is sent away");
+            await("it is sent away", () -> !connection.isOpen() || fixture.server(0).connections() == 0);
             assertFalse(db.info("server").contains("tcp_port:" + port(0)));
             assertEquals("value", db.get("key"));
         }
@@ -236,7 +237,7 @@ final class SentinelTest {
             assertEquals(port(0), db.getCurrentMaster().getPort());
 
             fixture.isolate(0);
-            ServerFixture.await(() -> db.getCurrentMaster().getPort() == port(1), "it follows");
+            await("it follows", () -> db.getCurrentMaster().getPort() == port(1));
             assertEquals("value", db.get("key"));
         }
     }

@@ -1,12 +1,12 @@
 package io.murmur.server.redis.statistics;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
@@ -166,7 +166,7 @@ final class InfoFiguresTest {
         client.ask("DEL", "raft:deleted");
         client.ask("SET", "raft:short", "v", "PX", "50");
         client.ask("SET", "spread:short", "v", "PX", "50");
-        ServerFixture.await(() -> stat("expired_keys") >= 2, "both have expired");
+        await("both have expired", () -> stat("expired_keys") >= 2);
         assertEquals("nil", client.ask("GET", "raft:short"));
         assertEquals(2, stat("expired_keys"));
     }
@@ -220,7 +220,7 @@ final class InfoFiguresTest {
         String id = client.ask("CLIENT", "ID");
         assertEquals("0", info("clients", "blocked_clients"));
         client.send(RawClient.command(List.of("BLPOP", "raft:queue", "0")));
-        ServerFixture.await(() -> info("clients", "blocked_clients").equals("1"), "it is blocked");
+        await("it is blocked", () -> info("clients", "blocked_clients").equals("1"));
         assertEquals("b", listed(id, "flags"));
         observer.ask("RPUSH", "raft:queue", "job");
         assertTrue(client.read().contains("job"));
@@ -232,9 +232,9 @@ final class InfoFiguresTest {
     @Test
     void forgetsBlockedClientThatDisconnects() throws IOException {
         client.send(RawClient.command(List.of("XREAD", "BLOCK", "0", "STREAMS", "raft:stream", "$")));
-        ServerFixture.await(() -> info("clients", "blocked_clients").equals("1"), "it is blocked");
+        await("it is blocked", () -> info("clients", "blocked_clients").equals("1"));
         client.close();
-        ServerFixture.await(() -> info("clients", "blocked_clients").equals("0"), "it is gone");
+        await("it is gone", () -> info("clients", "blocked_clients").equals("0"));
     }
 
     @Test
@@ -256,8 +256,8 @@ final class InfoFiguresTest {
         assertTrue(Long.parseLong(listed(id, "multi-mem")) >= 500_000);
         assertTrue(Long.parseLong(info("memory", "mem_clients_normal")) >= 500_000);
         client.ask("EXEC");
-        ServerFixture.await(() -> listed(id, "tot-mem").equals("0"), "the memory is free");
+        await("the memory is free", () -> listed(id, "tot-mem").equals("0"));
         client.send(RawClient.command(List.of("GET", "raft:large")).repeat(40));
-        ServerFixture.await(() -> Long.parseLong(listed(id, "omem")) > 0, "replies are unread");
+        await("replies are unread", () -> Long.parseLong(listed(id, "omem")) > 0);
     }
 }

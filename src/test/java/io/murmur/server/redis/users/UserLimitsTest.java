@@ -1,5 +1,6 @@
 package io.murmur.server.redis.users;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -41,7 +42,7 @@ class UserLimitsTest {
             assertEquals("RESET", second.ask("RESET"));
             assertEquals("OK", third.ask("AUTH", "ann", "x"));
             first.socket().close();
-            ServerFixture.await(() -> fixture.server(0).connections() == 2, "the first connection ends");
+            await("the first connection ends", () -> fixture.server(0).connections() == 2);
             assertEquals("OK", second.ask("AUTH", "ann", "x"));
         }
     }
@@ -53,7 +54,7 @@ class UserLimitsTest {
                 RawClient two = ann(fixture);
                 RawClient other = fixture.connect()) {
             one.send(RawClient.command(List.of("GET", "a")) + RawClient.command(List.of("GET", "b")));
-            ServerFixture.await(() -> held.waiting() == 2, "two reads are under way");
+            await("two reads are under way", () -> held.waiting() == 2);
             assertTrue(
                     two.ask("PING").startsWith("-OVERLOADED user ann has reached its limit of 2 commands in flight"));
             assertEquals("OK", two.ask("MULTI"), "phpredis does not read an error of MULTI or DISCARD");
@@ -74,7 +75,7 @@ class UserLimitsTest {
                 RawClient one = ann(fixture);
                 RawClient two = ann(fixture)) {
             one.send(RawClient.command(List.of("SET", "a", "x".repeat(20_000))));
-            ServerFixture.await(() -> held.waiting() == 1, "a write is under way");
+            await("a write is under way", () -> held.waiting() == 1);
             assertTrue(two.ask("PING")
                     .startsWith("-OVERLOADED user ann has reached its limit of 10000 bytes of commands and replies"));
             assertTrue(held.releaseOldest());
