@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.target.Ports;
+import io.murmur.server.redis.fixture.ClosedPort;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -217,9 +219,9 @@ final class HttpServerTest {
 
     @Test
     void refusesConnectionsAfterStop() throws Exception {
-        HttpServer other = servers.open(view, HttpServerSettings.loopback());
+        HttpServer other = servers.open(view, new HttpServerSettings("127.0.0.1", Ports.free(1).getFirst()));
         servers.stop(other);
-        assertThrows(IOException.class, () -> connect(other.port()).close());
+        ClosedPort.awaitRefusal(other.port());
         assertFalse(get("/health/live").body().isEmpty());
     }
 

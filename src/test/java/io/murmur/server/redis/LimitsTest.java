@@ -16,9 +16,11 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.load.target.Ports;
 import io.murmur.monitor.LoneMonitors;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
+import io.murmur.server.redis.fixture.ClosedPort;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
@@ -49,9 +51,14 @@ class LimitsTest {
 
     private static RedisServerSettings tight(
             int connectionsMax, RedisServerSettings.Pipeline pipeline, long stallMillis) {
+        return tight(0, connectionsMax, pipeline, stallMillis);
+    }
+
+    private static RedisServerSettings tight(
+            int port, int connectionsMax, RedisServerSettings.Pipeline pipeline, long stallMillis) {
         return new RedisServerSettings(
                 "127.0.0.1",
-                0,
+                port,
                 RedisServerSettings.SinglePort.ANY,
                 "murmur",
                 SentinelSettings.DEFAULT,
@@ -351,9 +358,10 @@ class LimitsTest {
     @Test
     void finishesCommandsBeforeStopping() throws Exception {
         HeldOperations held = new HeldOperations(ServerFixture.memory());
-        try (ServerFixture fixture = new ServerFixture(tight(8, 60_000), held);
+        try (ServerFixture fixture = new ServerFixture(tight(Ports.free(1).getFirst(), 8, TIGHT, 60_000), held);
                 RawClient client = fixture.connect();
                 RawClient idle = fixture.connect()) {
+            assertEquals("PONG", idle.ask("PING"));
             client.send(RawClient.command(List.of("SET", "k", "v")));
             await("the write", () -> held.waiting() == 1);
             Thread stopping = Thread.ofPlatform().start(() -> fixture.server(0).stop(10_000));
@@ -362,7 +370,7 @@ class LimitsTest {
             assertEquals("OK", client.read());
             assertTrue(client.isClosedByTheServer());
             stopping.join(10_000);
-            assertThrows(IOException.class, fixture::connect);
+            ClosedPort.awaitRefusal(fixture.port());
         }
     }
 

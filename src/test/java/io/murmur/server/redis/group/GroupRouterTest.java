@@ -372,6 +372,9 @@ final class GroupRouterTest {
             }
         }
         client.ask("SET", "raft:ended", "v", "PX", "1");
+        // Wait without reading the key, because a read could remove it.
+        long expiry = System.currentTimeMillis() + 1;
+        await("the key expires", () -> System.currentTimeMillis() > expiry);
         assertEquals("150", client.ask("DBSIZE"));
         assertEquals(keys, new TreeSet<>(elements(client.ask("KEYS", "*"))));
         assertEquals(keys, scan(""));
