@@ -10,6 +10,7 @@ import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
@@ -98,7 +99,7 @@ final class EncryptedLimitsTest {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes());
             }
             await("all writes", () -> holdsAll(server));
-            await("the end of the connection", () -> server.fixture().server(0).connections() == 0);
+            await("the end of the connection", ServerFixture.BEFORE_STALL_TIMEOUT, () -> server.fixture().server(0).connections() == 0);
         }
     }
 

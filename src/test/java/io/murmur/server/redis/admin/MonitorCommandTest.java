@@ -10,6 +10,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -179,7 +180,7 @@ final class MonitorCommandTest {
         for (int i = 0; i < 1_500; i++) {
             assertEquals('"' + value + '"', client.ask("ECHO", value));
         }
-        await("the reader is dropped", () -> server.statistics().evictedConnections().sum() == 1);
+        await("the reader is dropped", ServerFixture.BEFORE_STALL_TIMEOUT, () -> server.statistics().evictedConnections().sum() == 1);
     }
 
     @Test
