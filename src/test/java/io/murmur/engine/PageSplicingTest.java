@@ -10,6 +10,7 @@ import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.IdentityHashMap;
@@ -18,8 +19,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Compares a collection of named elements with a sorted map, while its tree grows to four levels and shrinks to one.
 /// Lookups, scans, changes and saves are mixed within one command, because [Elements] remembers its last search and
@@ -34,8 +36,12 @@ final class PageSplicingTest {
     /// Each array that was ever saved, with a copy of its content at that time.
     private final IdentityHashMap<byte[], byte[]> savedRows = new IdentityHashMap<>();
 
+    static IntStream seeds() {
+        return IntStream.rangeClosed(1, Tier.choose(1, 3));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @MethodSource("seeds")
     void matchesASortedMapAndNeverModifiesASavedRow(int seed) {
         Random random = new Random(seed);
         int levelsMax = 0;

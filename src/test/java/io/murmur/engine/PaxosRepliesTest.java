@@ -11,6 +11,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.comparison.RedisDifferences;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ final class PaxosRepliesTest {
     /// The number of seeds. For each family of commands, one of the first twelve seeds draws mostly from that
     /// family.
     private static final int SEEDS = Integer.getInteger("murmur.programs", 12);
-    private static final int COMMANDS_PER_SEED = 250;
+    private static final int COMMANDS_PER_SEED = Tier.choose(80, 250);
     private static final Pattern BLOCKING = Pattern.compile("B[LRZ].*|XREAD.*");
 
     /// Commands on one key that refer to another key or database in an option.

@@ -18,6 +18,7 @@ import io.murmur.server.redis.comparison.RedisDifferences;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.server.redis.fixture.ReplyReader;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -42,7 +43,9 @@ import org.opentest4j.AssertionFailedError;
 @Execution(ExecutionMode.CONCURRENT)
 final class RedisRepliesTest {
 
-    private static final int COMMANDS = Integer.getInteger("murmur.commands", 20_000);
+    /// The default tier runs twelve seeds, so that each family of commands is the main one of some seed.
+    private static final int COMMANDS = Integer.getInteger("murmur.commands", Tier.choose(6_000, 20_000));
+
     private static final int COMMANDS_PER_SEED = 500;
     private static final Pattern KEY =
             Pattern.compile("(k|list|hash|z?set|stream|sketch|wide)\\d|bits|lex|capped|places\\d?");

@@ -10,6 +10,7 @@ import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.server.redis.fixture.ReplyReader;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -32,7 +33,7 @@ import org.opentest4j.AssertionFailedError;
 @Execution(ExecutionMode.CONCURRENT)
 final class TransactionRepliesTest {
 
-    private static final int STEPS = Integer.getInteger("murmur.steps", 1_500);
+    private static final int STEPS = Integer.getInteger("murmur.steps", Tier.choose(450, 1_500));
     private static final int STEPS_PER_SEED = 150;
     private static final int HISTORY_SHOWN = 8;
 
@@ -303,7 +304,9 @@ final class TransactionRepliesTest {
                 // It also accepts one DISCARD afterwards.
                 String repeated = "*" + queued.size() + "\r\n" + theirs.repeat(queued.size());
                 assertEquals(
-                        client.theirs().askExact("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated, ours, "EXEC");
+                        client.theirs().askExact("CLIENT", "INFO").contains(" db=0 ") ? theirs : repeated,
+                        ours,
+                        "EXEC");
                 client.tell("DISCARD");
                 return;
             }

@@ -5,10 +5,13 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Evaluates the alerts with `promtool`, which comes with Prometheus.
+@Execution(ExecutionMode.CONCURRENT)
 final class AlertsTest {
 
     private static final Path ALERTS = Path.of("k8s/components/monitoring/alerts.yaml");

@@ -18,12 +18,15 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the chart with the kustomize files, field by field and setting by setting. If a test fails after a change
 /// to one of them, make the same change to the other.
+@Execution(ExecutionMode.CONCURRENT)
 final class ChartDriftTest {
 
     private static final String NODES = "StatefulSet/murmur";

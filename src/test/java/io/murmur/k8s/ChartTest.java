@@ -23,11 +23,14 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Checks what the chart renders for a Kubernetes namespace in which nothing exists yet.
+@Execution(ExecutionMode.CONCURRENT)
 final class ChartTest {
 
     private static final String NODES = "StatefulSet/murmur";

@@ -14,8 +14,11 @@ import java.util.Objects;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Checks what the chart renders or refuses when its `lookup` calls find an existing cluster.
+@Execution(ExecutionMode.CONCURRENT)
 final class ChartUpgradeTest {
 
     private static final String NODES = "StatefulSet/murmur";

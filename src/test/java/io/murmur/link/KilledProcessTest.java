@@ -3,6 +3,7 @@ package io.murmur.link;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.testing.Tier;
 import io.murmur.wire.Frame;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -17,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// in no particular order, so its port may still accept connections after its existing connections are closed.
 final class KilledProcessTest {
 
-    private static final int TIMES = 5;
+    private static final int TIMES = Tier.choose(1, 5);
     private static final int SECONDS_MAX = 20;
 
     /// A process that accepts links until it is killed.

@@ -14,6 +14,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Compiler;
+import io.murmur.testing.Tier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -202,7 +203,7 @@ final class ScriptLimitsTest {
             for i = 1, 200 do pcall(functions[math.random(#functions)], any(math.random(0, 4))) end
             return 1
             """;
-        for (int seed = 0; seed < Integer.getInteger("murmur.scripts", 3_000) / 20; seed++) {
+        for (int seed = 0; seed < Integer.getInteger("murmur.scripts", Tier.choose(600, 3_000)) / 20; seed++) {
             try {
                 assertEquals("1", keys.ask("EVAL", script, "0", Integer.toString(seed)), "seed " + seed);
             } catch (Aborted _) {

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -83,7 +84,7 @@ final class ScriptRepliesTest {
     @Test
     void repliesToRandomScriptsMatchRedis() throws IOException {
         RandomScripts scripts = new RandomScripts(new Random(Integer.getInteger("murmur.seed", 1)));
-        for (int i = Integer.getInteger("murmur.scripts", 3_000); i > 0; i--) {
+        for (int i = Integer.getInteger("murmur.scripts", Tier.choose(600, 3_000)); i > 0; i--) {
             compare("EVAL", scripts.next(), "0");
         }
     }

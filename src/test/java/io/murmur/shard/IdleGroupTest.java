@@ -10,6 +10,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.storage.FreeSpace;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -75,6 +76,7 @@ final class IdleGroupTest {
         assertEquals(Reply.bulk("3"), shards.ask(0, IDLE, 1, "GET", "idle").join());
     }
 
+    @Full
     @Test
     void keepsWholeLogWithoutSafeguard() throws IOException {
         shards.safeguards = Safeguards.without(Safeguard.RELEASE_IDLE_LOG);

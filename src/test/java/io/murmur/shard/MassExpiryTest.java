@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
@@ -18,6 +19,7 @@ final class MassExpiryTest {
     private static final int KEYS_PER_TRANSACTION = 1_000;
 
     /// With only the periodic step of each second, the keys would outlast the test's timeout.
+    @Full
     @Test
     void continuesStepByStepInAllGroups(@TempDir Path folder) {
         try (ThreeShards shards = new ThreeShards(folder)) {

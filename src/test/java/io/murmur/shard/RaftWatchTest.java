@@ -82,7 +82,8 @@ final class RaftWatchTest {
         // Only a group that is in use hands over, and not right after an election. A write that arrives during
         // the handover can cause another election, and so another handover.
         Await.await("the preferred leader leads again", () -> {
-            boolean isBack = won(0, ElectionReason.HANDOVER) > 0 && jobs(0).local().leaders() > 0;
+            boolean isBack =
+                    won(0, ElectionReason.HANDOVER) > 0 && jobs(0).local().leaders() > 0;
             if (!isBack) {
                 write(1);
             }

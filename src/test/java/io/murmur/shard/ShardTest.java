@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -82,6 +83,7 @@ final class ShardTest {
     }
 
     /// A term may be recorded only in the log when a node stops. It must not be lost when its segment is released.
+    @Full
     @Test
     void keepsTermsOfIdlePartitions() throws IOException {
         try (ThreeShards shards = new ThreeShards(folder)) {

@@ -368,7 +368,10 @@ public final class ThreeShards implements AutoCloseable {
     public void await(int place, Predicate<Shard> condition) {
         Node node = nodes.get(place);
         Callable<Boolean> check = () -> condition.test(Objects.requireNonNull(node.shard));
-        Await.await("a condition of the shard of node " + place, Duration.ofMillis(TIMEOUT_MILLIS), () -> node.loop.submit(check).get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
+        Await.await(
+                "a condition of the shard of node " + place,
+                Duration.ofMillis(TIMEOUT_MILLIS),
+                () -> node.loop.submit(check).get(TIMEOUT_MILLIS, TimeUnit.MILLISECONDS));
     }
 
     /// Compares the rows of a group, with a timeout that is too short to finish.

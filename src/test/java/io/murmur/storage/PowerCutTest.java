@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.rocks.LogAudit;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -41,7 +42,7 @@ class PowerCutTest {
     void keepsEveryAcknowledgedWriteAndAPrefixOfTheRest() throws Exception {
         Path data = folder.resolve("data");
         List<Acknowledged> acknowledged = writeAndCopy(data, folder.resolve("copy"));
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < Tier.choose(10, 40); seed++) {
             Random random = new Random(seed);
             Path cut = folder.resolve("cut" + seed);
             DataDirectories.copy(folder.resolve("copy"), cut);
@@ -58,7 +59,7 @@ class PowerCutTest {
     void noticesAHoleBeforeSyncedData() throws Exception {
         Path copy = folder.resolve("copy");
         List<Acknowledged> acknowledged = writeAndCopy(folder.resolve("data"), copy);
-        for (int seed = 0; seed < 40; seed++) {
+        for (int seed = 0; seed < Tier.choose(10, 40); seed++) {
             Random random = new Random(seed);
             Path damaged = folder.resolve("damaged" + seed);
             DataDirectories.copy(copy, damaged);

@@ -14,13 +14,17 @@ import java.net.http.HttpResponse.BodyHandlers;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.List;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests which users may see which page when the default user needs a password.
+///
+/// The tests share their users, because hashing the passwords is slow.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HttpAccessTest {
 
     private final HttpClient client = HttpClient.newHttpClient();
@@ -37,7 +41,7 @@ final class HttpAccessTest {
         port = servers.open(new FakeNodeView(0));
     }
 
-    @AfterEach
+    @AfterAll
     void close() {
         client.close();
         servers.close();

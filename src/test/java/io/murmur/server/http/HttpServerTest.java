@@ -219,7 +219,8 @@ final class HttpServerTest {
 
     @Test
     void refusesConnectionsAfterStop() throws Exception {
-        HttpServer other = servers.open(view, new HttpServerSettings("127.0.0.1", Ports.free(1).getFirst()));
+        HttpServer other = servers.open(
+                view, new HttpServerSettings("127.0.0.1", Ports.free(1).getFirst()));
         servers.stop(other);
         ClosedPort.awaitRefusal(other.port());
         assertFalse(get("/health/live").body().isEmpty());

@@ -1,6 +1,5 @@
 package io.murmur.server.redis;
 
-import static io.murmur.testing.Await.await;
 import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertIterableEquals;

@@ -12,6 +12,7 @@ import io.murmur.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
+import io.murmur.testing.Tier;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.ServerTls;
 import io.murmur.tls.TestCertificates;
@@ -23,10 +24,13 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests that the connection limits also apply to encrypted connections.
+@Execution(ExecutionMode.CONCURRENT)
 final class EncryptedLimitsTest {
 
     private static final int WRITES = 20_000;
@@ -99,7 +103,10 @@ final class EncryptedLimitsTest {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes());
             }
             await("all writes", () -> holdsAll(server));
-            await("the end of the connection", ServerFixture.BEFORE_STALL_TIMEOUT, () -> server.fixture().server(0).connections() == 0);
+            await(
+                    "the end of the connection",
+                    ServerFixture.BEFORE_STALL_TIMEOUT,
+                    () -> server.fixture().server(0).connections() == 0);
         }
     }
 
@@ -116,7 +123,7 @@ final class EncryptedLimitsTest {
         String value = "0123456789abcdef".repeat(1 << 18);
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF);
                 RawClient client = server.connect()) {
-            for (int i = 0; i < 5; i++) {
+            for (int i = 0; i < Tier.choose(2, 5); i++) {
                 assertEquals("OK", client.ask("SET", "k", value));
                 assertEquals('"' + value + '"', client.ask("GET", "k"));
             }
@@ -131,7 +138,9 @@ final class EncryptedLimitsTest {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
             var statistics = server.fixture().server(0).statistics();
-            await("the slow reader to be closed", () -> statistics.evictedConnections().sum() == 1);
+            await(
+                    "the slow reader to be closed",
+                    () -> statistics.evictedConnections().sum() == 1);
             await("its connection to be gone", () -> server.fixture().server(0).connections() == 1);
             assertTrue(statistics.commands().sum() < 2_000);
             assertEquals("PONG", neighbour.ask("PING"));

@@ -13,6 +13,8 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -27,6 +29,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 /// - `+` opens another connection.
 ///
 /// Some transcripts were recorded by `load-tests/run clients --record`. A comment in the transcript says so.
+@Execution(ExecutionMode.CONCURRENT)
 class HandshakeTest {
 
     private static final Path TRANSCRIPTS = Path.of("src", "test", "resources", "scenarios", "redis");

@@ -213,7 +213,9 @@ class LimitsTest {
             await("a read that shows how large answers are", held::releaseOldest);
             client.read();
             client.send(RawClient.command(List.of("GET", "k")).repeat(8));
-            await("all to be taken in", () -> fixture.server(0).statistics().commands().sum() == 10);
+            await(
+                    "all to be taken in",
+                    () -> fixture.server(0).statistics().commands().sum() == 10);
             assertTrue(held.waiting() <= 2, () -> held.waiting() + " reads are under way");
         }
     }
@@ -261,7 +263,9 @@ class LimitsTest {
                 open.add(fixture.connect());
                 open.getLast().send(RawClient.command(List.of("GET", "k")).repeat(each));
             }
-            await("all to be taken in", () -> fixture.server(0).statistics().commands().sum() == all);
+            await(
+                    "all to be taken in",
+                    () -> fixture.server(0).statistics().commands().sum() == all);
             int pipelined = held.waiting();
             assertTrue(pipelined <= 1_024 + clients, () -> pipelined + " operations are under way");
             open.add(fixture.connect());
@@ -281,7 +285,9 @@ class LimitsTest {
                 RawClient slow = fixture.connect()) {
             assertEquals("OK", neighbour.ask("SET", "k", "x".repeat(60_000)));
             slow.send(RawClient.command(List.of("GET", "k")).repeat(2_000));
-            await("the slow reader to be closed", () -> fixture.server(0).statistics().evictedConnections().sum() == 1);
+            await(
+                    "the slow reader to be closed",
+                    () -> fixture.server(0).statistics().evictedConnections().sum() == 1);
             long taken = fixture.server(0).statistics().commands().sum();
             assertTrue(taken < 2_000, "took in " + taken + " commands of a client that reads nothing");
             assertEquals("PONG", neighbour.ask("PING"));
@@ -420,8 +426,9 @@ class LimitsTest {
                 RawClient two = fixture.connect()) {
             two.ask("PING");
             assertEquals("0", one.ask("CLIENT", "KILL", "MAXAGE", "3600"));
-            await("the other connection is a second old", () -> one.ask("CLIENT", "KILL", "MAXAGE", "1")
-                            .equals("1"));
+            await(
+                    "the other connection is a second old",
+                    () -> one.ask("CLIENT", "KILL", "MAXAGE", "1").equals("1"));
             assertTrue(two.isClosedByTheServer());
         }
     }

@@ -136,7 +136,10 @@ class PubSubTest {
             assertTrue(listed.contains("flags=P db=0 sub=0 psub=1 ssub=0") && !listed.contains("flags=N"), listed);
             assertTrue(other.ask("INFO", "stats").contains("pubsub_patterns:1"));
             assertEquals("OK", subscriber.ask("QUIT"));
-            await("the close", ServerFixture.BEFORE_STALL_TIMEOUT, () -> fixture.server(0).connections() == 1);
+            await(
+                    "the close",
+                    ServerFixture.BEFORE_STALL_TIMEOUT,
+                    () -> fixture.server(0).connections() == 1);
             assertEquals("0", other.ask("PUBSUB", "NUMPAT"));
         }
     }

@@ -11,6 +11,7 @@ import io.murmur.machine.Key;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -79,7 +80,7 @@ class ScanTest {
                 ports.add(fixture.server(node).port());
                 ports.add(fixture.server(node).singlePort());
             }
-            for (int seed = 0; seed < 60; seed++) {
+            for (int seed = 0; seed < Tier.choose(12, 60); seed++) {
                 assertEquals(KEYS, scanAtChangingPorts(fixture, ports, new Random(seed)), "seed " + seed);
             }
         }

@@ -39,7 +39,10 @@ class StreamEndTest {
                 client.send(RawClient.command(List.of("CLIENT", "REPLY", "OFF")) + writes(WRITES));
             }
             await("all writes", () -> holdsAll(fixture));
-            await("the end of the connection", ServerFixture.BEFORE_STALL_TIMEOUT, () -> fixture.server(0).connections() == 0);
+            await(
+                    "the end of the connection",
+                    ServerFixture.BEFORE_STALL_TIMEOUT,
+                    () -> fixture.server(0).connections() == 0);
         }
     }
 
@@ -72,7 +75,10 @@ class StreamEndTest {
             for (int i = 0; i < writes; i++) {
                 await("write " + i, held::releaseOldest);
             }
-            await("the end of the connection", ServerFixture.BEFORE_STALL_TIMEOUT, () -> fixture.server(0).connections() == 0);
+            await(
+                    "the end of the connection",
+                    ServerFixture.BEFORE_STALL_TIMEOUT,
+                    () -> fixture.server(0).connections() == 0);
         }
     }
 }

@@ -11,6 +11,7 @@ import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.NumberedEvent;
 import io.murmur.storage.Opening;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,11 +68,13 @@ class DiskFaultTest {
         assertNextStartHoldsAtLeast(20, 50);
     }
 
+    @Full
     @Test
     void stopsWhenATableCannotBeSynced() throws Exception {
         writeUntilItFails("path=.sst sync_fail=" + EIO);
     }
 
+    @Full
     @Test
     void stopsWhenTheDiskFillsUpInsideATable() throws Exception {
         writeUntilItFails("path=.sst write_fail=" + ENOSPC);
@@ -112,6 +115,7 @@ class DiskFaultTest {
     }
 
     /// A clean stop writes the delayed rows to the tables. If that fails, the row journal must still have them.
+    @Full
     @Test
     void keepsDelayedRowsThatCannotBeWrittenAtTheStop() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
@@ -125,6 +129,7 @@ class DiskFaultTest {
     }
 
     /// Write 16 fills the buffer of delayed rows, so write 17 begins by writing them to the tables.
+    @Full
     @Test
     void stopsWhenDelayedRowsCannotBeWritten() throws Exception {
         DiskFaults faults = new DiskFaults(folder);

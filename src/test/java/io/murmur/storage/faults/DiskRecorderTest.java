@@ -3,6 +3,7 @@ package io.murmur.storage.faults;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -68,6 +69,7 @@ class DiskRecorderTest {
         return data.resolve("kept-" + number);
     }
 
+    @Full
     @Test
     void tellsFilesWithReusedInodesApart() throws Exception {
         Path library = Interposer.compile(folder, "diskrecord");

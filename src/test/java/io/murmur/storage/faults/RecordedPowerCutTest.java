@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Directories;
 import io.murmur.storage.Opening;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -33,7 +35,7 @@ class RecordedPowerCutTest {
 
     private static final int STEPS = 400;
     private static final long SEED = Long.getLong("murmur.cuts.seed", 7);
-    private static final int CUTS = Integer.getInteger("murmur.cuts", 30);
+    private static final int CUTS = Integer.getInteger("murmur.cuts", Tier.choose(6, 30));
 
     @TempDir
     private Path folder;
@@ -54,6 +56,7 @@ class RecordedPowerCutTest {
     }
 
     /// Shows that the check can fail: here steps are acknowledged without a sync.
+    @Full
     @Test
     void noticesAcknowledgementsBeforeTheSync() throws Exception {
         List<String> violations = violations(record(8, false), 8);

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.shard.ShardWorkload;
 import io.murmur.storage.Directories;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -17,13 +18,14 @@ import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Tests power cuts and disk failures in a process with complete shards, including the log, rows, checkpoints and
 /// reused segments. With one replica, no other disk can hide a loss. With three replicas, all lose power at the same
@@ -34,7 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShardDiskTest {
 
     private static final long SEED = Long.getLong("murmur.cuts.seed", 7);
-    private static final int CUTS = Integer.getInteger("murmur.cuts", 6);
+    private static final int CUTS = Integer.getInteger("murmur.cuts", Tier.choose(3, 6));
 
     private final Path folder;
     private final Path data;
@@ -71,8 +73,12 @@ final class ShardDiskTest {
         return said;
     }
 
+    static List<Integer> replicaCounts() {
+        return Tier.choose(List.of(1), List.of(1, 3));
+    }
+
     @ParameterizedTest
-    @ValueSource(ints = {1, 3})
+    @MethodSource("replicaCounts")
     void powerCutsKeepAcknowledgedSteps(int replicas) throws Exception {
         Path file = folder.resolve("record");
         String library = Interposer.compile(folder, "diskrecord").toString();
@@ -129,8 +135,17 @@ final class ShardDiskTest {
     }
 
     /// Error 5 is an I/O error of the device. Error 28 is a disk that fills up without warning.
+    static Stream<Arguments> faults() {
+        return Stream.of(
+                        Arguments.of("log", "sync_fail=5"),
+                        Arguments.of("rows", "write_fail=28"),
+                        Arguments.of("log", "write_fail=28"),
+                        Arguments.of("rows", "sync_fail=5"))
+                .limit(Tier.choose(2, 4));
+    }
+
     @ParameterizedTest
-    @CsvSource({"log, sync_fail=5", "log, write_fail=28", "rows, sync_fail=5", "rows, write_fail=28"})
+    @MethodSource("faults")
     void endsWhenDiskFailsAndKeepsAcknowledgedSteps(String part, String fault) throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         Process process = startUntilPause(1, faults.environment());

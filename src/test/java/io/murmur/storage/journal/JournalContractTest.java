@@ -25,9 +25,12 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import scala.jdk.javaapi.CollectionConverters;
 
 /// Tests the journal against the contract of Pekko Persistence, with the messages that persistent actors send.
+@Execution(ExecutionMode.CONCURRENT)
 class JournalContractTest {
 
     private static final int INSTANCE = 5;

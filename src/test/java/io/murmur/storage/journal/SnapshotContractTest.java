@@ -155,7 +155,9 @@ class SnapshotContractTest {
         assertEquals(sequence, saved.metadata().sequenceNr());
         timestamps.put(sequence, saved.metadata().timestamp());
         // The next snapshot must have another timestamp.
-        await("the clock advances", () -> System.currentTimeMillis() > saved.metadata().timestamp());
+        await(
+                "the clock advances",
+                () -> System.currentTimeMillis() > saved.metadata().timestamp());
     }
 
     private void deleteRange(SnapshotSelectionCriteria criteria) {

@@ -22,8 +22,11 @@ import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests renewed certificates that are unsuitable: which problems are detected, and which certificate stays in use.
+@Execution(ExecutionMode.CONCURRENT)
 final class NodeCertificateCheckTest {
 
     private static final String HOST = "db1.example.org";

@@ -180,7 +180,10 @@ final class MonitorCommandTest {
         for (int i = 0; i < 1_500; i++) {
             assertEquals('"' + value + '"', client.ask("ECHO", value));
         }
-        await("the reader is dropped", ServerFixture.BEFORE_STALL_TIMEOUT, () -> server.statistics().evictedConnections().sum() == 1);
+        await(
+                "the reader is dropped",
+                ServerFixture.BEFORE_STALL_TIMEOUT,
+                () -> server.statistics().evictedConnections().sum() == 1);
     }
 
     @Test

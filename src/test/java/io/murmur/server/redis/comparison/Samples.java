@@ -37,7 +37,8 @@ final class Samples {
     /// @param redis creates the payloads for `RESTORE` and `FUNCTION RESTORE`
     Samples(RawClient redis) throws IOException {
         redis.askExact("RPUSH", "dumped", "a", "b");
-        redis.askExact("FUNCTION", "LOAD", LIBRARY.replace("library", "restored").replace("echo", "again"));
+        redis.askExact(
+                "FUNCTION", "LOAD", LIBRARY.replace("library", "restored").replace("echo", "again"));
         Map<String, String> constants = Map.of(
                 "<script>",
                 SCRIPT,

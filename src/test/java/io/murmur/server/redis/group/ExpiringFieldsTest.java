@@ -19,10 +19,13 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the expiry of hash fields in each kind of namespace, on a server with real storage and a real clock.
+@Execution(ExecutionMode.CONCURRENT)
 final class ExpiringFieldsTest {
 
     private static final Namespaces NAMESPACES = new Namespaces(

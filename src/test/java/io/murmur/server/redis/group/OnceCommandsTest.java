@@ -18,11 +18,14 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests `KV.ONCE` with sequence numbers and with transactions, in each kind of namespace. In the commands, `@`
 /// stands for the prefix of the keys, and `_` stands for a space within an argument.
+@Execution(ExecutionMode.CONCURRENT)
 final class OnceCommandsTest {
 
     @TempDir

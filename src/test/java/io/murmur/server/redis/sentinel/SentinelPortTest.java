@@ -94,9 +94,9 @@ final class SentinelPortTest {
 
             fixture.isolate(0);
             await("the switch is announced", () -> {
-                        fixture.server(2).sentinel().tick();
-                        return subscriber.socket().getInputStream().available() > 0;
-                    });
+                fixture.server(2).sentinel().tick();
+                return subscriber.socket().getInputStream().available() > 0;
+            });
             assertEquals(
                     "[message, +switch-master, shop 127.0.0.1 %d 127.0.0.1 %d]".formatted(plainPort(0), plainPort(1)),
                     subscriber.read().replace("\"", ""));

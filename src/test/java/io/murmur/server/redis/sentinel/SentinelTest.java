@@ -219,7 +219,9 @@ final class SentinelTest {
             assertEquals(3, db.role().size());
 
             fixture.isolate(0);
-            await("it is sent away", () -> !connection.isOpen() || fixture.server(0).connections() == 0);
+            await(
+                    "it is sent away",
+                    () -> !connection.isOpen() || fixture.server(0).connections() == 0);
             assertFalse(db.info("server").contains("tcp_port:" + port(0)));
             assertEquals("value", db.get("key"));
         }
