@@ -1,5 +1,6 @@
 package io.murmur.load.absence;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /// Tests the writing clients and [KeyCheck] against a node in memory that refuses writes or returns wrong
 /// values.
 @Timeout(60)
+@Full
 final class ScriptClientsTest {
 
     private static final int CONNECTIONS = 5;

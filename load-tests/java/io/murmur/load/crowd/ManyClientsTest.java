@@ -1,5 +1,7 @@
 package io.murmur.load.crowd;
 
+import java.time.Duration;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.server.redis.RedisServerSettings;
@@ -25,12 +27,12 @@ class ManyClientsTest {
             assertEquals("OK", other.ask("SET", CrowdBehaviour.LARGE_KEY, "x".repeat(CrowdBehaviour.LARGE_BYTES)));
             InetSocketAddress server = new InetSocketAddress(InetAddress.getLoopbackAddress(), fixture.port());
             try (Crowd crowd = new Crowd(server, manner, SIZE)) {
-                ServerFixture.await(() -> crowd.connected() >= SIZE, "the crowd");
+                await("the crowd", () -> crowd.connected() >= SIZE);
                 assertEquals("OK", other.ask("SET", "k", "v"));
                 assertEquals("\"v\"", other.ask("GET", "k"));
                 assertEquals(0, crowd.refused());
             }
-            ServerFixture.await(() -> fixture.server(0).connections() == 1, "the crowd to be gone");
+            await("the crowd is gone", Duration.ofSeconds(20), () -> fixture.server(0).connections() == 1);
             assertEquals("PONG", other.ask("PING"));
         }
     }

@@ -46,7 +46,8 @@ final class GeneratorTest {
             assertEquals(500, filled.done());
             assertEquals(500, stored.size());
             assertEquals(500, commands.get());
-            Generator.Outcome read = run(node, 100, 0, 200, Round.Purpose.MEASURE);
+            // At a fixed rate, requests count even if a busy machine answers them after the round.
+            Generator.Outcome read = run(node, 100, 2_500, 200, Round.Purpose.MEASURE);
             assertTrue(read.tally().done() > 0);
             assertEquals(0, read.tally().missing());
             assertEquals(0, read.tally().refused());
@@ -57,11 +58,11 @@ final class GeneratorTest {
     @Test
     void countsMissingValuesAndRefusals() throws Exception {
         try (FakeNode node = new FakeNode(0, this::answer)) {
-            assertTrue(run(node, 100, 0, 200, Round.Purpose.MEASURE).tally().missing() > 0);
+            assertEquals(500, once(node.address(), 1, 100).missing());
         }
         try (FakeNode node = new FakeNode(0, _ -> "-OVERLOADED\r\n")) {
-            Tally tally = run(node, 0, 0, 200, Round.Purpose.MEASURE).tally();
-            assertTrue(tally.refused() > 0);
+            Tally tally = once(node.address(), 1, 0);
+            assertEquals(500, tally.refused());
             assertEquals(0, tally.done());
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.load.kill;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -23,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /// Runs the whole kill test against a fake in-memory store. The test must detect each deliberate bug ([Defect]), and
 /// must pass a correct store.
 @Timeout(60)
+@Full
 final class KillDrillTest {
 
     private static final Plan QUICK = new Plan(new Load("kill:", 200, 100, 2, 500, 1_000), 150, 200, 300, 1_000, 2_000);

@@ -1,5 +1,6 @@
 package io.murmur.load.operator;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Checks on a real node that [Samples] detects each kind of wrong restore.
+@Full
 final class SamplesTest {
 
     @Test

@@ -1,5 +1,6 @@
 package io.murmur.load.raft;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Runs the whole drill against a fake in-memory store. The drill must detect each deliberate bug ([Defect]), and must
 /// pass a correct store.
 @Timeout(60)
+@Full
 final class RaftDrillTest {
 
     /// A plan without limits on waiting times, because a busy machine might exceed them.

@@ -372,7 +372,8 @@ final class RandomCommands {
         this.places = new GeoArguments(random);
         this.streams = new StreamArguments(random);
         // Most commands of a sequence come from one family, so that they build on each other.
-        this.favourite = families.get(random.nextInt(families.size()));
+        // As the first draw, `nextInt(2)` would return 1 for every small seed.
+        this.favourite = families.get((random.nextInt() >>> 1) % families.size());
     }
 
     List<String> next() {

@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.InstalledTool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -44,7 +45,7 @@ final class ClientJarIT {
     @Test
     @Full
     void passesTheTestsOfThePublicApi() throws IOException, InterruptedException {
-        Tools.Ended ended = Tools.run(
+        InstalledTool.Result ended = Tools.run(
                 TESTS_SECONDS_MAX,
                 Path.of(System.getProperty("java.home"), "bin", "java"),
                 "--enable-native-access=ALL-UNNAMED",

@@ -193,11 +193,11 @@ final class ClientsIT {
     void valuesExpireOnEveryNode() throws Exception {
         Path cli = Tools.installed("redis-cli");
         Tools.output(cli, "-p", port(0), "SET", "ends", "v", "EX", "1000");
-        Tools.output(cli, "-p", port(0), "SET", "stays", "v", "PX", "600");
+        Tools.output(cli, "-p", port(0), "SET", "stays", "v", "PX", "3000");
         assertEquals("1", Tools.output(cli, "-p", port(0), "PERSIST", "stays").strip());
         assertEquals(
                 "1",
-                Tools.output(cli, "-p", port(0), "PEXPIREAT", "ends", "" + (System.currentTimeMillis() + 600))
+                Tools.output(cli, "-p", port(0), "PEXPIREAT", "ends", "" + (System.currentTimeMillis() + 3_000))
                         .strip());
         for (int node = 0; node < fleet.size(); node++) {
             String port = port(node);

@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.InstalledTool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -34,7 +35,7 @@ class FuzzIT {
                 .filter(part ->
                         NEEDED.matcher(Path.of(part).getFileName().toString()).matches())
                 .collect(Collectors.joining(File.pathSeparator));
-        Tools.Ended ended = Tools.run(
+        InstalledTool.Result ended = Tools.run(
                 240,
                 Path.of("/usr/bin/env"),
                 "LOAD_CLASS_PATH=" + classes,

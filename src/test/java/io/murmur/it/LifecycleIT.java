@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.InstalledTool;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -82,7 +83,7 @@ final class LifecycleIT {
         Path file = Files.writeString(
                 folder.resolve("bad.conf"),
                 SingleNode.on(folder.resolve("data")).configuration() + "\nmurmur.cluster.partitions = 100\n");
-        Tools.Ended ended = Tools.run(60, Tools.MURMUR, "node", "--config", file.toString());
+        InstalledTool.Result ended = Tools.run(60, Tools.MURMUR, "node", "--config", file.toString());
         assertEquals(2, ended.exitCode(), ended.output());
         assertTrue(ended.output().contains("murmur.cluster.partitions is 100"), ended.output());
         assertTrue(ended.output().contains("power of two"), ended.output());

@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.InstalledTool;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -74,7 +75,7 @@ final class RecoverIT {
     }
 
     private static void run(String... arguments) throws IOException, InterruptedException {
-        Tools.Ended ended = Tools.run(LIMIT.toSeconds(), Tools.MURMUR, arguments);
+        InstalledTool.Result ended = Tools.run(LIMIT.toSeconds(), Tools.MURMUR, arguments);
         assertEquals(0, ended.exitCode(), ended::output);
     }
 

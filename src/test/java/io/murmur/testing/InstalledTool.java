@@ -48,6 +48,10 @@ public record InstalledTool(Path path) {
     ///
     /// @param setup changes the environment, the working directory or the input, which is empty by default
     public Result execute(List<String> arguments, Consumer<ProcessBuilder> setup) throws IOException {
+        return execute(arguments, LIMIT, setup);
+    }
+
+    public Result execute(List<String> arguments, Duration limit, Consumer<ProcessBuilder> setup) throws IOException {
         Path output = Files.createTempFile("tool", ".out");
         Path errors = Files.createTempFile("tool", ".err");
         try {
@@ -55,9 +59,9 @@ public record InstalledTool(Path path) {
             builder.command().addAll(arguments);
             setup.accept(builder.redirectOutput(output.toFile()).redirectError(errors.toFile()));
             Process process = builder.start();
-            boolean hasEnded = endsInTime(process);
+            boolean hasEnded = endsInTime(process, limit);
             Result result = new Result(process.exitValue(), textOf(output), textOf(errors));
-            assertTrue(hasEnded, () -> builder.command() + " was killed after " + LIMIT.toSeconds() + " s: " + result);
+            assertTrue(hasEnded, () -> builder.command() + " was killed after " + limit.toSeconds() + " s: " + result);
             return result;
         } finally {
             Files.delete(output);
@@ -65,10 +69,10 @@ public record InstalledTool(Path path) {
         }
     }
 
-    private static boolean endsInTime(Process process) throws IOException {
+    private static boolean endsInTime(Process process, Duration limit) throws IOException {
         try {
             process.getOutputStream().close();
-            return process.waitFor(LIMIT);
+            return process.waitFor(limit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new AssertionError("interrupted while waiting for a program", e);
