@@ -117,7 +117,7 @@ final class DevProcessTest {
         return Program.start(all);
     }
 
-    /// Returns a base port for which all ports of three nodes are free.
+    /// Returns a base port for which all ports of three nodes are free, and reserves them.
     private static int freeBase() throws IOException {
         while (true) {
             int base = Ports.free(1).getFirst();
@@ -130,6 +130,9 @@ final class DevProcessTest {
     private static boolean isFreeAbove(int base) {
         for (int offset : new int[] {0, 100, 200, 300, 320}) {
             for (int node = 1; node <= 3; node++) {
+                if (!Ports.claim(base + offset + node)) {
+ return false;
+ }
                 try (ServerSocket socket =
                         new ServerSocket(base + offset + node, 1, InetAddress.getLoopbackAddress())) {
                     assertTrue(socket.isBound());

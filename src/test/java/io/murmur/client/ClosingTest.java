@@ -1,12 +1,12 @@
 package io.murmur.client;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.reply.Reply;
-import io.murmur.load.target.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -51,15 +51,16 @@ final class ClosingTest {
     /// Closes the client on another thread, and returns as soon as it refuses new calls.
     private CompletableFuture<Void> beginClosing() {
         CompletableFuture<Void> closed = CompletableFuture.runAsync(db::close, Thread::startVirtualThread);
-        try {
-            while (true) {
+        await("the client refuses calls", () -> {
+            try {
                 db.call("PING");
-                Pause.millis(5);
+                return false;
+            } catch (NotExecutedException refusal) {
+                assertTrue(refusal.getMessage().contains("the client is closed"), refusal::getMessage);
+                return true;
             }
-        } catch (NotExecutedException refusal) {
-            assertTrue(refusal.getMessage().contains("the client is closed"), refusal::getMessage);
-            return closed;
-        }
+        });
+        return closed;
     }
 
     @ParameterizedTest

@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.reply.Reply;
-import io.murmur.load.target.Pause;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -110,9 +110,7 @@ final class FailingNodeTest {
                 });
                 MurmurClient db = node.connect("&near-cache=1MiB")) {
             assertEquals("old", db.get("key"));
-            while ("old".equals(db.get("key"))) {
-                Pause.millis(20);
-            }
+            await("the cached value is dropped", () -> !"old".equals(db.get("key")));
             assertTrue(node.count("GET") > 1);
         } finally {
             end.complete(ScriptedNode.HANG_UP);

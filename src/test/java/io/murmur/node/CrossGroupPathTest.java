@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -84,7 +85,7 @@ final class CrossGroupPathTest {
             for (String protocol : List.of("two-phase", "three-phase")) {
                 nodes.plan(1, "namespace spread commit=" + protocol).assertIs(0, "Draft");
                 nodes.plan(1, "commit").assertIs(0, "The last plan is done");
-                Clients.await(
+                await(
                         "the setting is in force", () -> nodes.ask(2, apart).equals("OK"));
                 compareReplies(nodes, protocol);
                 wakesBlockedClient(nodes);
@@ -130,7 +131,7 @@ final class CrossGroupPathTest {
     private static void wakesBlockedClient(OperatedNodes nodes) throws Exception {
         try (RawClient waiting = new RawClient(nodes.node(2).view().singlePort())) {
             waiting.send(RawClient.command(List.of("BLPOP", "spread:a1", "spread:b1", "spread:c1", "spread:d1", "0")));
-            Clients.await(
+            await(
                     "the client waits", () -> nodes.ask(2, "INFO", "clients").contains("blocked_clients:1"));
             assertEquals("1", nodes.ask(1, "RPUSH", "spread:c1", "job"));
             assertTrue(waiting.read().contains("job"));
@@ -146,7 +147,7 @@ final class CrossGroupPathTest {
             assertEquals("OK", nodes.ask(1, "SET", "spread:old" + key, "x".repeat(10_000)));
         }
         limitSpread(nodes, "size-max=200KiB when-full=evict");
-        Clients.await("the idle namespace shrinks", () -> countKeys(nodes, "spread:old*") <= 20);
+        await("the idle namespace shrinks", () -> countKeys(nodes, "spread:old*") <= 20);
 
         String value = "x".repeat(1_000);
         try (RawClient client = new RawClient(nodes.node(3).view().singlePort())) {
@@ -154,20 +155,20 @@ final class CrossGroupPathTest {
                 assertEquals("OK", client.ask("MSET", "spread:new" + key, value, "spread:new" + (key + 1), value));
             }
         }
-        Clients.await("the namespace is within its limit", () -> countKeys(nodes, "spread:new*") <= 203);
+        await("the namespace is within its limit", () -> countKeys(nodes, "spread:new*") <= 203);
         long keys = countKeys(nodes, "spread:new*");
         assertTrue(keys >= 150, keys + " keys");
         assertTrue(nodes.ask(2, "GET", "spread:door").contains(":ann"));
         assertTrue(nodes.ask(2, "GET", "outside").contains("kept"));
 
         limitSpread(nodes, "size-max=64KiB when-full=evict-expiring");
-        Clients.await(
+        await(
                 "nothing can be evicted",
                 () -> nodes.ask(2, "APPEND", "spread:more", "x").startsWith("-OOM"));
         limitSpread(nodes, "size-max=1GiB");
         for (int node = 1; node <= 3; node++) {
             int asked = node;
-            Clients.await(
+            await(
                     "there is room",
                     () -> nodes.ask(asked, "SET", "spread:most" + asked, value).equals("OK"));
         }

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
@@ -50,7 +51,7 @@ final class DashboardPathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.grow();
 
-            Clients.await("reads and writes of each namespace have a delay, and raft has leaders", () -> {
+            await("reads and writes of each namespace have a delay, and raft has leaders", () -> {
                 useEachNamespace(nodes);
                 JsonNode overview = get(nodes, "/overview");
                 long loads = overview.path("loads")
@@ -63,14 +64,14 @@ final class DashboardPathTest {
                         && overview.at("/status/led/leaders/default").size() == 1
                         && !overview.at("/status/led/leaders/spread").isEmpty();
             });
-            Clients.await("each key is hot", () -> {
+            await("each key is hot", () -> {
                 useEachNamespace(nodes);
                 return get(nodes, "/commands").path("hotKeys").findValuesAsText("key").stream()
                         .sorted()
                         .toList()
                         .equals(NAMESPACES.stream().map(name -> name + ":hot").toList());
             });
-            Clients.await("each namespace has a bound and measured reads and writes, and leaders are known", () -> {
+            await("each namespace has a bound and measured reads and writes, and leaders are known", () -> {
                 useEachNamespace(nodes);
                 JsonNode regions = get(nodes, "/regions");
                 return regions.findValues("measuredRead").size() == NAMESPACES.size()
@@ -79,7 +80,7 @@ final class DashboardPathTest {
                         && regions.at("/namespaces/0/waits/2").has("lowerBoundSeconds")
                         && regions.at("/namespaces/0/leaders/0/groups").asInt() == 1;
             });
-            Clients.await(
+            await(
                     "all replicas are available",
                     () -> get(nodes, "/overview")
                             .at("/health/sentence")
@@ -92,7 +93,7 @@ final class DashboardPathTest {
 
     /// Only n1 has clients. The node n2 is down during a backup.
     private void showsAnotherNodesLoadAfterARestart(OperatedNodes nodes) throws Exception {
-        Clients.await("n3 shows the namespaces of all nodes, and n1 and n2 have measured an interval", () -> {
+        await("n3 shows the namespaces of all nodes, and n1 and n2 have measured an interval", () -> {
             useEachNamespace(nodes);
             JsonNode cluster =
                     get(nodes, 3, "/overview?namespaces=true&history=true").path("cluster");
@@ -104,7 +105,7 @@ final class DashboardPathTest {
         nodes.stop(2);
         assertEquals("OK", nodes.ask(1, "KV.BACKUP", "DONE"));
         nodes.start(2);
-        Clients.await("n2 knows the backup, all releases, and the history", () -> {
+        await("n2 knows the backup, all releases, and the history", () -> {
             JsonNode cluster = get(nodes, 2, "/overview?history=true").path("cluster");
             return cluster.has("lastBackupAgeSeconds")
                     && cluster.findValues("version").size() == 3

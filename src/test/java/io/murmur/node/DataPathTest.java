@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -22,7 +23,6 @@ import io.murmur.machine.Value;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -159,12 +159,7 @@ final class DataPathTest {
             assertEquals("1", get(node, "a"));
             assertInstanceOf(Outcome.Written.class, put(node, "a", "1"));
         }
-        Outcome all = trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3));
-        for (int tries = 0; !(all instanceof Outcome.Read) && tries < 100; tries++) {
-            LockSupport.parkNanos(50_000_000);
-            all = trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3));
-        }
-        assertInstanceOf(Outcome.Read.class, all, "it is restored, and all replicas show it");
+        awaitValue("it is restored, and all replicas show it", () -> trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3)), Outcome.Read.class::isInstance);
         assertTrue(trio.damaged(0) > 0, "it is counted");
         assertEquals(0, trio.damaged(1) + trio.damaged(2));
         assertInstanceOf(Outcome.Written.class, put(0, "b", "2"));

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -29,7 +30,7 @@ final class FullDiskPathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.configure(1, 1, full);
             nodes.start(1);
-            Clients.await("the node stops", () -> !nodes.stops.isEmpty());
+            await("the node stops", () -> !nodes.stops.isEmpty());
             String reason = nodes.stops.removeFirst();
             assertTrue(reason.contains("Free space on the disk"), reason);
             nodes.stop(1);
@@ -55,7 +56,7 @@ final class FullDiskPathTest {
             // The replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last key.
             nodes.stop(3);
             for (String key : OperatedNodes.KEYS) {
-                Clients.await(
+                await(
                         "SET", () -> nodes.ask(1, "SET", key + "2", "value").equals("OK"));
             }
             nodes.stop(2);
@@ -66,24 +67,24 @@ final class FullDiskPathTest {
                     "murmur.storage.reserve = " + 2 * Files.getFileStore(folder).getUsableSpace());
 
             for (String key : OperatedNodes.KEYS) {
-                Clients.await(key, () -> nodes.ask(2, "SET", key, "value").contains("DISKFULL"));
-                Clients.await("DEL " + key, () -> nodes.ask(2, "DEL", key).matches("[01]"));
+                await(key, () -> nodes.ask(2, "SET", key, "value").contains("DISKFULL"));
+                await("DEL " + key, () -> nodes.ask(2, "DEL", key).matches("[01]"));
                 if (!key.startsWith("passive:")) {
                     assertEquals("0", nodes.ask(2, "EXISTS", key), key);
                 }
                 for (int node : List.of(1, 2, 3)) {
-                    Clients.await(
+                    await(
                             key + " is gone",
                             () -> nodes.ask(node, "EXISTS", key).equals("0"));
                 }
             }
-            Clients.await("KEYS", () -> nodes.ask(1, "KEYS", "*").contains("passive:unreplicated"));
+            await("KEYS", () -> nodes.ask(1, "KEYS", "*").contains("passive:unreplicated"));
             // A flush deletes only the keys that it reads, and it reads a passive key from only one replica.
             for (int node : List.of(3, 1)) {
-                Clients.await("FLUSHALL", () -> nodes.ask(node, "FLUSHALL").equals("OK"));
+                await("FLUSHALL", () -> nodes.ask(node, "FLUSHALL").equals("OK"));
             }
             for (int node : List.of(1, 2, 3)) {
-                Clients.await("all are gone", () -> nodes.ask(node, "DBSIZE").equals("0"));
+                await("all are gone", () -> nodes.ask(node, "DBSIZE").equals("0"));
             }
         }
     }

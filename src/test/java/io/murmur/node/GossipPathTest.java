@@ -1,8 +1,8 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.cluster.gossip.message.Report;
@@ -15,9 +15,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.nio.file.Path;
 import java.util.Objects;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,23 +24,12 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests gossip between three nodes. The report of each node must reach the others.
 final class GossipPathTest {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
-    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-
     @AutoClose
     private ThreeNodes trio;
 
     @BeforeEach
     void start(@TempDir Path folder) throws Exception {
         trio = new ThreeNodes(folder);
-    }
-
-    private static void await(String what, BooleanSupplier holds) {
-        long begun = System.nanoTime();
-        while (!holds.getAsBoolean()) {
-            assertTrue(System.nanoTime() - begun < PATIENCE_NANOS, what);
-            LockSupport.parkNanos(LOOK_NANOS);
-        }
     }
 
     private void awaitThat(int viewer, int of, Predicate<Report> holds) {

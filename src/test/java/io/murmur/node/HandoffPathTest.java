@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -80,7 +81,7 @@ final class HandoffPathTest {
         assertTrue(areShown(0, "during"));
         assertTrue(areShown(1, "during"));
         trio.reconnect();
-        Clients.await("all keys are where they belong", () -> areShown(2, "during") && everyKeyHasOneHolder());
+        await("all keys are where they belong", () -> areShown(2, "during") && everyKeyHasOneHolder());
     }
 
     @Test
@@ -90,6 +91,6 @@ final class HandoffPathTest {
             write(0, number, "during");
         }
         trio.restartAfterACrash(1, new ClientOperation.Get(key(0), 0));
-        Clients.await("all keys are where they belong", () -> areShown(1, "during") && everyKeyHasOneHolder());
+        await("all keys are where they belong", () -> areShown(1, "during") && everyKeyHasOneHolder());
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -85,7 +86,7 @@ final class JavaClientPathTest {
         nodes.writeAll(1, "value");
         for (int node = 1; node <= 3; node++) {
             int asked = node;
-            Clients.await(
+            await(
                     "all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("local-reads"));
         }
         db = connect("");
@@ -177,8 +178,8 @@ final class JavaClientPathTest {
         db.staleReads().set(key, "new");
 
         assertEquals("new", db.linearizableReads().get(key));
-        Clients.await("it is read", () -> "new".equals(db.staleReads().get(key)));
-        Clients.await(
+        await("it is read", () -> "new".equals(db.staleReads().get(key)));
+        await(
                 "it is read with a bound",
                 () -> "new".equals(db.staleReads(LEASE).async().get(key).join()));
     }
@@ -291,7 +292,7 @@ final class JavaClientPathTest {
     void renewsALockAndReportsItsLoss() throws Exception {
         try (Lock lock = db.lock("renewed", Duration.ofSeconds(6))) {
             long first = db.call("PEXPIRETIME", "renewed").asLong();
-            Clients.await(
+            await(
                     "it is renewed", () -> db.call("PEXPIRETIME", "renewed").asLong() > first);
             db.delete("renewed");
             lock.lost().get();
@@ -376,13 +377,13 @@ final class JavaClientPathTest {
             for (int i = 0; i < keys.size(); i++) {
                 assertEquals(counts.get(i).get(), db.increment(keys.get(i), 0));
             }
-            Clients.await("the gap is reported", () -> gaps.get() > 0);
-            Clients.await("it is subscribed again", () -> db.publish("news.last", "again") > 0);
+            await("the gap is reported", () -> gaps.get() > 0);
+            await("it is subscribed again", () -> db.publish("news.last", "again") > 0);
             assertEquals("news.last again", heard.take());
         } finally {
             isOver.set(true);
         }
-        Clients.await("it is unsubscribed", () -> db.publish("news.none", "x") == 0);
+        await("it is unsubscribed", () -> db.publish("news.none", "x") == 0);
     }
 
     /// Writes keys into each namespace whose writes reach a majority, and returns their names.
@@ -403,7 +404,7 @@ final class JavaClientPathTest {
     }
 
     private void awaitClientKnows(int node) throws Exception {
-        Clients.await(
+        await(
                 "the client has found n" + node,
                 () -> nodes.ask(node, "CLIENT", "LIST").contains("name=murmur-client"));
     }

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -29,7 +30,7 @@ final class LastBackupTest {
     }
 
     private void awaitStored(long millis) throws Exception {
-        Clients.await("a restarted node knows the time", () -> open().millis() == millis);
+        await("a restarted node knows the time", () -> open().millis() == millis);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -55,10 +56,10 @@ final class LocalReadChecks {
         nodes.writeAll(1, "last");
         try (RawClient client = connect(nodes, 3)) {
             assertEquals("OK", client.ask("KV.READS", "STALE"));
-            Clients.await(
+            await(
                     "n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));
             nodes.stop(1, 2);
-            Clients.await("n3 is alone", () -> nodes.ask(3, "GET", "together").startsWith("-CLUSTERDOWN"));
+            await("n3 is alone", () -> nodes.ask(3, "GET", "together").startsWith("-CLUSTERDOWN"));
             assertEquals("\"last\"", client.ask("GET", "together"));
             assertEquals("\"last\"", nodes.ask(3, "GET", "spread:key"));
             assertEquals("OK", client.ask("KV.READS", "STALE", "MAXAGE", "1000"));

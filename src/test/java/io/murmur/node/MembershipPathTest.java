@@ -1,6 +1,6 @@
 package io.murmur.node;
 
-import static io.murmur.node.Clients.await;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 

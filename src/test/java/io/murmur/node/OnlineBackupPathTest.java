@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -91,7 +92,7 @@ final class OnlineBackupPathTest {
             List<String> expected = contentAt(port);
             Path dump = Files.createDirectory(folder.resolve("redis")).resolve("dump.rdb");
             try (Bank bank = new Bank(port, port, nodes.node(2).view().singlePort())) {
-                Clients.await("the bank is busy", () -> bank.transfers() > 20);
+                await("the bank is busy", () -> bank.transfers() > 20);
                 nodes.run(new ExportCommand(Map.of(), false), 2, dump.toString())
                         .assertIs(0, "It needs Redis");
                 nodes.run(new ExportCommand(Map.of(), false), 2, dump.toString())
@@ -113,7 +114,7 @@ final class OnlineBackupPathTest {
         Path target = folder.resolve("backups");
         var backup = CompletableFuture.supplyAsync(
                 () -> nodes.run(BackupCommand.create(Map.of(), false), 3, "--max-rate 1 --to " + target));
-        Clients.await("the backup has begun", () -> backup.isDone() || Files.exists(target.resolve("chunks")));
+        await("the backup has begun", () -> backup.isDone() || Files.exists(target.resolve("chunks")));
         nodes.stop(3);
         backup.get().assertIs(0, "is complete");
     }

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -115,7 +116,7 @@ final class OperatedNodes implements AutoCloseable {
         start(1, 2, 3);
         awaitInTouch(1, 2, 3);
         // The status shows a node as reachable a moment before plans accept it.
-        Clients.await("the nodes may join", () -> plan(1, "join").exitCode() == 0);
+        await("the nodes may join", () -> plan(1, "join").exitCode() == 0);
         plan(1, "replicas 3").assertIs(0, "Draft");
         plan(1, "commit").assertIs(0, "The last plan is done");
     }
@@ -161,7 +162,7 @@ final class OperatedNodes implements AutoCloseable {
     /// Waits until these nodes are ready, and each of them considers the replicas on all of them available.
     void awaitInTouch(int... some) throws Exception {
         for (int node : some) {
-            Clients.await(
+            await(
                     "n" + node + " is reachable",
                     () -> node(node).view().readiness().isReady()
                             && node(node).view().members().stream()
@@ -172,7 +173,7 @@ final class OperatedNodes implements AutoCloseable {
     }
 
     void awaitSaid(int node, String part) throws Exception {
-        Clients.await(part, () -> node(node).view().readiness().detail().contains(part));
+        await(part, () -> node(node).view().readiness().detail().contains(part));
     }
 
     String ask(int node, String... words) throws IOException {
@@ -184,7 +185,7 @@ final class OperatedNodes implements AutoCloseable {
     /// Sets all [#KEYS], and waits until each running node returns the new value.
     void writeAll(int node, String value) throws Exception {
         for (String key : KEYS) {
-            Clients.await("SET " + key, () -> ask(node, "SET", key, value).equals("OK"));
+            await("SET " + key, () -> ask(node, "SET", key, value).equals("OK"));
         }
         for (int each : nodes.keySet()) {
             awaitAll(each, value);
@@ -193,7 +194,7 @@ final class OperatedNodes implements AutoCloseable {
 
     void awaitAll(int node, String value) throws Exception {
         for (String key : KEYS) {
-            Clients.await(key + " is " + value, () -> ask(node, "GET", key).equals('"' + value + '"'));
+            await(key + " is " + value, () -> ask(node, "GET", key).equals('"' + value + '"'));
         }
     }
 

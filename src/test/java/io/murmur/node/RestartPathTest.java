@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -44,7 +45,7 @@ final class RestartPathTest {
     }
 
     private void awaitReady(int node) throws Exception {
-        Clients.await(
+        await(
                 "n" + node + " is ready",
                 () -> nodes.node(node).view().readiness().isReady());
     }
@@ -70,7 +71,7 @@ final class RestartPathTest {
         Path memories = nodes.data(1).resolve("memories");
         for (int saved = 0; saved < 2; saved++) {
             var before = Files.exists(memories) ? Files.getLastModifiedTime(memories) : null;
-            Clients.await(
+            await(
                     "n1 stores what it has heard",
                     () -> nodes.ask(3, "SET", "together", "new").equals("OK")
                             && Files.exists(memories)
@@ -79,7 +80,7 @@ final class RestartPathTest {
         nodes.stop(3, 2, 1);
         nodes.restore(3, older);
         nodes.start(1, 2, 3);
-        Clients.await("n3 stops", () -> !nodes.stops.isEmpty());
+        await("n3 stops", () -> !nodes.stops.isEmpty());
         assertTrue(nodes.stops.getFirst().contains("remembers writes up to"), nodes.stops.getFirst());
 
         nodes.stop(3);
@@ -87,7 +88,7 @@ final class RestartPathTest {
         nodes.start(3);
         assertReadyOnlyWhenItCounts(3);
         nodes.stop(1);
-        Clients.await(
+        await(
                 "the write is there", () -> nodes.ask(3, "GET", "together").equals("\"new\""));
     }
 
@@ -154,7 +155,7 @@ final class RestartPathTest {
         nodes.restore(2, backup);
         nodes.start(2);
         awaitReady(2);
-        Clients.await(
+        await(
                 "recover", () -> nodes.recover(1, "--nodes n1,n2 --accept-loss").exitCode() == 0);
         nodes.awaitAll(2, "old");
     }

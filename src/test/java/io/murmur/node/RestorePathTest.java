@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -38,14 +39,14 @@ final class RestorePathTest {
 
     private static void loadFunction(OperatedNodes nodes, String result) throws Exception {
         String library = "#!lua name=lib\nredis.register_function('f', function() return '" + result + "' end)";
-        Clients.await(
+        await(
                 "a function is loaded",
                 () -> nodes.ask(1, "FUNCTION", "LOAD", "REPLACE", library).equals("\"lib\""));
     }
 
     private static void awaitFunction(OperatedNodes nodes, String result) throws Exception {
         for (String key : List.of("together", "spread:key", "paxos:key")) {
-            Clients.await(
+            await(
                     "the function is " + result,
                     () -> nodes.ask(2, "FCALL", "f", "1", key).equals('"' + result + '"'));
         }
@@ -57,7 +58,7 @@ final class RestorePathTest {
     }
 
     private static void awaitRecoverSays(OperatedNodes nodes, String line, String part) throws Exception {
-        Clients.await(part, () -> nodes.recover(1, line).output().contains(part));
+        await(part, () -> nodes.recover(1, line).output().contains(part));
     }
 
     @Test
@@ -157,7 +158,7 @@ final class RestorePathTest {
             trial.start(1, 2, 3);
             trial.awaitInTouch(1, 2, 3);
             trial.awaitAll(3, "production");
-            Clients.await(
+            await(
                     "there are three stewards",
                     () -> trial.plan(1, "")
                                     .output()

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -31,7 +32,7 @@ final class RetryPathTest {
             nodes.plan(1, "commit").assertIs(0, "The last plan is done");
             for (int node = 1; node <= 3; node++) {
                 int asked = node;
-                Clients.await(
+                await(
                         "any slots",
                         () -> nodes.ask(asked, "MSET", "spread:a", "0", "spread:b", "0")
                                 .equals("OK"));
@@ -77,7 +78,7 @@ final class RetryPathTest {
     /// Sends the commands on new connections until the reply to the last command does not ask for a retry.
     private static String finalReply(OperatedNodes nodes, int node, String... commands) throws Exception {
         List<String> replies = new ArrayList<>();
-        Clients.await("a final reply", () -> {
+        await("a final reply", () -> {
             try (RawClient client = new RawClient(nodes.node(node).view().singlePort())) {
                 for (String command : commands) {
                     replies.add(client.ask(command.split(" ", -1)));

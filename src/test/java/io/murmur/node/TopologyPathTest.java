@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -68,7 +69,7 @@ final class TopologyPathTest {
                 return true;
             });
             Thread.ofPlatform().start(stop);
-            Clients.await("it names no master", () -> master(nodes, 1).equals("nil"));
+            await("it names no master", () -> master(nodes, 1).equals("nil"));
             stop.get();
         }
     }
@@ -84,16 +85,16 @@ final class TopologyPathTest {
             nodes.start(1, 2);
             nodes.awaitInTouch(1, 2);
             try (RawClient sentinel = new RawClient(ports.get(1))) {
-                Clients.await(
+                await(
                         "n2 knows the sentinel port of n1",
                         () -> sentinel.ask("SENTINEL", "SENTINELS", "mymaster")
                                 .contains("\"" + ports.getFirst() + "\""));
                 assertTrue(sentinel.ask("SET", "key", "value").startsWith("-ERR unknown command 'set'"));
             }
-            Clients.await(
+            await(
                     "n1 is the master",
                     () -> nodes.ask(1, "INFO", "replication").contains("role:master"));
-            Clients.await(
+            await(
                     "n2 follows", () -> nodes.ask(2, "INFO", "replication").contains("role:slave"));
         }
     }
@@ -105,12 +106,12 @@ final class TopologyPathTest {
             nodes.writeAll(1, "value");
             String all = "nodes, [" + entry(nodes, 1) + "1], " + entry(nodes, 2) + "1], " + entry(nodes, 3) + "1]]";
             for (int node : List.of(1, 2, 3)) {
-                Clients.await(
+                await(
                         "n" + node + " knows all plain ports",
                         () -> topology(nodes, node).contains(all));
                 assertTrue(topology(nodes, node).contains("self, " + (node - 1) + ", partitions, 4, features, ["));
             }
-            Clients.await("all members have locks", () -> topology(nodes, 1).contains(", locks"));
+            await("all members have locks", () -> topology(nodes, 1).contains(", locks"));
             String topology = topology(nodes, 1);
             assertTrue(topology.matches(".*replicas, .(.\\d, \\d, \\d](, )?){4}].*"), topology);
             assertTrue(topology.matches(".*name, spread, [^]]*leaders, .\\d, \\d, \\d, \\d].*"), topology);
@@ -121,26 +122,26 @@ final class TopologyPathTest {
             int other = leader % 3 + 1;
             int last = other % 3 + 1;
             String lost = entry(nodes, leader) + "0]";
-            Clients.await(
+            await(
                     "the leader is the master",
                     () -> master(nodes, other).equals(address(nodes, leader(nodes, other))));
             nodes.stop(last);
             nodes.start(last);
             nodes.awaitInTouch(1, 2, 3);
-            Clients.await("the new port is known", () -> topology(nodes, other).contains(entry(nodes, last) + "1]"));
+            await("the new port is known", () -> topology(nodes, other).contains(entry(nodes, last) + "1]"));
 
             nodes.stop(leader);
-            Clients.await(
+            await(
                     "the leader is unreachable", () -> topology(nodes, other).contains(lost));
             assertNotEquals(leader, leader(nodes, other));
             assertNotEquals(0, leader(nodes, other));
             List<String> left = List.of(address(nodes, other), address(nodes, last));
-            Clients.await("another node is the master", () -> left.contains(master(nodes, other)));
+            await("another node is the master", () -> left.contains(master(nodes, other)));
 
             // No Sentinel client has contacted the last node. It has learned about these clients from the other
             // nodes.
             try (RawClient client = new RawClient(nodes.node(last).view().singlePort())) {
-                Clients.await("it serves", () -> client.ask("ROLE").equals("[\"master\", 0, []]"));
+                await("it serves", () -> client.ask("ROLE").equals("[\"master\", 0, []]"));
                 nodes.stop(other);
                 assertTrue(client.isClosedByTheServer());
             }

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -25,7 +26,7 @@ final class WipedFounderPathTest {
             String line =
                     "murmur.cluster.nodes = [" + nodes.entry(1) + ", " + nodes.entry(2) + ", " + nodes.entry(3) + "]";
             nodes.status(2).assertIs(0, line);
-            Clients.await(
+            await(
                     "plan names the line", () -> nodes.plan(2, "").output().contains(line));
 
             // No member can reach the founder while it starts.
@@ -34,7 +35,7 @@ final class WipedFounderPathTest {
             nodes.start(1);
             nodes.awaitInTouch(1);
             nodes.start(2, 3);
-            Clients.await("it stops", () -> !nodes.stops.isEmpty());
+            await("it stops", () -> !nodes.stops.isEmpty());
             assertTrue(nodes.stops.getFirst().contains("as a founder of cluster"), nodes.stops::toString);
             nodes.stop(1);
             String refusal = String.valueOf(

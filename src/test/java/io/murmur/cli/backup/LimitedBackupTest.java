@@ -1,5 +1,6 @@
 package io.murmur.cli.backup;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -12,7 +13,6 @@ import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.resp.Reply;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.Pause;
 import io.murmur.tool.redis.Resp;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -86,9 +86,7 @@ final class LimitedBackupTest {
         plan("database", "0", "size-max=64KiB");
         plan("commit");
         var probe = List.of(new TargetCommand(0, Resp.request("APPEND", "large", "x")));
-        while (!Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM")) {
-            Pause.millis(20);
-        }
+        await("the limit is in force", () -> Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM"));
         assertContains(restore(ExitCode.FAILURE, "--replace"), "a size limit has no room for more keys");
         plan("database", "0", "size-max=unlimited");
         plan("commit");

@@ -1,5 +1,6 @@
 package io.murmur.cli.migrate;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -193,9 +194,7 @@ final class ImportCommandTest {
     }
 
     private static void awaitReply(RedisConnection from, String command, String part) throws Exception {
-        while (!Resp.text(from.call(command.split(" ", -1))).contains(part)) {
-            Pause.millis(20);
-        }
+        await(command + " returns " + part, () -> Resp.text(from.call(command.split(" ", -1))).contains(part));
     }
 
     private ImportRun murmurImport() {
@@ -746,9 +745,7 @@ final class ImportCommandTest {
     void refusesSourcesThatLackRecentWrites() throws Exception {
         send(redis, "CONFIG SET appendonly yes");
         Path base = folder.resolve("appendonlydir/appendonly.aof.1.base.rdb");
-        while (!Files.exists(base)) {
-            Pause.millis(20);
-        }
+        await("Redis writes its base file", () -> Files.exists(base));
         murmurImport().run(base).assertEnds(1, "the later changes of this append-only file");
         // A server cannot synchronise with itself, so the link stays down.
         send(redis, "REPLICAOF 127.0.0.1 " + server.port());

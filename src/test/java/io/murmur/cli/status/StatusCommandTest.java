@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.load.target.Ports;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.ServerFixture;
@@ -76,7 +77,7 @@ final class StatusCommandTest {
     /// Without `--address`, the command tries the nodes of `murmur dev` first, then the node of this machine.
     @Test
     void triesNextAddressesIfNoNodeResponds() throws IOException {
-        List<Address> dev = List.of(new Address("127.0.0.1", freePort()), new Address("127.0.0.1", freePort()));
+        List<Address> dev = List.of(new Address("127.0.0.1", Ports.free(1).getFirst()), new Address("127.0.0.1", Ports.free(1).getFirst()));
         List<Address> node = List.of(new Address("127.0.0.1", ports.get(1)));
         try (StatusQuery query =
                 new StatusQuery(NodeHttp.anonymous(null), Duration.ofMinutes(1), Duration.ofMinutes(1))) {
@@ -134,7 +135,7 @@ final class StatusCommandTest {
 
     @Test
     void failsWhenANodeDoesNotAnswer() throws IOException {
-        int nobody = freePort();
+        int nobody = Ports.free(1).getFirst();
         ports(List.of(ports.get(0), nobody, ports.get(2)));
         assertEquals(1, run(PATIENCE, "--json", "--address", "127.0.0.1:" + ports.get(0), "127.0.0.1:" + nobody));
         JsonNode document = json();
@@ -221,11 +222,5 @@ final class StatusCommandTest {
 
     private JsonNode json() throws IOException {
         return new JsonMapper().readTree(output);
-    }
-
-    private static int freePort() throws IOException {
-        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.node.access;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -12,8 +13,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -23,7 +22,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// exchange frames.
 final class SharedUsersTest {
 
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final String RULES = "on nopass ~* +@all";
 
     @TempDir
@@ -45,11 +43,7 @@ final class SharedUsersTest {
     }
 
     private void awaitUser(int node, String name, boolean exists) {
-        long begun = System.nanoTime();
-        while ((nodes.users(node).find(name) != null) != exists) {
-            assertTrue(System.nanoTime() - begun < PATIENCE_NANOS, name + " on node " + node);
-            LockSupport.parkNanos(1_000_000);
-        }
+        await(name + " on node " + node, () -> (nodes.users(node).find(name) != null) == exists);
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.murmur.node.settings;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -36,10 +37,8 @@ final class ServerNameTest {
                         .cacheConfig(CacheConfig.builder().build())
                         .build()) {
             jedis.set("price", "5");
-            ServerFixture.await(
-                    () -> "5".equals(jedis.get("price"))
-                            && jedis.getCache().getStats().getHitCount() > 0,
-                    "a read comes from the cache");
+            await("a read comes from the cache", () -> "5".equals(jedis.get("price"))
+                            && jedis.getCache().getStats().getHitCount() > 0);
             assertEquals(1, jedis.getCache().getSize());
         }
     }

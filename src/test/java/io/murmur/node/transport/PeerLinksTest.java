@@ -1,5 +1,6 @@
 package io.murmur.node.transport;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -7,7 +8,6 @@ import io.murmur.actor.PeerDirectory;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
 import io.murmur.machine.NodeId;
-import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.wire.Frame;
 import java.io.IOException;
 import java.util.Map;
@@ -65,7 +65,7 @@ final class PeerLinksTest {
     @BeforeEach
     void connectToTheFirstProcessBeforeItIsAccepted() throws Exception {
         announce(FIRST, first);
-        ServerFixture.await(() -> here.send(NAME, PROBE), "the link");
+        await("the link", () -> here.send(NAME, PROBE));
         assertEquals(PROBE, atFirst.poll(SECONDS_MAX, TimeUnit.SECONDS));
         accept(FIRST);
     }
@@ -82,11 +82,9 @@ final class PeerLinksTest {
     void movesTheLinkToAnAcceptedProcess() throws Exception {
         accept(SECOND);
 
-        ServerFixture.await(
-                () -> {
+        await("a frame at the new process", () -> {
                     announce(SECOND, second);
                     return here.send(NAME, FRAME) && atSecond.contains(FRAME);
-                },
-                "a frame at the new process");
+                });
     }
 }

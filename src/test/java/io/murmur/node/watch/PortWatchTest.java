@@ -1,8 +1,9 @@
 package io.murmur.node.watch;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.target.Ports;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import org.junit.jupiter.api.Test;
@@ -12,11 +13,11 @@ class PortWatchTest {
     @Test
     void detectsThatListenerHasClosed() throws Exception {
         String host = InetAddress.getLoopbackAddress().getHostAddress();
-        int port;
-        try (ServerSocket listener = new ServerSocket(0, 1, InetAddress.getByName(host))) {
-            port = listener.getLocalPort();
+        int port = Ports.free(1).getFirst();
+        try (ServerSocket _ = new ServerSocket(port, 1, InetAddress.getByName(host))) {
             assertFalse(PortWatch.isFree(host, port));
         }
-        assertTrue(PortWatch.isFree(host, port));
+        // A child process that another test is starting may hold the socket for a moment.
+        await("the port is free", () -> PortWatch.isFree(host, port));
     }
 }

@@ -1,15 +1,12 @@
 package io.murmur.node.watch;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.LockSupport;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,26 +24,19 @@ final class ShardWatchTest implements ShardWatch.Bypass {
         loop.close();
     }
 
-    private static void await(BooleanSupplier condition) {
-        long until = System.nanoTime() + TimeUnit.MINUTES.toNanos(1);
-        while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() < until);
-            LockSupport.parkNanos(1_000_000);
-        }
-    }
-
     @Test
     void bypassesBusyThread() {
         try (ShardWatch watch = new ShardWatch(loop, () -> false, 3_600_000, this)) {
             loop.execute(() -> {
+                // The thread must use CPU time to count as busy.
                 while (!released.isDone()) {
                     Thread.onSpinWait();
                 }
             });
-            await(() -> hasAnnounced && isBypassed);
+            await("the thread is bypassed", () -> hasAnnounced && isBypassed);
             assertNull(watch.stuckReason());
             released.complete(true);
-            await(() -> !isBypassed);
+            await("the bypass ends", () -> !isBypassed);
         }
     }
 
@@ -54,10 +44,10 @@ final class ShardWatchTest implements ShardWatch.Bypass {
     void reportsHungThreadUntilItResumes() {
         try (ShardWatch watch = new ShardWatch(loop, () -> false, 300, this)) {
             loop.execute(released::join);
-            await(() -> watch.stuckReason() != null);
+            await("the thread is reported", () -> watch.stuckReason() != null);
             assertFalse(isBypassed);
             released.complete(true);
-            await(() -> watch.stuckReason() == null);
+            await("the report ends", () -> watch.stuckReason() == null);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.backup.aws.credentials;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +8,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.backup.aws.AwsCredentials;
 import io.murmur.backup.aws.Retries;
 import io.murmur.backup.aws.TransientFailure;
-import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.time.Duration;
@@ -71,9 +71,7 @@ final class RenewingCredentialsTest {
     private static Transfer startUntilBlocked(Retries.Attempt<AwsCredentials> action) throws InterruptedException {
         FutureTask<AwsCredentials> result = new FutureTask<>(action::run);
         Thread thread = Thread.ofPlatform().daemon().start(result);
-        while (thread.getState() != Thread.State.WAITING) {
-            Pause.millis(1);
-        }
+        await("the thread waits", () -> thread.getState() == Thread.State.WAITING);
         return new Transfer(thread, result);
     }
 
