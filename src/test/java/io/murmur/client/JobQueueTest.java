@@ -1,5 +1,6 @@
 package io.murmur.client;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -7,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.examples.jobs.Mailer;
+import io.murmur.node.OperatedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -38,19 +40,25 @@ final class JobQueueTest {
 
     record Task(String name) {}
 
-    private SingleNode node;
+    private OperatedNodes nodes;
     private MurmurClient db;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        node = new SingleNode(folder);
-        db = node.connect("");
+        nodes = new OperatedNodes(folder).form(1, """
+            murmur.cluster.partitions = 2
+            murmur.namespaces.bank { protocol = raft, together = off, commit = three-phase }
+            murmur.namespaces.small { protocol = raft, size-max = 64 KiB, when-full = refuse }
+            murmur.namespaces.cache { protocol = raft, size-max = 1 MiB, when-full = evict }
+            """);
+        nodes.awaitFeature("sequenced-once");
+        db = MurmurClient.connect(nodes.url(1));
     }
 
     @AfterAll
     void stop() throws IOException {
         db.close();
-        node.close();
+        nodes.close();
     }
 
     private JobQueue<Task> queue(String name) {
@@ -103,7 +111,7 @@ final class JobQueueTest {
         JobQueue<Task> queue = queue("extend");
         queue.add(new Task("long"));
         Job<Task> job = take(queue.withLease(SHORT));
-        SingleNode.await(() -> queue.counts().ready() == 1);
+        await("the job is ready", () -> queue.counts().ready() == 1);
 
         assertTrue(job.extend(LONG));
         assertNull(queue.take(Duration.ZERO));
@@ -133,7 +141,7 @@ final class JobQueueTest {
         queue.add(new Task("crashes"));
         take(queue.withLease(SHORT));
         take(queue.withLease(SHORT));
-        SingleNode.await(() -> queue.counts().ready() == 1);
+        await("the job is ready", () -> queue.counts().ready() == 1);
         assertNull(queue.take(Duration.ZERO));
 
         List<DeadJob<Task>> dead = queue.deadJobs(10);
@@ -187,7 +195,7 @@ final class JobQueueTest {
         queue.addAll(tasks(300));
         String fill = "#!lua flags=allow-oom\nreturn redis.call('SET', KEYS[1], ARGV[1])";
         int[] fillers = {0};
-        SingleNode.await(() -> isRefused(() -> db.call("EVAL", fill, 1, "small:" + fillers[0]++, new byte[60_000])));
+        await("the namespace is full", () -> isRefused(() -> db.call("EVAL", fill, 1, "small:" + fillers[0]++, new byte[60_000])));
         assertTrue(isRefused(() -> queue.add(new Task("one more"))));
 
         List<Job<Task>> jobs = queue.take(1_000, Duration.ZERO);
@@ -228,8 +236,8 @@ final class JobQueueTest {
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
 
-        assertEquals(0, Mailer.run(List.of(node.url(), "add", "ann@example.com", "bob"), out));
-        assertEquals(0, Mailer.run(List.of(node.url(), "work"), out));
+        assertEquals(0, Mailer.run(List.of(nodes.url(1), "add", "ann@example.com", "bob"), out));
+        assertEquals(0, Mailer.run(List.of(nodes.url(1), "work"), out));
 
         List<String> printed = bytes.toString(StandardCharsets.UTF_8).lines().toList();
         assertEquals(3, printed.size());

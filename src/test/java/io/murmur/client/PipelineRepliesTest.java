@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.reply.Reply;
+import io.murmur.node.OperatedNodes;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -30,19 +31,23 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Timeout(120)
 final class PipelineRepliesTest {
 
-    private SingleNode node;
+    private OperatedNodes nodes;
     private MurmurClient db;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        node = new SingleNode(folder);
-        db = node.connect("");
+        nodes = new OperatedNodes(folder).form(1, """
+            murmur.cluster.partitions = 2
+            murmur.namespaces.bank { protocol = raft, together = off, commit = three-phase }
+            """);
+        nodes.awaitFeature("sequenced-once");
+        db = MurmurClient.connect(nodes.url(1));
     }
 
     @AfterAll
     void stop() throws IOException {
         db.close();
-        node.close();
+        nodes.close();
     }
 
     private static String resultOf(CompletableFuture<Reply> call) {
@@ -109,7 +114,7 @@ final class PipelineRepliesTest {
         List<List<Object>> commands = Stream.of(mixedCommands(key), mixedCommands(key), mixedCommands(key))
                 .flatMap(List::stream)
                 .toList();
-        try (MurmurClient client = node.connect("&database=" + database)) {
+        try (MurmurClient client = MurmurClient.connect(nodes.url(1) + "&database=" + database)) {
             List<String> alone = commands.stream()
                     .map(words -> resultOf(client.async().call(words.toArray())))
                     .toList();
@@ -126,7 +131,7 @@ final class PipelineRepliesTest {
     @Test
     void userWithoutPermissionForOneReadGetsTheOthers() {
         db.call("ACL", "SETUSER", "reader", "on", ">secret", "~*", "+get", "+ping", "+select", "+kv.topology");
-        try (MurmurClient reader = node.connect("&user=reader&password=secret&database=1")) {
+        try (MurmurClient reader = MurmurClient.connect(nodes.url(1) + "&user=reader&password=secret&database=1")) {
             AsyncCommands pipeline = reader.pipeline();
             List<CompletableFuture<Reply>> calls = IntStream.range(0, 100)
                     .mapToObj(i -> pipeline.call(i == 50 ? "STRLEN" : "GET", "missing"))

@@ -1,23 +1,20 @@
 package io.murmur.client;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.typesafe.config.ConfigFactory;
 import io.micrometer.core.instrument.Counter;
 import io.micrometer.core.instrument.simple.SimpleMeterRegistry;
-import io.murmur.load.target.Ports;
-import io.murmur.node.MurmurNode;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.OperatedNodes;
 import io.murmur.tls.TestCertificates;
 import io.murmur.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -32,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.SAME_THREAD)
 @Timeout(120)
 final class SecureNodeTest {
-    private MurmurNode node;
+    private OperatedNodes nodes;
     private TlsFiles files;
     private MurmurClient admin;
 
@@ -41,20 +38,10 @@ final class SecureNodeTest {
         TestCertificates authority = new TestCertificates(folder);
         TlsFiles ofNode = authority.issue("node", "127.0.0.1");
         files = authority.issue("app");
-        int port = Ports.free(1).getFirst();
-        node = MurmurNode.start(
-                NodeSettings.read(ConfigFactory.parseString("""
-                    murmur {
-                      node { name = n1, host = "127.0.0.1", data = "%s" }
-                      ports { redis = 0, single = 0, http = 0, internal = %d }
-                      cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
-                      namespaces.default.protocol = raft
-                      tls { certificate = "%s", key = "%s", authorities = "%s", clients = required, client-certificates = required }
-                    }
-                    """.formatted(
-                        folder.resolve("data"), port, port, ofNode.certificate(), ofNode.key(), ofNode.authorities()))),
-                false);
-        await(() -> node.view().readiness().isReady());
+        nodes = new OperatedNodes(folder, "murmur.namespaces.default.protocol = raft").form(1, """
+            murmur.tls { certificate = "%s", key = "%s", authorities = "%s" }
+            murmur.tls { clients = required, client-certificates = required }
+            """.formatted(ofNode.certificate(), ofNode.key(), ofNode.authorities()));
         admin = MurmurClient.connect(settings("127.0.0.1").build());
         admin.set("ready", 1);
         admin.call("ACL", "SETUSER", "app", "on", ">secret", "~shop:*", "+@all", "-@dangerous");
@@ -63,12 +50,12 @@ final class SecureNodeTest {
     @AfterAll
     void stop() throws IOException {
         admin.close();
-        node.close();
+        nodes.close();
     }
 
     private ClientSettings.Builder settings(String host) {
         return ClientSettings.builder()
-                .url("murmurs://" + host + ":" + node.view().singlePort()
+                .url("murmurs://" + host + ":" + nodes.plainPort(1)
                         + "?timeout=90s&connect-timeout=60s&silence=20s")
                 .tlsCa(Objects.requireNonNull(files.authorities()))
                 .tlsCertificate(Objects.requireNonNull(files.certificate()))
@@ -134,26 +121,20 @@ final class SecureNodeTest {
             Counter hits =
                     registry.get("murmur.client.cache").tag("result", "hit").counter();
             admin.set("price", 1);
-            await(() -> "1".equals(cached.get("price")) && hits.count() > 0);
+            await("a read is cached", () -> "1".equals(cached.get("price")) && hits.count() > 0);
             admin.set("price", 2);
-            await(() -> "2".equals(cached.get("price")));
+            await("the change is seen", () -> "2".equals(cached.get("price")));
             for (int price = 3; price < 50; price++) {
                 cached.set("price", price);
                 assertEquals("" + price, cached.get("price"));
             }
             admin.set("price", 50, Duration.ofMillis(500));
-            await(() -> cached.get("price") == null);
+            await("the key expires", () -> cached.get("price") == null);
             assertTrue(registry.get("murmur.client.calls")
                             .tag("outcome", "answered")
                             .timer()
                             .count()
                     > 90);
-        }
-    }
-
-    private static void await(BooleanSupplier condition) {
-        while (!condition.getAsBoolean()) {
-            assertTrue(Caller.backOff(3, System.nanoTime() + BlockingTime.FOREVER_NANOS), "the test has timed out");
         }
     }
 }

@@ -16,6 +16,7 @@ import io.murmur.client.data.ScoredMember;
 import io.murmur.client.data.Script;
 import io.murmur.client.data.StreamEntry;
 import io.murmur.client.reply.Reply;
+import io.murmur.node.OperatedNodes;
 import java.io.IOException;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
@@ -61,15 +62,15 @@ final class TypedCommandsTest {
 
     record User(String name) {}
 
-    private SingleNode node;
+    private OperatedNodes nodes;
     private MurmurClient db;
 
     @BeforeAll
     @Timeout(180)
     void start(@TempDir Path directory) throws Exception {
-        node = new SingleNode(directory);
-        db = node.connect("");
-        SingleNode.await(() -> db.call("KV.TOPOLOGY").toString().contains("conditional-commands"));
+        nodes = new OperatedNodes(directory).form(1, "murmur.cluster.partitions = 2");
+        nodes.awaitFeature("conditional-commands");
+        db = MurmurClient.connect(nodes.url(1));
     }
 
     @BeforeEach
@@ -80,7 +81,7 @@ final class TypedCommandsTest {
     @AfterAll
     void stop() throws IOException {
         db.close();
-        node.close();
+        nodes.close();
     }
 
     /// Runs the same checks in each form, and fails if they leave out a method.

@@ -103,8 +103,8 @@ final class CrossGroupPathTest {
     }
 
     private static void compareReplies(OperatedNodes nodes, String protocol) throws IOException {
-        try (RawClient together = new RawClient(nodes.node(2).view().singlePort());
-                RawClient spread = new RawClient(nodes.node(2).view().singlePort())) {
+        try (RawClient together = nodes.connect(2);
+                RawClient spread = nodes.connect(2)) {
             for (String command : COMMANDS.lines().toList()) {
                 assertEquals(
                         ask(together, command, protocol + ":"), ask(spread, command, "spread:" + protocol), command);
@@ -129,7 +129,7 @@ final class CrossGroupPathTest {
     }
 
     private static void wakesBlockedClient(OperatedNodes nodes) throws Exception {
-        try (RawClient waiting = new RawClient(nodes.node(2).view().singlePort())) {
+        try (RawClient waiting = nodes.connect(2)) {
             waiting.send(RawClient.command(List.of("BLPOP", "spread:a1", "spread:b1", "spread:c1", "spread:d1", "0")));
             await(
                     "the client waits", () -> nodes.ask(2, "INFO", "clients").contains("blocked_clients:1"));
@@ -150,7 +150,7 @@ final class CrossGroupPathTest {
         await("the idle namespace shrinks", () -> countKeys(nodes, "spread:old*") <= 20);
 
         String value = "x".repeat(1_000);
-        try (RawClient client = new RawClient(nodes.node(3).view().singlePort())) {
+        try (RawClient client = nodes.connect(3)) {
             for (int key = 0; key < 800; key += 2) {
                 assertEquals("OK", client.ask("MSET", "spread:new" + key, value, "spread:new" + (key + 1), value));
             }

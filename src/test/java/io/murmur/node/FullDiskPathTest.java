@@ -14,14 +14,6 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests a cluster in which the free space of every disk has dropped to the reserve.
 final class FullDiskPathTest {
 
-    private static void startAll(OperatedNodes nodes, String settings) throws Exception {
-        for (int node = 1; node <= 3; node++) {
-            nodes.configure(node, 3, settings);
-        }
-        nodes.start(1, 2, 3);
-        nodes.awaitInTouch(1, 2, 3);
-    }
-
     @Test
     void nodeThatStartsWithFullDiskIsNotReady(@TempDir Path folder) throws Exception {
         String quick = "murmur.formation.founder-wait = 0 s\n";
@@ -30,7 +22,7 @@ final class FullDiskPathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.configure(1, 1, full);
             nodes.start(1);
-            await("the node stops", () -> !nodes.stops.isEmpty());
+            nodes.awaitStop("Free space on the disk");
             String reason = nodes.stops.removeFirst();
             assertTrue(reason.contains("Free space on the disk"), reason);
             nodes.stop(1);
@@ -51,7 +43,7 @@ final class FullDiskPathTest {
     @Test
     void deletesAndFlushesInEveryKindOfNamespace(@TempDir Path folder) throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
-            startAll(nodes, "");
+            nodes.form(3, "");
             nodes.writeAll(1, "value");
             // The replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last key.
             nodes.stop(3);
@@ -62,8 +54,7 @@ final class FullDiskPathTest {
             nodes.stop(2);
             assertEquals("OK", nodes.ask(1, "SET", "passive:unreplicated", "value"));
             nodes.stop(1);
-            startAll(
-                    nodes,
+            nodes.form(3,
                     "murmur.storage.reserve = " + 2 * Files.getFileStore(folder).getUsableSpace());
 
             for (String key : OperatedNodes.KEYS) {

@@ -62,11 +62,7 @@ final class FunctionPathTest {
 
     @Test
     void everyNodeCallsTheLatestFunctions() throws Exception {
-        for (int node = 1; node <= 3; node++) {
-            nodes.configure(node, 3, "");
-        }
-        nodes.start(1, 2, 3);
-        nodes.awaitInTouch(1, 2, 3);
+        nodes.form(3, "");
         await(
                 "all members have functions",
                 () -> nodes.ask(1, "FUNCTION", "FLUSH").equals("OK"));
@@ -83,7 +79,7 @@ final class FunctionPathTest {
     private void keepsConcurrentChanges() throws Exception {
         List<RawClient> clients = new ArrayList<>();
         for (int node = 1; node <= 3; node++) {
-            RawClient client = new RawClient(nodes.node(node).view().singlePort());
+            RawClient client = nodes.connect(node);
             client.send(RawClient.command(List.of("FUNCTION", "LOAD", library("shared", node))));
             client.send(RawClient.command(List.of("FUNCTION", "LOAD", library("own" + node, node))));
             clients.add(client);

@@ -84,11 +84,7 @@ final class JavaClientPathTest {
         nodes = new OperatedNodes(folder);
         nodes.grow();
         nodes.writeAll(1, "value");
-        for (int node = 1; node <= 3; node++) {
-            int asked = node;
-            await(
-                    "all features are on", () -> nodes.ask(asked, "KV.TOPOLOGY").contains("local-reads"));
-        }
+        nodes.awaitFeature("local-reads");
         db = connect("");
     }
 
@@ -99,14 +95,7 @@ final class JavaClientPathTest {
     }
 
     private MurmurClient connect(String options) {
-        return MurmurClient.connect(settings(options).build());
-    }
-
-    /// Returns client settings with long timeouts, because the machine may be busy.
-    private ClientSettings.Builder settings(String options) {
-        return ClientSettings.builder()
-                .url("murmur://127.0.0.1:" + nodes.node(1).view().singlePort()
-                        + "?timeout=90s&connect-timeout=60s&silence=20s" + options);
+        return MurmurClient.connect(ClientSettings.builder().url(nodes.url(1) + options).build());
     }
 
     private static void inParallel(int threads, Runnable task) throws Exception {

@@ -67,8 +67,8 @@ final class LeaderlessCachePathTest {
 
     private void evictsAndAnnouncesEachKeyOnce(String cache) throws Exception {
         String first = cache + ":0";
-        try (RawClient listener = connect(2);
-                TrackingClient reader = TrackingClient.on(connect(3), "")) {
+        try (RawClient listener = nodes.connect(2);
+                TrackingClient reader = TrackingClient.on(nodes.connect(3), "")) {
             assertEquals("OK", listener.ask("CONFIG", "SET", "notify-keyspace-events", "Ee"));
             listener.ask("SUBSCRIBE", "__keyevent@0__:evicted");
             for (int node = 1; node <= 3; node++) {
@@ -100,7 +100,7 @@ final class LeaderlessCachePathTest {
     }
 
     private void write(String namespace, int from, int to) throws IOException {
-        try (RawClient client = connect(1)) {
+        try (RawClient client = nodes.connect(1)) {
             for (int i = from; i < to; i++) {
                 String key = namespace + ":" + i;
                 assertEquals("OK", client.ask("SET", key, "v".repeat(KEY_BYTES - key.length())));
@@ -138,9 +138,5 @@ final class LeaderlessCachePathTest {
         Matcher matcher = Pattern.compile(pattern).matcher(text);
         assertTrue(matcher.find(), text);
         return matcher.group();
-    }
-
-    private RawClient connect(int node) throws IOException {
-        return new RawClient(nodes.node(node).view().singlePort());
     }
 }

@@ -14,15 +14,11 @@ final class LocalReadChecks {
 
     private LocalReadChecks() {}
 
-    private static RawClient connect(OperatedNodes nodes, int node) throws IOException {
-        return new RawClient(nodes.node(node).view().singlePort());
-    }
-
     /// Moves a session to the next node after each round, and reads there what it has written.
     static void sessionSeesItsWrites(OperatedNodes nodes) throws IOException {
         List<String> begin = List.of("KV.SESSION", "BEGIN", "LOCAL");
         for (int round = 0; round < ROUNDS; round++) {
-            try (RawClient client = connect(nodes, 1 + round % 3)) {
+            try (RawClient client = nodes.connect(1 + round % 3)) {
                 assertEquals("OK", client.ask(begin.toArray(String[]::new)));
                 for (String key : round == 0 ? List.<String>of() : OperatedNodes.KEYS) {
                     assertEquals("\"" + (round - 1) + '"', client.ask("GET", key), key);
@@ -54,7 +50,7 @@ final class LocalReadChecks {
         nodes.plan(1, "namespace spread reads=stale").assertIs(0, "Draft");
         nodes.plan(1, "commit").assertIs(0, "The last plan is done");
         nodes.writeAll(1, "last");
-        try (RawClient client = connect(nodes, 3)) {
+        try (RawClient client = nodes.connect(3)) {
             assertEquals("OK", client.ask("KV.READS", "STALE"));
             await(
                     "n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));

@@ -35,7 +35,7 @@ final class MonitorPathTest {
         nodes.configure(2, 1, "");
         nodes.start(1);
         nodes.awaitInTouch(1);
-        try (RawClient all = monitor(nodes.node(1).view().singlePort());
+        try (RawClient all = monitor(nodes.plainPort(1));
                 RawClient local = monitor(nodes.node(1).redisPort())) {
             nodes.start(2);
             await("n2 may join", () -> nodes.plan(1, "join").exitCode() == 0);
@@ -66,7 +66,7 @@ final class MonitorPathTest {
 
     private void showsScriptsWhereverTheyRun() throws Exception {
         for (int node = 1; node <= 2; node++) {
-            try (RawClient all = monitor(nodes.node(node).view().singlePort())) {
+            try (RawClient all = monitor(nodes.plainPort(node))) {
                 for (String key : List.of("together", "paxos:key")) {
                     String[] script = {"EVAL", "return redis.call('set', KEYS[1], 1)", "1", key};
                     Callable<Boolean> command = () -> nodes.ask(1, script).equals("OK");

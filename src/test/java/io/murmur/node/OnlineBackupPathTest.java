@@ -79,19 +79,15 @@ final class OnlineBackupPathTest {
     @Test
     void copiesEverythingWhileANodeFails() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
-            for (int node = 1; node <= 3; node++) {
-                nodes.configure(node, 3, "murmur.namespaces { spread.commit = three-phase, passive.read-quorum = 3 }");
-            }
-            nodes.start(1, 2, 3);
-            nodes.awaitInTouch(1, 2, 3);
+            nodes.form(3, "murmur.namespaces { spread.commit = three-phase, passive.read-quorum = 3 }");
             nodes.writeAll(1, "before");
-            int port = nodes.node(1).view().singlePort();
+            int port = nodes.plainPort(1);
             fill(port);
             String script = nodes.ask(1, "SCRIPT", "LOAD", "return 1").replace("\"", "");
             refusesUserWithoutAllKeys(nodes);
             List<String> expected = contentAt(port);
             Path dump = Files.createDirectory(folder.resolve("redis")).resolve("dump.rdb");
-            try (Bank bank = new Bank(port, port, nodes.node(2).view().singlePort())) {
+            try (Bank bank = new Bank(port, port, nodes.plainPort(2))) {
                 await("the bank is busy", () -> bank.transfers() > 20);
                 nodes.run(new ExportCommand(Map.of(), false), 2, dump.toString())
                         .assertIs(0, "It needs Redis");
@@ -121,13 +117,11 @@ final class OnlineBackupPathTest {
 
     private void restoresIntoOneNode(List<String> expected, String script) throws Exception {
         try (OperatedNodes single = new OperatedNodes(folder.resolve("single"))) {
-            single.configure(1, 1, "murmur.formation.founder-wait = 0 s");
-            single.start(1);
-            single.awaitInTouch(1);
+            single.form(1, "");
             single.run(new RestoreCommand(Map.of(), false), 1, "--from " + folder.resolve("backups"))
                     .assertIs(0, "Restored");
-            assertEquals(expected, contentAt(single.node(1).view().singlePort()));
-            assertEquals(Bank.TOTAL, Bank.totalAt(single.node(1).view().singlePort()));
+            assertEquals(expected, contentAt(single.plainPort(1)));
+            assertEquals(Bank.TOTAL, Bank.totalAt(single.plainPort(1)));
             assertEquals("1", single.ask(1, "EVALSHA", script, "1", "paxos:key"));
             assertTrue(single.ask(1, "ACL", "USERS").contains("shop"));
         }
@@ -143,7 +137,7 @@ final class OnlineBackupPathTest {
 
     private static void refusesUserWithoutAllKeys(OperatedNodes nodes) throws IOException {
         assertEquals("OK", nodes.ask(1, "ACL", "SETUSER", "shop", "on", ">secret", "+@all", "~shop:*"));
-        try (RawClient client = new RawClient(nodes.node(1).view().singlePort())) {
+        try (RawClient client = nodes.connect(1)) {
             assertEquals("OK", client.ask("AUTH", "shop", "secret"));
             assertTrue(client.ask("KV.BACKUP", "CUT", "0", "HOLD", "id").startsWith("-NOPERM a backup reads all keys"));
         }

@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import static io.murmur.testing.Await.await;
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,7 +11,9 @@ import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.recover.RecoverCommand;
 import io.murmur.cli.status.StatusCommand;
+import io.murmur.lab.proxy.FaultProxy;
 import io.murmur.load.target.Ports;
+import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.storage.OfflineCopy;
@@ -19,23 +22,42 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 
-/// Runs the nodes n1 to n3 in this process, with every kind of namespace, and runs operator commands against them.
-final class OperatedNodes implements AutoCloseable {
+/// Runs the complete nodes n1, n2 and so on in this process, and runs operator commands against them.
+///
+/// A node that asks its process to exit keeps running. [#close] then fails, unless the test has called [#awaitStop].
+public final class OperatedNodes implements AutoCloseable {
 
     /// One key of each kind of namespace.
     static final List<String> KEYS = List.of("together", "spread:key", "paxos:key", "active:key", "passive:key");
 
-    private static final int NODES = 3;
+    /// The settings for one namespace of each kind.
+    private static final String ALL_PROTOCOLS = """
+        murmur.namespaces {
+          default.protocol = raft
+          spread { protocol = raft, together = off }
+          paxos.protocol = paxos
+          active.protocol = active
+          passive.protocol = passive
+        }
+        """;
+
+    private static final int NODES_MAX = 5;
 
     /// The exit code and output of a command.
     record Ended(int exitCode, String output) {
@@ -52,11 +74,39 @@ final class OperatedNodes implements AutoCloseable {
     private final Path folder;
     private final List<Integer> ports;
     private final Map<Integer, MurmurNode> nodes = new ConcurrentSkipListMap<>();
-    private final Map<Integer, NodeSettings> settings = new TreeMap<>();
+    private final Map<Integer, String> configurations = new TreeMap<>();
+    private final String common;
+    private @Nullable FaultProxy proxy;
+    private boolean acceptsLoss;
+    private boolean expectsStops;
 
-    OperatedNodes(Path folder) throws IOException {
+    /// Prepares nodes that have every kind of namespace.
+    public OperatedNodes(Path folder) throws IOException {
+        this(folder, ALL_PROTOCOLS);
+    }
+
+    /// Prepares nodes whose namespaces and other shared settings are given in HOCON.
+    public OperatedNodes(Path folder, String common) throws IOException {
         this.folder = folder;
-        this.ports = Ports.free(NODES);
+        this.common = common;
+        this.ports = Ports.free(NODES_MAX);
+    }
+
+    /// Makes all later starts behave as with `--accept-loss`.
+    OperatedNodes acceptingLoss() {
+        acceptsLoss = true;
+        return this;
+    }
+
+    /// Puts a [FaultProxy] between the nodes. Call this before they are configured.
+    public OperatedNodes behindProxy() throws IOException {
+        List<FaultProxy.Route> routes = new ArrayList<>();
+        for (int port : ports) {
+            List<Integer> more = Ports.free(3);
+            routes.add(new FaultProxy.Route(port, more.get(0), new NodePlace.BehindProxy(more.get(1), more.get(2))));
+        }
+        proxy = new FaultProxy(routes);
+        return this;
     }
 
     Path data(int node) {
@@ -78,37 +128,65 @@ final class OperatedNodes implements AutoCloseable {
     /// Creates the configuration of a node.
     ///
     /// @param named the number of nodes that the configuration lists, counted from n1
-    void configure(int node, int named, String more) throws Exception {
+    public void configure(int node, int named, String more) {
         String entries = Stream.iterate(1, each -> each + 1)
                 .limit(named)
                 .map(this::entry)
                 .collect(Collectors.joining(","));
-        settings.put(node, NodeSettings.read(ConfigFactory.parseString("""
+        // By default, each stop waits up to a second for nodes that have stopped earlier.
+        configurations.put(node, """
+            pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms
             murmur {
               node { name = n%d, host = "127.0.0.1", data = "%s" }
               ports { redis = 0, single = 0, http = 0, internal = %d }
               cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
-              namespaces {
-                default.protocol = raft
-                spread { protocol = raft, together = off }
-                paxos.protocol = paxos
-                active.protocol = active
-                passive.protocol = passive
-              }
             }
             %s
-            """.formatted(
-                        node, data(node), ports.get(node - 1), entries, named, more))));
+            %s
+            %s
+            """.formatted(node, data(node), port(node), entries, named, proxySettings(node), common, more));
     }
 
-    /// Starts nodes as with `--accept-loss`. The flag has no effect if no data was lost.
-    void start(int... some) throws StartRefused {
+    private String proxySettings(int node) {
+        if (proxy == null) {
+            return "";
+        }
+        FaultProxy.Route route = proxy.routeOf(node - 1);
+        return "murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }"
+                .formatted(route.links(), route.behind().internal(), route.behind().links());
+    }
+
+    String configuration(int node) {
+        return Objects.requireNonNull(configurations.get(node));
+    }
+
+    public void start(int... some) throws Exception {
         for (int node : some) {
-            nodes.put(node, MurmurNode.start(Objects.requireNonNull(settings.get(node)), true, stops::add));
+            if (proxy != null) {
+                proxy.listen(node - 1);
+            }
+            NodeSettings settings = NodeSettings.read(ConfigFactory.parseString(configuration(node)));
+            nodes.put(node, MurmurNode.start(settings, acceptsLoss, stops::add));
         }
     }
 
-    /// Starts with n1 alone, and lets the others join.
+    /// Starts `count` nodes as the founders of a cluster, and waits until they serve. Stops them if that fails.
+    public OperatedNodes form(int count, String more) throws Exception {
+        int[] all = IntStream.rangeClosed(1, count).toArray();
+        for (int node : all) {
+            configure(node, count, "murmur.formation.founder-wait = 0 s\n" + more);
+        }
+        try {
+            start(all);
+            awaitInTouch(all);
+            return this;
+        } catch (Exception | AssertionError failure) {
+            stopAllAtOnce();
+            throw failure;
+        }
+    }
+
+    /// Starts with n1 alone, and lets n2 and n3 join. This takes three times as long as [#form].
     void grow() throws Exception {
         configure(1, 1, "murmur.formation.founder-wait = 0 s");
         configure(2, 1, "");
@@ -121,14 +199,40 @@ final class OperatedNodes implements AutoCloseable {
         plan(1, "commit").assertIs(0, "The last plan is done");
     }
 
-    MurmurNode node(int node) {
+    public MurmurNode node(int node) {
         return Objects.requireNonNull(nodes.get(node));
     }
 
-    void stop(int... some) throws IOException {
+    public int plainPort(int node) {
+        return node(node).view().singlePort();
+    }
+
+    /// Returns the value for the option `--address`.
+    public String httpAddress(int node) {
+        return "127.0.0.1:" + node(node).httpPort();
+    }
+
+    /// Returns a URL for the Java client. Its timeouts are long, because the machine may be busy.
+    public String url(int node) {
+        return "murmur://127.0.0.1:" + plainPort(node) + "?timeout=90s&connect-timeout=60s&silence=20s";
+    }
+
+    RawClient connect(int node) throws IOException {
+        return new RawClient(plainPort(node));
+    }
+
+    public void stop(int... some) throws IOException {
         for (int node : some) {
             nodes.remove(node).close();
+            if (proxy != null) {
+                proxy.stopListening(node - 1);
+            }
         }
+    }
+
+    /// Cuts or restores all links of a node. It needs [#behindProxy].
+    public void isolate(int node, boolean isCut) {
+        Objects.requireNonNull(proxy).isolate(node - 1, isCut);
     }
 
     /// Waits until an empty node has replaced a lost node, and then restarts it as its process would.
@@ -152,38 +256,61 @@ final class OperatedNodes implements AutoCloseable {
     void restore(int node, Path backup) throws IOException {
         wipe(node);
         Files.createDirectories(folder);
-        try (Stream<Path> files = Files.walk(backup)) {
+        copy(backup, data(node));
+    }
+
+    /// Copies the data directory of a stopped node. Unlike [#backUp], this does not mark the result as a copy.
+    Path copyData(int node, Path to) throws IOException {
+        copy(data(node), to);
+        return to;
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
             for (Path file : files.toList()) {
-                Files.copy(file, data(node).resolve(backup.relativize(file).toString()));
+                Files.copy(file, to.resolve(from.relativize(file).toString()));
             }
         }
     }
 
     /// Waits until these nodes are ready, and each of them considers the replicas on all of them available.
-    void awaitInTouch(int... some) throws Exception {
+    public void awaitInTouch(int... some) {
         for (int node : some) {
-            await(
-                    "n" + node + " is reachable",
-                    () -> node(node).view().readiness().isReady()
-                            && node(node).view().members().stream()
-                                            .filter(one -> one.reachable() && one.answers())
-                                            .count()
-                                    >= some.length);
+            await(() -> "n" + node + " is ready and reaches the others: " + node(node).view().readiness() + stops,
+                    () -> node(node).view().readiness().isReady() && reachedBy(node) >= some.length);
         }
     }
 
-    void awaitSaid(int node, String part) throws Exception {
-        await(part, () -> node(node).view().readiness().detail().contains(part));
+    /// Returns the number of members that a node considers available, including itself.
+    public long reachedBy(int node) {
+        return node(node).view().members().stream().filter(one -> one.reachable() && one.answers()).count();
     }
 
-    String ask(int node, String... words) throws IOException {
-        try (RawClient client = new RawClient(node(node).view().singlePort())) {
+    /// Waits until all nodes offer a feature. A client that connects earlier learns of it only later.
+    public void awaitFeature(String feature) {
+        for (int node : nodes.keySet()) {
+            await("n" + node + " offers " + feature, () -> ask(node, "KV.TOPOLOGY").contains(feature));
+        }
+    }
+
+    /// Waits until a node asks its process to exit, with a message that contains `part`.
+    void awaitStop(String part) {
+        expectsStops = true;
+        await(() -> part + " in " + stops, () -> stops.stream().anyMatch(message -> message.contains(part)));
+    }
+
+    public void awaitSaid(int node, String part) {
+        awaitValue(part, () -> node(node).view().readiness().detail(), detail -> detail.contains(part));
+    }
+
+    public String ask(int node, String... words) throws IOException {
+        try (RawClient client = connect(node)) {
             return client.ask(words);
         }
     }
 
     /// Sets all [#KEYS], and waits until each running node returns the new value.
-    void writeAll(int node, String value) throws Exception {
+    void writeAll(int node, String value) {
         for (String key : KEYS) {
             await("SET " + key, () -> ask(node, "SET", key, value).equals("OK"));
         }
@@ -192,7 +319,7 @@ final class OperatedNodes implements AutoCloseable {
         }
     }
 
-    void awaitAll(int node, String value) throws Exception {
+    void awaitAll(int node, String value) {
         for (String key : KEYS) {
             await(key + " is " + value, () -> ask(node, "GET", key).equals('"' + value + '"'));
         }
@@ -218,7 +345,7 @@ final class OperatedNodes implements AutoCloseable {
         int exitCode = parser.setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorMessages())
-                .execute(("--address 127.0.0.1:" + node(node).httpPort() + " " + line)
+                .execute(("--address " + httpAddress(node) + " " + line)
                         .strip()
                         .split(" ", -1));
         return new Ended(exitCode, printed.toString());
@@ -226,8 +353,25 @@ final class OperatedNodes implements AutoCloseable {
 
     @Override
     public void close() throws IOException {
-        for (MurmurNode node : nodes.values()) {
-            node.close();
+        List<String> unexpected = expectsStops ? List.of() : List.copyOf(stops);
+        stopAllAtOnce();
+        assertEquals(List.of(), unexpected, "nodes have asked their process to exit");
+    }
+
+    private void stopAllAtOnce() throws IOException {
+        List<Future<?>> closed = new ArrayList<>();
+        try (FaultProxy _ = proxy; ExecutorService threads = Executors.newCachedThreadPool()) {
+            for (MurmurNode node : nodes.values()) {
+                closed.add(threads.submit(() -> {
+                    node.close();
+                    return node;
+                }));
+            }
+        }
+        for (Future<?> each : closed) {
+            if (each.state() == Future.State.FAILED) {
+                throw new IOException("a node did not stop cleanly", each.exceptionNow());
+            }
         }
     }
 }

@@ -44,11 +44,7 @@ final class PaxosPathTest {
 
     @Test
     void servesClientsAndOperatorsAtEveryNode() throws Exception {
-        for (int node = 1; node <= 3; node++) {
-            nodes.configure(node, 3, NO_RAFT);
-        }
-        nodes.start(1, 2, 3);
-        nodes.awaitInTouch(1, 2, 3);
+        nodes.form(3, NO_RAFT);
         nodes.writeAll(1, "old");
         sharesScriptsAndWakesClients();
         reportsRoundsOfCommands();
@@ -66,7 +62,7 @@ final class PaxosPathTest {
             assertEquals("1", nodes.ask(2, "EVALSHA", sha, "1", "paxos:" + key));
             assertEquals("2", nodes.ask(3, "EVALSHA", sha, "1", "paxos:" + key));
         }
-        try (RawClient waiting = new RawClient(nodes.node(2).view().singlePort())) {
+        try (RawClient waiting = nodes.connect(2)) {
             waiting.send(RawClient.command(List.of("BLPOP", "paxos:jobs", "0")));
             await("it is blocked", () -> nodes.ask(2, "INFO", "clients").contains("blocked_clients:1"));
             assertEquals("1", nodes.ask(3, "RPUSH", "paxos:jobs", "a"));
@@ -112,7 +108,7 @@ final class PaxosPathTest {
         nodes.plan(1, "namespace locks size-max=100KiB when-full=evict").assertIs(0, "Draft");
         nodes.plan(1, "commit").assertIs(0, "The last plan is done");
         assertEquals("OK", nodes.ask(1, "CONFIG", "SET", "notify-keyspace-events", "Ee"));
-        try (RawClient subscriber = new RawClient(nodes.node(3).view().singlePort())) {
+        try (RawClient subscriber = nodes.connect(3)) {
             subscriber.send(RawClient.command(List.of("SUBSCRIBE", "__keyevent@0__:evicted")));
             subscriber.read();
             for (int key = 0; key < 400; key++) {

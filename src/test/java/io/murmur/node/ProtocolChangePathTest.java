@@ -1,30 +1,17 @@
 package io.murmur.node;
 
-import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.typesafe.config.ConfigFactory;
-import io.murmur.cli.command.ErrorMessages;
-import io.murmur.cli.plan.PlanCommand;
-import io.murmur.load.target.Ports;
-import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
-import java.io.PrintWriter;
-import java.io.StringWriter;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Map;
-import java.util.Objects;
-import java.util.concurrent.CopyOnWriteArrayList;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import picocli.CommandLine;
 
 /// Changes the protocol of the namespace `default` with plans, on a node in this process.
 @Execution(ExecutionMode.CONCURRENT)
@@ -32,51 +19,23 @@ final class ProtocolChangePathTest {
 
     private static final String NO_LEADER = "The key is in the namespace default (protocol = active).";
 
-    private final List<String> stops = new CopyOnWriteArrayList<>();
+    @AutoClose
+    private OperatedNodes nodes;
 
-    @TempDir
-    private Path folder = Path.of("");
-
-    private int port;
-    private @Nullable MurmurNode node;
-
-    @AfterEach
-    void stop() throws IOException {
-        running().close();
-        assertEquals(List.of(), stops);
-    }
-
-    private MurmurNode running() {
-        return Objects.requireNonNull(node);
+    @BeforeEach
+    void start(@TempDir Path folder) throws Exception {
+        nodes = new OperatedNodes(folder, "murmur.redis.command-timeout = 3 s").form(1, "");
     }
 
     private void restart() throws Exception {
-        if (node == null) {
-            port = Ports.free(1).getFirst();
-        } else {
-            node.close();
-        }
-        String configuration = """
-            murmur {
-              node { name = n1, data = "%s" }
-              ports { redis = 0, single = 0, http = 0, internal = %d }
-              cluster { nodes = ["n1=127.0.0.1:%d"], replicas = 1, partitions = 4 }
-              redis.command-timeout = 3 s
-            }
-            """.formatted(folder, port, port);
-        node = MurmurNode.start(NodeSettings.read(ConfigFactory.parseString(configuration)), false, stops::add);
-        await("the node serves", () -> running().view().readiness().isReady());
+        nodes.stop(1);
+        nodes.start(1);
+        nodes.awaitInTouch(1);
     }
 
     private void assertSays(String part, String line) {
-        StringWriter printed = new StringWriter();
-        PrintWriter writer = new PrintWriter(printed, true);
-        new CommandLine(new PlanCommand(Map.of(), false))
-                .setOut(writer)
-                .setErr(writer)
-                .setExecutionExceptionHandler(new ErrorMessages())
-                .execute(("--address 127.0.0.1:" + running().httpPort() + " " + line).split(" ", -1));
-        assertTrue(printed.toString().contains(part), printed::toString);
+        String printed = nodes.plan(1, line).output();
+        assertTrue(printed.contains(part), printed);
     }
 
     private void change(String settings) {
@@ -84,12 +43,8 @@ final class ProtocolChangePathTest {
         assertSays("The last plan is done", "commit");
     }
 
-    private RawClient connect() throws IOException {
-        return new RawClient(running().view().singlePort());
-    }
-
     private void assertReply(String part, String... command) throws IOException {
-        try (RawClient client = connect()) {
+        try (RawClient client = nodes.connect(1)) {
             String reply = client.ask(command);
             assertTrue(reply.contains(part), reply);
         }
@@ -97,7 +52,6 @@ final class ProtocolChangePathTest {
 
     @Test
     void changesToRaftAndBackAndAgainAcrossRestarts() throws Exception {
-        restart();
         assertReply(NO_LEADER, "RPUSH", "k", "a");
         assertReply("OK", "SET", "k", "leaderless");
         assertSays("the namespace default has keys", "namespace default protocol=raft");
@@ -113,7 +67,7 @@ final class ProtocolChangePathTest {
         assertReply("[\"a\"]", "LRANGE", "k", "0", "-1");
 
         assertSays("the namespace default has keys", "namespace default protocol=active");
-        try (RawClient late = connect()) {
+        try (RawClient late = nodes.connect(1)) {
             assertEquals("1", late.ask("DEL", "k"));
             assertEquals("OK", late.ask("MULTI"));
             assertEquals("QUEUED", late.ask("SET", "k", "late"));
@@ -138,7 +92,6 @@ final class ProtocolChangePathTest {
 
     @Test
     void keepsAKeyThatIsWrittenBetweenDraftAndCommit() throws Exception {
-        restart();
         assertSays("Draft: namespace default", "namespace default protocol=raft");
         assertSays("the draft has another change", "namespace default protocol=active");
         assertReply("OK", "SET", "k", "kept");

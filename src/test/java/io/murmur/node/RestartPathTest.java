@@ -12,7 +12,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -32,15 +31,11 @@ final class RestartPathTest {
 
     RestartPathTest(@TempDir Path folder) throws Exception {
         this.folder = folder;
-        this.nodes = new OperatedNodes(folder);
+        this.nodes = new OperatedNodes(folder).acceptingLoss();
     }
 
-    private void form(int... all) throws Exception {
-        for (int node : all) {
-            nodes.configure(node, all.length, "murmur.formation.founder-wait = 0 s");
-        }
-        nodes.start(all);
-        nodes.awaitInTouch(all);
+    private void form(int count) throws Exception {
+        nodes.form(count, "");
         nodes.writeAll(1, "old");
     }
 
@@ -63,9 +58,9 @@ final class RestartPathTest {
     /// that the copy is old.
     @Test
     void oldCopyIsRejectedAndBecomesReadyOnlyAfterRebuild() throws Exception {
-        form(1, 2, 3);
+        form(3);
         nodes.stop(3);
-        Path older = copyOf(nodes.data(3));
+        Path older = nodes.copyData(3, folder.resolve("copy"));
         nodes.start(3);
         nodes.awaitInTouch(1, 2, 3);
         Path memories = nodes.data(1).resolve("memories");
@@ -80,7 +75,7 @@ final class RestartPathTest {
         nodes.stop(3, 2, 1);
         nodes.restore(3, older);
         nodes.start(1, 2, 3);
-        await("n3 stops", () -> !nodes.stops.isEmpty());
+        nodes.awaitStop("remembers writes up to");
         assertTrue(nodes.stops.getFirst().contains("remembers writes up to"), nodes.stops.getFirst());
 
         nodes.stop(3);
@@ -94,7 +89,7 @@ final class RestartPathTest {
 
     @Test
     void nodeWithoutRaftFilesIsNotTreatedAsOldCopyAndIsReadyAlone() throws Exception {
-        form(1, 2, 3);
+        form(3);
         long incarnation = nodes.node(3).view().identity().incarnation();
         nodes.stop(3);
         Directories.delete(nodes.data(3).resolve(RowFiles.PARTITIONS));
@@ -148,7 +143,7 @@ final class RestartPathTest {
     /// One of two replicas is not a majority, so it cannot rebuild the other replica without the operator.
     @Test
     void oneOfTwoNodesIsRestoredWithRecover() throws Exception {
-        form(1, 2);
+        form(2);
         nodes.stop(2);
         Path backup = folder.resolve("backup");
         nodes.backUp(2, backup);
@@ -158,15 +153,5 @@ final class RestartPathTest {
         await(
                 "recover", () -> nodes.recover(1, "--nodes n1,n2 --accept-loss").exitCode() == 0);
         nodes.awaitAll(2, "old");
-    }
-
-    private Path copyOf(Path data) throws Exception {
-        Path copy = folder.resolve("copy");
-        try (Stream<Path> files = Files.walk(data)) {
-            for (Path file : files.toList()) {
-                Files.copy(file, copy.resolve(data.relativize(file).toString()));
-            }
-        }
-        return copy;
     }
 }

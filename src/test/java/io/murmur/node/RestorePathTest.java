@@ -63,12 +63,8 @@ final class RestorePathTest {
 
     @Test
     void restoreWorksOnlyIfAllNodesAreStoppedFirst() throws Exception {
-        try (OperatedNodes nodes = new OperatedNodes(folder)) {
-            for (int node = 1; node <= 3; node++) {
-                nodes.configure(node, 3, "");
-            }
-            nodes.start(1, 2, 3);
-            nodes.awaitInTouch(1, 2, 3);
+        try (OperatedNodes nodes = new OperatedNodes(folder).acceptingLoss()) {
+            nodes.form(3, "");
             nodes.writeAll(1, "old");
             loadFunction(nodes, "old");
             nodes.stop(1, 2, 3);
@@ -133,8 +129,8 @@ final class RestorePathTest {
 
     @Test
     void restoresOneBackupAtOtherAddressesWithoutAffectingProduction() throws Exception {
-        try (OperatedNodes production = new OperatedNodes(folder.resolve("production"));
-                OperatedNodes trial = new OperatedNodes(folder.resolve("trial"))) {
+        try (OperatedNodes production = new OperatedNodes(folder.resolve("production")).acceptingLoss();
+                OperatedNodes trial = new OperatedNodes(folder.resolve("trial")).acceptingLoss()) {
             production.grow();
             production.writeAll(1, "production");
             production.stop(1);

@@ -79,7 +79,7 @@ final class RetryPathTest {
     private static String finalReply(OperatedNodes nodes, int node, String... commands) throws Exception {
         List<String> replies = new ArrayList<>();
         await("a final reply", () -> {
-            try (RawClient client = new RawClient(nodes.node(node).view().singlePort())) {
+            try (RawClient client = nodes.connect(node)) {
                 for (String command : commands) {
                     replies.add(client.ask(command.split(" ", -1)));
                 }

@@ -135,7 +135,7 @@ final class SeveralThreadsPathTest {
     }
 
     private void publishRounds() throws IOException {
-        try (RawClient publisher = connect(1)) {
+        try (RawClient publisher = nodes.connect(1)) {
             for (int round = 0; round < ROUNDS; round++) {
                 publisher.ask("PUBLISH", "news", "m" + round);
             }
@@ -151,7 +151,7 @@ final class SeveralThreadsPathTest {
         List<RawClient> clients = new ArrayList<>();
         try (ExecutorService threads = Executors.newFixedThreadPool(CLIENTS)) {
             for (int number = 0; number < CLIENTS; number++) {
-                clients.add(connect(1 + number / THREADS));
+                clients.add(nodes.connect(1 + number / THREADS));
             }
             List<Callable<Integer>> runs = IntStream.range(0, CLIENTS)
                     .<Callable<Integer>>mapToObj(number -> () -> {
@@ -167,9 +167,5 @@ final class SeveralThreadsPathTest {
                 client.close();
             }
         }
-    }
-
-    private RawClient connect(int node) throws IOException {
-        return new RawClient(nodes.node(node).view().singlePort());
     }
 }

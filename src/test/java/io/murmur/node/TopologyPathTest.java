@@ -30,7 +30,7 @@ final class TopologyPathTest {
         return "[name, n%d, host, 127.0.0.1, port, %d, cluster-port, %d, zone, , reachable, "
                 .formatted(
                         node,
-                        nodes.node(node).view().singlePort(),
+                        nodes.plainPort(node),
                         nodes.node(node).redisPort());
     }
 
@@ -49,7 +49,7 @@ final class TopologyPathTest {
     }
 
     private static String address(OperatedNodes nodes, int node) {
-        return "[\"127.0.0.1\", \"" + nodes.node(node).view().singlePort() + "\"]";
+        return "[\"127.0.0.1\", \"" + nodes.plainPort(node) + "\"]";
     }
 
     @Test
@@ -140,7 +140,7 @@ final class TopologyPathTest {
 
             // No Sentinel client has contacted the last node. It has learned about these clients from the other
             // nodes.
-            try (RawClient client = new RawClient(nodes.node(last).view().singlePort())) {
+            try (RawClient client = nodes.connect(last)) {
                 await("it serves", () -> client.ask("ROLE").equals("[\"master\", 0, []]"));
                 nodes.stop(other);
                 assertTrue(client.isClosedByTheServer());

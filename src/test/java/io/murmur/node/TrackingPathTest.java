@@ -8,15 +8,11 @@ import io.lettuce.core.TrackingArgs;
 import io.lettuce.core.support.caching.CacheAccessor;
 import io.lettuce.core.support.caching.CacheFrontend;
 import io.lettuce.core.support.caching.ClientSideCaching;
-import io.murmur.lab.proxy.FaultProxy;
-import io.murmur.load.target.Ports;
-import io.murmur.node.settings.NodePlace;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.TrackingClient;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -41,36 +37,20 @@ final class TrackingPathTest {
     @AutoClose
     private final OperatedNodes nodes;
 
-    @AutoClose
-    private final FaultProxy proxy;
-
     private int names;
 
     TrackingPathTest(@TempDir Path folder) throws Exception {
-        this.nodes = new OperatedNodes(folder);
-        List<FaultProxy.Route> routes = new ArrayList<>();
-        for (int node = 1; node <= 3; node++) {
-            List<Integer> ports = Ports.free(3);
-            nodes.configure(node, 3, """
-                murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }
-                murmur.namespaces {
-                  two { protocol = raft, together = off, commit = two-phase }
-                  three { protocol = raft, together = off, commit = three-phase }
-                }
-                """.formatted(ports.get(0), ports.get(1), ports.get(2)));
-            routes.add(new FaultProxy.Route(
-                    nodes.port(node), ports.get(0), new NodePlace.BehindProxy(ports.get(1), ports.get(2))));
-        }
-        this.proxy = new FaultProxy(routes);
+        this.nodes = new OperatedNodes(folder).behindProxy();
     }
 
     @Test
     void invalidatesReadersAtEveryNode() throws Exception {
-        for (int node = 0; node < 3; node++) {
-            proxy.listen(node);
-        }
-        nodes.start(1, 2, 3);
-        nodes.awaitInTouch(1, 2, 3);
+        nodes.form(3, """
+            murmur.namespaces {
+              two { protocol = raft, together = off, commit = two-phase }
+              three { protocol = raft, together = off, commit = three-phase }
+            }
+            """);
         for (String prefix : PREFIXES) {
             write(1, "SET", prefix + "first", "1");
             withoutReset(() -> invalidatesOnWritesThroughAnyNode(prefix));
@@ -104,7 +84,7 @@ final class TrackingPathTest {
 
     private boolean invalidatesOnWritesThroughAnyNode(String prefix) throws Exception {
         for (int node = 1; node <= 3; node++) {
-            try (TrackingClient reader = TrackingClient.on(connect(node), "");
+            try (TrackingClient reader = TrackingClient.on(nodes.connect(node), "");
                     TrackingClient listener =
                             TrackingClient.on(new RawClient(nodes.node(node).redisPort()), "BCAST PREFIX " + prefix)) {
                 for (int through = 1; through <= 3; through++) {
@@ -130,8 +110,8 @@ final class TrackingPathTest {
     /// know the writer, so the caller may have to retry.
     private boolean skipsOwnWrites(String prefix) throws Exception {
         String key = prefix + ++names;
-        try (TrackingClient writer = TrackingClient.on(connect(2), "BCAST NOLOOP PREFIX " + key);
-                TrackingClient other = TrackingClient.on(connect(2), "BCAST PREFIX " + key)) {
+        try (TrackingClient writer = TrackingClient.on(nodes.connect(2), "BCAST NOLOOP PREFIX " + key);
+                TrackingClient other = TrackingClient.on(nodes.connect(2), "BCAST PREFIX " + key)) {
             assertEquals("OK", writer.ask("SET " + key + " own"));
             other.await(key);
             boolean isSkipped = writer.takePushed().isEmpty();
@@ -144,7 +124,7 @@ final class TrackingPathTest {
     private boolean invalidatesOnCrossGroupTransactions() throws Exception {
         for (String prefix : List.of("two:", "three:")) {
             List<String> keys = Stream.generate(() -> prefix + ++names).limit(8).toList();
-            try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+            try (TrackingClient reader = TrackingClient.on(nodes.connect(1), "")) {
                 reader.ask("MGET " + String.join(" ", keys));
                 write(2, ("MSET " + String.join(" 1 ", keys) + " 1").split(" ", -1));
                 awaitAll(reader, keys);
@@ -156,7 +136,7 @@ final class TrackingPathTest {
     private boolean invalidatesOnExpiry() throws Exception {
         List<String> keys = PREFIXES.stream().map(prefix -> prefix + ++names).toList();
         Set<String> cached = new TreeSet<>();
-        try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+        try (TrackingClient reader = TrackingClient.on(nodes.connect(1), "")) {
             for (String key : keys) {
                 write(1, "SET", key, "1", "PX", "700");
                 if (!reader.ask("GET " + key).equals("nil")) {
@@ -177,7 +157,7 @@ final class TrackingPathTest {
     }
 
     private void invalidatesOnFlush() throws Exception {
-        try (TrackingClient reader = TrackingClient.on(connect(1), "")) {
+        try (TrackingClient reader = TrackingClient.on(nodes.connect(1), "")) {
             write(2, "FLUSHALL");
             reader.await(TrackingClient.EVERYTHING);
         }
@@ -185,7 +165,7 @@ final class TrackingPathTest {
 
     private void keepsTheCacheOfLettuceCurrent() throws Exception {
         RedisClient client =
-                RedisClient.create("redis://127.0.0.1:" + nodes.node(1).view().singlePort());
+                RedisClient.create("redis://127.0.0.1:" + nodes.plainPort(1));
         var connection = client.connect();
         Map<String, String> cache = new ConcurrentHashMap<>();
         try (CacheFrontend<String, String> frontend =
@@ -208,18 +188,18 @@ final class TrackingPathTest {
     }
 
     private void resetsDuringAPartition() throws Exception {
-        try (TrackingClient alone = TrackingClient.on(connect(3), "");
-                TrackingClient other = TrackingClient.on(connect(1), "")) {
+        try (TrackingClient alone = TrackingClient.on(nodes.connect(3), "");
+                TrackingClient other = TrackingClient.on(nodes.connect(1), "")) {
             write(3, "SET", "passive:cut", "old");
             await("n3 has the value", () -> alone.ask("GET passive:cut").equals("\"old\""));
-            proxy.isolate(2, true);
+            nodes.isolate(3, true);
             for (int round = 0; round < 2; round++) {
                 alone.await(TrackingClient.EVERYTHING);
                 other.await(TrackingClient.EVERYTHING);
             }
             write(1, "SET", "passive:cut", "new");
             assertEquals("\"old\"", alone.ask("GET passive:cut"));
-            proxy.isolate(2, false);
+            nodes.isolate(3, false);
             readUntil(alone, "passive:cut", "\"new\"");
         }
         nodes.awaitInTouch(1, 2, 3);
@@ -228,9 +208,8 @@ final class TrackingPathTest {
     /// Checks that writes are reported after a change of leader. Each node leads some group. In broadcast mode a
     /// reset lists no keys, so the key names must come from the new leaders.
     private void invalidatesOnWritesUnderNewLeaders() throws Exception {
-        try (TrackingClient listener = TrackingClient.on(connect(2), "BCAST")) {
+        try (TrackingClient listener = TrackingClient.on(nodes.connect(2), "BCAST")) {
             nodes.stop(1);
-            proxy.stopListening(0);
             List<String> keys = PREFIXES.stream()
                     .flatMap(prefix -> Stream.generate(() -> prefix + ++names).limit(4))
                     .toList();
@@ -247,10 +226,6 @@ final class TrackingPathTest {
             heard.addAll(reader.takePushed());
             return heard.containsAll(keys);
         });
-    }
-
-    private RawClient connect(int node) throws IOException {
-        return new RawClient(nodes.node(node).view().singlePort());
     }
 
     private void write(int node, String... words) throws Exception {

@@ -20,7 +20,7 @@ final class WipedFounderPathTest {
 
     @Test
     void wipedFounderNeverServesEmptyStore(@TempDir Path folder) throws Exception {
-        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+        try (OperatedNodes nodes = new OperatedNodes(folder).acceptingLoss()) {
             nodes.grow();
             nodes.writeAll(1, "kept");
             String line =

@@ -8,9 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
@@ -99,8 +100,8 @@ final class ClusterReaderTest {
 
     @Test
     void readsGroupAtOnePointInTimeAndRestartsIfCutIsLost() throws Exception {
-        try (TargetNode node = new TargetNode(folder)) {
-            TargetCluster cluster = node.cluster(node.plainPort());
+        try (OperatedNodes node = Targets.start(folder)) {
+            TargetCluster cluster = Targets.cluster(node.plainPort(1));
             try (TargetSession client = cluster.session()) {
                 setAll(client, "active:{one}", "old");
                 setAll(client, "paxos:{one}", "old");
@@ -120,9 +121,9 @@ final class ClusterReaderTest {
 
     @Test
     void includesTokenOfLockAcquiredAfterItsGroupWasFrozen() throws Exception {
-        try (TargetNode node = new TargetNode(folder);
-                TargetSession client = node.cluster(node.plainPort()).session();
-                ClusterReader reader = readerOf(node.cluster(node.plainPort()))) {
+        try (OperatedNodes node = Targets.start(folder);
+                TargetSession client = Targets.cluster(node.plainPort(1)).session();
+                ClusterReader reader = readerOf(Targets.cluster(node.plainPort(1)))) {
             client.sendOrThrow(0, "SET", "key", "value");
             Callable<Reply> fence = () -> client.sendOrThrow(
                     0,

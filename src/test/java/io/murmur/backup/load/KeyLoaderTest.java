@@ -14,6 +14,7 @@ import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
@@ -50,17 +51,17 @@ final class KeyLoaderTest {
     /// A number of 500-byte elements that exceeds the size limit of a value.
     private static final int MANY = 2_500;
 
-    private TargetNode node;
+    private OperatedNodes node;
     private TargetCluster cluster;
     private TargetSession session;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        node = new TargetNode(folder, """
+        node = Targets.start(folder, """
             murmur.databases.14 { size-max = 1 GiB, when-full = evict }
             murmur.databases.15 { size-max = 1 GiB, when-full = evict-expiring }
             """);
-        cluster = node.cluster(node.plainPort());
+        cluster = Targets.cluster(node.plainPort(1));
         session = cluster.session();
     }
 
@@ -161,8 +162,8 @@ final class KeyLoaderTest {
         List<DumpedKey> keys = IntStream.range(0, 10)
                 .mapToObj(i -> key(0, "lost-group-" + i, DumpedKey.NEVER, text("v" + i)))
                 .toList();
-        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
-            TargetCluster behindRelay = node.cluster(relay.port());
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort(1))) {
+            TargetCluster behindRelay = Targets.cluster(relay.port());
             relay.cutEvery(1000);
             LoadResult result = load(behindRelay, false, keys);
             assertEquals(List.of(10L, 0L), List.of(result.loaded(), result.existed()));
@@ -246,7 +247,7 @@ final class KeyLoaderTest {
         session.sendOrThrow(
                 0, "ACL", "SETUSER", "until-" + command, "on", ">secret", "allkeys", "+@all", "-del", "-" + command);
         TargetCluster limited = TargetCluster.discoverAt(
-                new Address("127.0.0.1", node.plainPort()),
+                new Address("127.0.0.1", node.plainPort(1)),
                 new RedisLogin(null, "until-" + command, "secret"),
                 Duration.ofSeconds(60),
                 Key.DATABASES);
@@ -339,8 +340,8 @@ final class KeyLoaderTest {
         List<DumpedKey> keys = IntStream.range(0, 40)
                 .mapToObj(i -> key(0, "lost-" + i, FAR, i == 0 ? longList() : text("v" + i)))
                 .toList();
-        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
-            TargetCluster behindRelay = node.cluster(relay.port());
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort(1))) {
+            TargetCluster behindRelay = Targets.cluster(relay.port());
             relay.cutEvery(3);
             LoadResult result = load(behindRelay, false, keys);
             assertEquals(List.of(40L, 0L), List.of(result.loaded(), result.existed()));
@@ -354,7 +355,7 @@ final class KeyLoaderTest {
     @Test
     void respectsConnectionLimitOfUser() throws Exception {
         TargetCluster limited = TargetCluster.discoverAt(
-                new Address("127.0.0.1", node.plainPort()),
+                new Address("127.0.0.1", node.plainPort(1)),
                 new RedisLogin(null, "limited", "secret"),
                 Duration.ofSeconds(60),
                 1);
@@ -370,7 +371,7 @@ final class KeyLoaderTest {
         CommandFailed failed = assertThrows(
                 CommandFailed.class,
                 () -> TargetCluster.discoverAt(
-                        new Address("127.0.0.1", node.plainPort()),
+                        new Address("127.0.0.1", node.plainPort(1)),
                         new RedisLogin(null, "nobody", "wrong"),
                         Duration.ofSeconds(60),
                         1));
@@ -387,14 +388,14 @@ final class KeyLoaderTest {
     /// Loads a large list, and deletes it after its first piece, as an eviction would.
     private LoadResult loadWithEviction(int database) throws Exception {
         AtomicBoolean isEvicted = new AtomicBoolean();
-        try (CuttingRelay relay = new CuttingRelay(node.plainPort())) {
+        try (CuttingRelay relay = new CuttingRelay(node.plainPort(1))) {
             relay.beforeRequests(request -> {
                 if (request.contains("RPUSH") && !isEvicted.getAndSet(true)) {
                     assertEquals(Reply.number(1), assertDoesNotThrow(() -> session.send(database, "DEL", "evicted")));
                 }
             });
             DumpedKey list = key(database, "evicted", DumpedKey.NEVER, longList());
-            LoadResult result = load(node.cluster(relay.port()), false, List.of(list));
+            LoadResult result = load(Targets.cluster(relay.port()), false, List.of(list));
             assertEquals(Reply.number(0), session.send(database, "EXISTS", "evicted"));
             return result;
         }

@@ -4,10 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.export.ExportCommand;
+import io.murmur.node.OperatedNodes;
 import io.murmur.tool.ExitCode;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -32,8 +33,8 @@ final class CreateBackupTest {
 
     @Test
     void reportsKeysThatAnInterruptedRestoreLeftIncomplete() throws Exception {
-        try (TargetNode node = new TargetNode(directory.resolve("node"));
-                TargetSession client = node.cluster(node.plainPort()).session()) {
+        try (OperatedNodes node = Targets.start(directory.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
             client.sendOrThrow(0, "SET", "complete", "value", "EX", 3_600);
             assertFalse(backUp(node, ExitCode.OK).contains("Warning"));
 
@@ -49,8 +50,8 @@ final class CreateBackupTest {
 
     @Test
     void requireExistingExplainsHowToMakeTheFirstBackup() throws Exception {
-        try (TargetNode node = new TargetNode(directory.resolve("node"));
-                TargetSession client = node.cluster(node.plainPort()).session()) {
+        try (OperatedNodes node = Targets.start(directory.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
             client.sendOrThrow(0, "SET", "key", "value");
             String error = backUp(node, ExitCode.FAILURE, "--require-existing");
             assertTrue(error.contains("that its volume is mounted"), error);
@@ -62,18 +63,18 @@ final class CreateBackupTest {
         }
     }
 
-    private String backUp(TargetNode node, int exitCode, String... options) {
+    private String backUp(OperatedNodes node, int exitCode, String... options) {
         Stream<String> arguments =
-                Stream.of("create", directory.resolve("backups").toString(), "--address", node.address());
+                Stream.of("create", directory.resolve("backups").toString(), "--address", node.httpAddress(1));
         return run(
                 BackupCommand.create(Map.of(), false),
                 exitCode,
                 Stream.concat(arguments, Stream.of(options)).toArray(String[]::new));
     }
 
-    private String export(TargetNode node) {
+    private String export(OperatedNodes node) {
         CommandLine command = new CommandLine(new ExportCommand(Map.of(), false));
-        return run(command, ExitCode.OK, directory.resolve("dump.rdb").toString(), "--address", node.address());
+        return run(command, ExitCode.OK, directory.resolve("dump.rdb").toString(), "--address", node.httpAddress(1));
     }
 
     private static String run(CommandLine command, int exitCode, String... arguments) {

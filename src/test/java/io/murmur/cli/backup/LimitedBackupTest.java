@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.backup.load.TargetCommand;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.restore.RestoreCommand;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.redis.Resp;
@@ -36,9 +37,9 @@ final class LimitedBackupTest {
 
     @Test
     void skipsNamespacesAndStopsAtALimit() throws Exception {
-        try (TargetNode node = new TargetNode(directory.resolve("node"));
-                TargetSession client = node.cluster(node.plainPort()).session()) {
-            address = node.address();
+        try (OperatedNodes node = Targets.start(directory.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
+            address = node.httpAddress(1);
             for (String key : List.of("kept", "spread:key", "paxos:key", "active:key")) {
                 client.sendOrThrow(0, "SET", key, "value");
             }

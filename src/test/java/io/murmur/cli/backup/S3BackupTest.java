@@ -8,10 +8,11 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.Backups;
 import io.murmur.backup.aws.MockAws;
 import io.murmur.backup.aws.MockProxy;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.restore.RestoreCommand;
+import io.murmur.node.OperatedNodes;
 import io.murmur.tls.CertificateAuthority;
 import io.murmur.tls.Certificates;
 import io.murmur.tls.OwnKey;
@@ -118,15 +119,15 @@ final class S3BackupTest {
         List<String> keys = Stream.of("", "spread:", "paxos:", "active:")
                 .flatMap(prefix -> IntStream.range(0, 8).mapToObj(number -> prefix + number))
                 .toList();
-        try (TargetNode node = new TargetNode(directory.resolve("node"));
-                TargetSession client = node.cluster(node.plainPort()).session()) {
+        try (OperatedNodes node = Targets.start(directory.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
             for (String key : keys) {
                 client.sendOrThrow(0, "SET", key, "value of " + key);
             }
             useWebIdentity();
             expireBefore("PUT p/chunks/");
             expireBefore("PUT p/backups/");
-            assertSays("is complete: 32 keys", backup(ExitCode.OK, "create", TARGET, "--address", node.address()));
+            assertSays("is complete: 32 keys", backup(ExitCode.OK, "create", TARGET, "--address", node.httpAddress(1)));
             assertEquals(3, mock.issued());
 
             for (String key : keys) {
@@ -139,7 +140,7 @@ final class S3BackupTest {
                     directory.resolve("token").toString());
             expireBefore("GET p/chunks/");
             CommandLine restore = new CommandLine(new RestoreCommand(environment, false));
-            assertSays("Restored 32 keys", run(restore, ExitCode.OK, "--from", TARGET, "--address", node.address()));
+            assertSays("Restored 32 keys", run(restore, ExitCode.OK, "--from", TARGET, "--address", node.httpAddress(1)));
             assertEquals(5, mock.issued());
             assertTrue(mock.refusedAsExpired() >= 3);
             for (String key : keys) {

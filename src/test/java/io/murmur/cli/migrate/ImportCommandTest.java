@@ -11,8 +11,8 @@ import io.murmur.backup.export.ReadThrottle;
 import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.backup.migrate.source.SourceKeys;
 import io.murmur.backup.migrate.source.SourceServers;
 import io.murmur.backup.migrate.source.SourceUrl;
@@ -20,6 +20,7 @@ import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.Pause;
@@ -101,7 +102,7 @@ final class ImportCommandTest {
     /// An expression that Murmur cannot compile, because `goto` is a keyword in its Lua.
     private static final String ONLY_IN_REDIS = "({goto = 1}).goto";
 
-    private TargetNode node;
+    private OperatedNodes node;
     private RedisConnection murmur;
     private Path folder;
     private RealRedis server;
@@ -110,10 +111,10 @@ final class ImportCommandTest {
 
     @BeforeAll
     void start(@TempDir Path data) throws Exception {
-        node = new TargetNode(data, "murmur.databases.14 { size-max = 1 GiB, when-full = evict }");
-        murmur = connect(node.plainPort());
+        node = Targets.start(data, "murmur.databases.14 { size-max = 1 GiB, when-full = evict }");
+        murmur = connect(node.plainPort(1));
         // A session retries until all groups have leaders.
-        try (TargetSession session = node.cluster(node.plainPort()).session()) {
+        try (TargetSession session = Targets.cluster(node.plainPort(1)).session()) {
             session.sendOrThrow(0, "FLUSHALL");
         }
     }
@@ -187,7 +188,7 @@ final class ImportCommandTest {
                 .setOut(new PrintWriter(out))
                 .setErr(new PrintWriter(out))
                 .setExecutionExceptionHandler(new ErrorMessages())
-                .execute(Stream.concat(Stream.of(file.toString(), "--address", node.address()), Stream.of(options))
+                .execute(Stream.concat(Stream.of(file.toString(), "--address", node.httpAddress(1)), Stream.of(options))
                         .toArray(String[]::new));
         assertEquals(exitCode, actual, out::toString);
         return out.toString();
@@ -331,8 +332,8 @@ final class ImportCommandTest {
     @CsvSource({"KV.BACKUP NOSUCH", "NOSUCH", "SWAPDB 0 1"})
     void worksWithAClusterThatHasNoFunctionsYet(String substitute) throws Exception {
         try (RewritingProxy proxy =
-                new RewritingProxy(node.plainPort(), line -> line.contains("FUNCTION") ? substitute : line)) {
-            TargetCluster cluster = node.cluster(URI.create(proxy.url()).getPort());
+                new RewritingProxy(node.plainPort(1), line -> line.contains("FUNCTION") ? substitute : line)) {
+            TargetCluster cluster = Targets.cluster(URI.create(proxy.url()).getPort());
             try (ClusterReader reader = new ClusterReader(
                             cluster,
                             new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
@@ -736,8 +737,8 @@ final class ImportCommandTest {
         for (String bad : List.of(url + "/3", "http://127.0.0.1", "redis://127.0.0.1:99999")) {
             murmurImport().run(bad).assertEnds(2, "the URL of Redis cannot be used");
         }
-        murmurImport().run("redis://" + node.address()).assertEnds(1, "does not answer");
-        murmurImport().run("redis://127.0.0.1:" + node.plainPort()).assertEnds(2, "is a node of Murmur");
+        murmurImport().run("redis://" + node.httpAddress(1)).assertEnds(1, "does not answer");
+        murmurImport().run("redis://127.0.0.1:" + node.plainPort(1)).assertEnds(2, "is a node of Murmur");
         murmurImport().run("user:secret@host").assertEnds(2, " user:...@host does not exist");
     }
 

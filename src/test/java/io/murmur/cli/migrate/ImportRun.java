@@ -3,8 +3,8 @@ package io.murmur.cli.migrate;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.backup.load.TargetNode;
 import io.murmur.cli.command.ErrorMessages;
+import io.murmur.node.OperatedNodes;
 import java.io.InputStream;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -19,7 +19,7 @@ import picocli.CommandLine;
 /// the command's thread, so the command is paused while they run.
 final class ImportRun {
 
-    private final TargetNode node;
+    private final OperatedNodes node;
     private final Map<String, Executable> actions = new LinkedHashMap<>();
     private final StringWriter out = new StringWriter() {
         @Override
@@ -31,7 +31,7 @@ final class ImportRun {
     };
     private int exitCode;
 
-    ImportRun(TargetNode node) {
+    ImportRun(OperatedNodes node) {
         this.node = node;
     }
 
@@ -49,7 +49,7 @@ final class ImportRun {
     }
 
     ImportRun run(Object... arguments) {
-        List<String> all = new ArrayList<>(List.of("--address", node.address()));
+        List<String> all = new ArrayList<>(List.of("--address", node.httpAddress(1)));
         List.of(arguments).forEach(argument -> all.add(argument.toString()));
         exitCode = new CommandLine(new ImportCommand(Map.of(), false, InputStream.nullInputStream()))
                 .setOut(new PrintWriter(out))

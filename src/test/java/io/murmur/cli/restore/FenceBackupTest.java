@@ -5,9 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.backup.export.Layout;
 import io.murmur.backup.load.TargetCommand;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.cli.backup.BackupCommand;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.tool.redis.Resp;
 import java.io.IOException;
@@ -41,12 +42,12 @@ final class FenceBackupTest {
 
     @Test
     void restoresFencesAndNeverLowersThem() throws Exception {
-        try (TargetNode source = new TargetNode(folder.resolve("source"));
-                TargetSession client = source.cluster(source.plainPort()).session()) {
+        try (OperatedNodes source = Targets.start(folder.resolve("source"));
+                TargetSession client = Targets.cluster(source.plainPort(1)).session()) {
             backUpTwice(source, client);
         }
-        try (TargetNode target = new TargetNode(folder.resolve("target"));
-                TargetSession client = target.cluster(target.plainPort()).session()) {
+        try (OperatedNodes target = Targets.start(folder.resolve("target"));
+                TargetSession client = Targets.cluster(target.plainPort(1)).session()) {
             for (String prefix : PREFIXES) {
                 client.sendOrThrow(0, "KV.FENCE", 99, "GET", prefix + "higher");
             }
@@ -70,8 +71,8 @@ final class FenceBackupTest {
 
     @Test
     void restoresTheFenceOfADeletedKey() throws Exception {
-        try (TargetNode node = new TargetNode(folder.resolve("node"));
-                TargetSession client = node.cluster(node.plainPort()).session()) {
+        try (OperatedNodes node = Targets.start(folder.resolve("node"));
+                TargetSession client = Targets.cluster(node.plainPort(1)).session()) {
             client.sendOrThrow(0, "SET", "other", "value");
             client.sendOrThrow(0, "KV.FENCE", 77, "SET", "deleted", "value");
             client.sendOrThrow(0, "KV.FENCE", 77, "DEL", "deleted");
@@ -85,7 +86,7 @@ final class FenceBackupTest {
         }
     }
 
-    private void backUpTwice(TargetNode source, TargetSession client) throws Exception {
+    private void backUpTwice(OperatedNodes source, TargetSession client) throws Exception {
         assertSays("format 1", backUp(source));
         for (String prefix : PREFIXES) {
             for (String name : List.of("raised", "removed", "higher")) {
@@ -124,15 +125,15 @@ final class FenceBackupTest {
     }
 
     /// Makes a backup, and returns the content of the file that records the format of the backup target.
-    private String backUp(TargetNode node) throws IOException {
-        run(BackupCommand.create(Map.of(), false), "create", archive(), "--address", node.address());
+    private String backUp(OperatedNodes node) throws IOException {
+        run(BackupCommand.create(Map.of(), false), "create", archive(), "--address", node.httpAddress(1));
         return Files.readString(Path.of(archive(), "murmur-backups"));
     }
 
-    private String restore(TargetNode node, String... options) {
+    private String restore(OperatedNodes node, String... options) {
         return run(
                 new CommandLine(new RestoreCommand(Map.of(), false)),
-                Stream.concat(Stream.of("--from", archive(), "--address", node.address()), Stream.of(options))
+                Stream.concat(Stream.of("--from", archive(), "--address", node.httpAddress(1)), Stream.of(options))
                         .toArray(String[]::new));
     }
 

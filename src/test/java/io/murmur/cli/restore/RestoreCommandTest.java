@@ -9,8 +9,8 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.BackupWriter;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.Manifest;
-import io.murmur.backup.load.TargetNode;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.Targets;
 import io.murmur.backup.restore.TokenRestore;
 import io.murmur.cli.backup.ArchiveOptions;
 import io.murmur.cli.backup.BackupCommand;
@@ -22,6 +22,7 @@ import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -62,15 +63,15 @@ final class RestoreCommandTest {
 
     private static final long FAR = 4_000_000_000_000L;
 
-    private TargetNode node;
+    private OperatedNodes node;
     private TargetSession session;
     private Path directory;
     private String clusterId;
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        node = new TargetNode(folder);
-        session = node.cluster(node.plainPort()).session();
+        node = Targets.start(folder);
+        session = Targets.cluster(node.plainPort(1)).session();
     }
 
     @BeforeEach
@@ -126,7 +127,7 @@ final class RestoreCommandTest {
         StringWriter output = new StringWriter();
         PrintWriter writer = new PrintWriter(output, true);
         String[] arguments = Stream.concat(
-                        Stream.of("--from", directory.toString(), "--address", node.address()), Stream.of(options))
+                        Stream.of("--from", directory.toString(), "--address", node.httpAddress(1)), Stream.of(options))
                 .toArray(String[]::new);
         int actual = new CommandLine(new RestoreCommand(Map.of(), false))
                 .setExecutionExceptionHandler(new ErrorMessages())
@@ -359,7 +360,7 @@ final class RestoreCommandTest {
         CommandFailed failed = assertThrows(
                 CommandFailed.class,
                 () -> TokenRestore.awaitClocks(
-                        FAR * 1000, node.cluster(node.plainPort()), new PrintWriter(new StringWriter())));
+                        FAR * 1000, Targets.cluster(node.plainPort(1)), new PrintWriter(new StringWriter())));
         assertSays("new fencing tokens would be lower", String.valueOf(failed.getMessage()));
     }
 
@@ -448,7 +449,7 @@ final class RestoreCommandTest {
         int exitCode = BackupCommand.create(Map.of("MURMUR_PASSWORD", "secret"), false)
                 .setOut(new PrintWriter(errors))
                 .setErr(new PrintWriter(errors))
-                .execute("create", directory.toString(), "--address", node.address(), "--user", "copier");
+                .execute("create", directory.toString(), "--address", node.httpAddress(1), "--user", "copier");
         assertEquals(0, exitCode, errors::toString);
         assertTrue(Files.readString(directory.resolve("murmur-backups")).contains("format 3"));
         session.sendOrThrow(0, "ACL", "DELUSER", "copier");
@@ -477,7 +478,7 @@ final class RestoreCommandTest {
                 0,
                 BackupCommand.create(Map.of(), false)
                         .setOut(new PrintWriter(errors))
-                        .execute("create", directory.toString(), "--address", node.address()));
+                        .execute("create", directory.toString(), "--address", node.httpAddress(1)));
         assertTrue(Files.readString(directory.resolve("murmur-backups")).contains("format 3"));
     }
 }

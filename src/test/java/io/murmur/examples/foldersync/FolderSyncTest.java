@@ -1,10 +1,12 @@
 package io.murmur.examples.foldersync;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.Codec;
+import io.murmur.node.OperatedNodes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -28,14 +30,13 @@ import org.junit.jupiter.api.io.TempDir;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class FolderSyncTest {
     private final List<Machine> machines = new ArrayList<>();
-    private ProxiedNodes nodes;
+    private OperatedNodes nodes;
     private Path folder;
 
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         folder = temporary;
-        nodes = new ProxiedNodes();
-        nodes.start(folder);
+        nodes = new OperatedNodes(folder, "murmur.namespaces.passive.protocol = passive").behindProxy().form(3, "");
     }
 
     @AfterEach
@@ -52,15 +53,14 @@ final class FolderSyncTest {
     }
 
     private Machine machine(String test, int node) throws IOException {
-        machines.add(new Machine(folder.resolve(test + machines.size()), nodes.port(node), "passive:" + test));
+        machines.add(new Machine(folder.resolve(test + machines.size()), nodes.plainPort(node), "passive:" + test));
         return machines.getLast();
     }
 
     /// Runs rounds until no round reports a problem and the folders are equal. Returns their files.
     private static Map<String, String> converge(Machine... some) throws Exception {
         List<String> problems = new ArrayList<>();
-        try {
-            ProxiedNodes.await("the folders are equal", () -> {
+        await(() -> "the folders are equal, but: " + problems, () -> {
                 problems.clear();
                 List<Map<String, String>> folders = new ArrayList<>();
                 for (Machine machine : some) {
@@ -70,17 +70,14 @@ final class FolderSyncTest {
                 return String.join("", problems).isEmpty()
                         && Set.copyOf(folders).size() == 1;
             });
-        } catch (AssertionError timeout) {
-            throw new AssertionError("no convergence: " + problems, timeout);
-        }
         return some[0].files();
     }
 
     @Test
     void threeFoldersConvergeAfterAPartitionAndLoseNoEdit() throws Exception {
-        Machine a = machine("split", 0);
-        Machine b = machine("split", 1);
-        Machine c = machine("split", 2);
+        Machine a = machine("split", 1);
+        Machine b = machine("split", 2);
+        Machine c = machine("split", 3);
         for (String name :
                 List.of("both.txt", "edit-a", "edit-c", "gone-a", "gone-c", "move-a", "move-c", "move-edit")) {
             a.write(name, "old " + name);
@@ -88,7 +85,8 @@ final class FolderSyncTest {
         a.write("empty", "");
         assertEquals(9, converge(a, b, c).size());
 
-        nodes.isolate(2);
+        nodes.isolate(3, true);
+        await("the network is split", () -> nodes.reachedBy(1) == 2 && nodes.reachedBy(2) == 2 && nodes.reachedBy(3) == 1);
         a.write("both.txt", "both by a");
         c.write("both.txt", "both by c");
         a.write("edit-a", "edited by a");
@@ -106,7 +104,7 @@ final class FolderSyncTest {
 
         // Both sides keep working, and neither sees the other. A new folder shows what the isolated node has stored.
         Map<String, String> minority = c.files();
-        assertEquals(minority, converge(c, machine("split", 2)));
+        assertEquals(minority, converge(c, machine("split", 3)));
         Map<String, String> majority = converge(a, b);
         assertEquals(
                 Set.of("both.txt", "edit-a", "gone-c", "moved-a", "move-c", "moved-edit", "clash/below", "empty"),
@@ -115,8 +113,9 @@ final class FolderSyncTest {
         assertEquals(minority, converge(c));
         c.restart();
 
-        nodes.reconnect(2);
-        ProxiedNodes.await(
+        nodes.isolate(3, false);
+        nodes.awaitInTouch(1, 2, 3);
+        await(
                 "both catalogs are siblings",
                 () -> a.db.call("KV.GET", "passive:split:catalog").toString().contains("moved-c")
                         && a.db.call("KV.GET", "passive:split:catalog")
@@ -152,8 +151,8 @@ final class FolderSyncTest {
 
     @Test
     void transfersOnlyChangedChunks() throws Exception {
-        Machine a = machine("large", 0);
-        Machine b = machine("large", 1);
+        Machine a = machine("large", 1);
+        Machine b = machine("large", 2);
         byte[] bytes = ChunkTest.randomBytes(4 << 20);
         int chunks = Chunk.split(Files.write(a.root.resolve("video"), bytes)).size();
         converge(a, b);
@@ -174,8 +173,8 @@ final class FolderSyncTest {
 
     @Test
     void restartKeepsChangesThatWereMadeMeanwhile() throws Exception {
-        Machine a = machine("restart", 0);
-        Machine b = machine("restart", 0);
+        Machine a = machine("restart", 1);
+        Machine b = machine("restart", 1);
         a.write("edited", "old");
         a.write("deleted", "old");
         converge(a, b);
@@ -188,8 +187,8 @@ final class FolderSyncTest {
 
     @Test
     void missingFolderOrCatalogDeletesNothing() throws Exception {
-        Machine a = machine("missing", 0);
-        Machine b = machine("missing", 0);
+        Machine a = machine("missing", 1);
+        Machine b = machine("missing", 1);
         a.write("f", "text");
         converge(a, b);
 
@@ -202,13 +201,13 @@ final class FolderSyncTest {
         Files.move(away, a.root);
 
         a.db.delete("passive:missing:catalog");
-        assertEquals(Map.of("f", "text"), converge(a, b, machine("missing", 0)));
+        assertEquals(Map.of("f", "text"), converge(a, b, machine("missing", 1)));
     }
 
     @Test
     void waitsForAMissingOrCorruptChunk() throws Exception {
-        Machine a = machine("chunk", 0);
-        Machine b = machine("chunk", 0);
+        Machine a = machine("chunk", 1);
+        Machine b = machine("chunk", 1);
         a.write("f", "old");
         converge(a, b);
         a.write("f", "new");
@@ -218,7 +217,7 @@ final class FolderSyncTest {
         a.db.set(key, "corrupt");
         assertTrue(b.round().contains("does not match its hash"));
         a.db.delete(key);
-        ProxiedNodes.await("the chunk is missing", () -> b.round().equals("Skipped f: a chunk has not arrived yet"));
+        await("the chunk is missing", () -> b.round().equals("Skipped f: a chunk has not arrived yet"));
         assertEquals(Map.of("f", "old"), b.files());
 
         a.restart();
@@ -227,7 +226,7 @@ final class FolderSyncTest {
 
     @Test
     void skipsHostileNamesFromTheCluster() throws Exception {
-        Machine a = machine("hostile", 0);
+        Machine a = machine("hostile", 1);
         a.write("f", "text");
         converge(a);
         var catalogs = a.db.keys("passive:hostile:", Codec.json(Catalog.class), Catalog::merge);
@@ -252,7 +251,7 @@ final class FolderSyncTest {
 
     @Test
     void programExplainsBadArguments() throws Exception {
-        String url = "murmur://127.0.0.1:" + nodes.port(0);
+        String url = "murmur://127.0.0.1:" + nodes.plainPort(1);
         Path root = Files.createDirectory(folder.resolve("program"));
         Path file = Files.writeString(root.resolve("f"), "text");
 
