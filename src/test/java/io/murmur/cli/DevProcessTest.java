@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.Ports;
+import io.murmur.testing.Full;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -52,6 +53,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Full
     void nodesExitWhenDevIsKilled() throws Exception {
         try (Program dev = start()) {
             dev.awaitLine("All 3 nodes are ready.");
@@ -63,6 +65,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Full
     void showsLastLogLinesOfRefusedNode() throws Exception {
         Files.createDirectories(folder.resolve("murmur-1"));
         Files.createFile(folder.resolve("murmur-1/refuse"));
@@ -90,6 +93,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Full
     void refusesOtherNodeCountForExistingCluster() throws Exception {
         Files.createFile(folder.resolve("murmur-1.conf"));
         try (Program dev = start("--nodes", "3")) {
@@ -99,6 +103,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Full
     void refusesToStartNodeWithoutCluster() throws Exception {
         try (Program dev = start("--node", "2")) {
             assertTrue(dev.awaitOutput().contains("has no cluster yet; start one with 'bin/murmur dev'"));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.Ports;
+import io.murmur.testing.Full;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -34,6 +35,7 @@ final class NodeProcessTest {
     }
 
     @Test
+    @Full
     void stopsCleanlyWhenParentExits() throws Exception {
         try (Program program = Program.start("node", "--config", config("").toString(), "--stop-with-parent")) {
             program.awaitLine("pretending to be a");
@@ -44,6 +46,7 @@ final class NodeProcessTest {
     }
 
     @Test
+    @Full
     void hasOwnExitCodeForRefusedDataDirectory() throws Exception {
         Path config = config("");
         Files.createDirectories(folder.resolve("data"));
@@ -60,6 +63,7 @@ final class NodeProcessTest {
     /// The service manager restarts a node unless its exit code is 2 or 3. A restart can help here, because an
     /// operator may be renewing the certificate.
     @Test
+    @Full
     void exitCodeAllowsRestartIfCertificateIsUnreadable() throws Exception {
         Path config = config("murmur.tls { clients = required, certificate = n.pem, key = n-key.pem }");
         for (int expected : new int[] {ExitCode.USAGE, ExitCode.FAILURE}) {
@@ -85,6 +89,7 @@ final class NodeProcessTest {
     }
 
     @Test
+    @Full
     void namesSettingOfPortInUse() throws Exception {
         try (ServerSocket taken = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             Path config = config("murmur.ports.redis = " + taken.getLocalPort());

@@ -47,12 +47,17 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the methods for all data types against one node, and runs the programs that the client must support.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("TypedCommandsTest")
 final class TypedCommandsTest {
     private static final Duration HOUR = Duration.ofHours(1);
 

@@ -16,8 +16,11 @@ import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests the dashboard's JSON documents on real nodes, with commands in every kind of namespace.
+@Execution(ExecutionMode.CONCURRENT)
 final class DashboardPathTest {
 
     private static final List<String> NAMESPACES = List.of("active", "default", "passive", "paxos", "spread");
@@ -49,7 +52,7 @@ final class DashboardPathTest {
     @Test
     void showsLoadsHotKeysAndLeaders() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
-            nodes.grow();
+            nodes.formOrGrow();
 
             await("reads and writes of each namespace have a delay, and raft has leaders", () -> {
                 useEachNamespace(nodes);

@@ -29,9 +29,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests client operations on their way through coordinators, lanes, readers and frames. Three nodes run in one
 /// process with real data directories. Their frames are passed directly from actor to actor.
+@Execution(ExecutionMode.CONCURRENT)
 final class DataPathTest {
 
     private static final int IN_FLIGHT_MAX = 4;

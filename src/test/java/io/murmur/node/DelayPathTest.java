@@ -22,9 +22,12 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests that a delay injected into one of three nodes appears in the right stage of the latency breakdown, and that
 /// the stages add up to the total. Only lower bounds are checked, so that no test fails on a slow machine.
+@Execution(ExecutionMode.CONCURRENT)
 class DelayPathTest {
 
     private static final long SLOW_MILLIS = 1_200;

@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -26,7 +27,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ExchangePathTest {
 
-    private static final int KEYS = 200;
+    private static final int KEYS = Tier.choose(30, 200);
 
     @AutoClose
     private ThreeNodes trio;

@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests a cluster in which the free space of every disk has dropped to the reserve.
+@Execution(ExecutionMode.CONCURRENT)
 final class FullDiskPathTest {
 
     @Test
@@ -41,6 +45,7 @@ final class FullDiskPathTest {
     }
 
     @Test
+    @Full
     void deletesAndFlushesInEveryKindOfNamespace(@TempDir Path folder) throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.form(3, "");

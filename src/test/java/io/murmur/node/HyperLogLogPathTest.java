@@ -15,32 +15,46 @@ import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAddition;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests HyperLogLogs with real actors, data directories and frames. Elements added through different nodes must be
 /// merged, and the number of additions that are stored as siblings must stay small.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class HyperLogLogPathTest {
 
-    private static final Key KEY = Key.of("visitors");
-    private static final int ROUNDS = 60;
+    private static final int ROUNDS = Tier.choose(24, 60);
 
-    @AutoClose
     private ThreeNodes trio;
 
     private final Clients clients = new Clients();
+    private Key key;
 
-    @BeforeEach
+    @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         trio = new ThreeNodes(folder);
+    }
+
+    @AfterAll
+    void stop() throws Exception {
+        trio.close();
+    }
+
+    @BeforeEach
+    void chooseKey(TestInfo test) {
+        key = Key.of(test.getDisplayName());
     }
 
     private static HyperLogLog of(Stream<String> elements) {
@@ -49,7 +63,7 @@ final class HyperLogLogPathTest {
     }
 
     private Outcome put(int node, Mutation mutation) {
-        return trio.ask(node, clients.put(node, KEY, mutation));
+        return trio.ask(node, clients.put(node, key, mutation));
     }
 
     private long add(int node, String... elements) {
@@ -58,7 +72,7 @@ final class HyperLogLogPathTest {
     }
 
     private StoredObject read(int node) {
-        return assertInstanceOf(Outcome.Read.class, trio.ask(node, new ClientOperation.Get(KEY, 0)))
+        return assertInstanceOf(Outcome.Read.class, trio.ask(node, new ClientOperation.Get(key, 0)))
                 .object();
     }
 

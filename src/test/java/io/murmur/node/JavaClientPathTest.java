@@ -55,14 +55,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the Java client against three nodes in this process. All tests share the cluster, and each test uses its own
 /// keys.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.SAME_THREAD)
 @Timeout(180)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("JavaClientPathTest")
 final class JavaClientPathTest {
     private static final Duration LEASE = Duration.ofSeconds(60);
 
@@ -82,7 +84,7 @@ final class JavaClientPathTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         nodes = new OperatedNodes(folder);
-        nodes.grow();
+        nodes.formOrGrow();
         nodes.writeAll(1, "value");
         nodes.awaitFeature("local-reads");
         db = connect("");

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.TrackingClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class LeaderlessCachePathTest {
 
     private static final List<String> CACHES = List.of("passive", "active");
-    private static final int BYTES_MAX = 100_000;
+    private static final int BYTES_MAX = Tier.choose(70_000, 100_000);
     private static final int KEY_BYTES = 1_000;
     private static final int KEYS = 3 * BYTES_MAX / KEY_BYTES;
     private static final int KEPT_KEYS = 20;

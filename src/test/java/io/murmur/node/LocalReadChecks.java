@@ -5,12 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.util.List;
 
 /// Checks local sessions and stale reads on a running cluster whose namespace `spread` has a commit protocol.
 final class LocalReadChecks {
-    private static final int ROUNDS = 30;
+    private static final int ROUNDS = Tier.choose(6, 30);
 
     private LocalReadChecks() {}
 

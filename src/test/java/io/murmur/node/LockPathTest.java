@@ -4,6 +4,7 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Tests locks, and plans that set `commit`, on three nodes in this process. The nodes join one by one, so the test
 /// also checks that members accept the feature level of a joining node.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class LockPathTest {
 
     @TempDir

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.probe.ProbeCommand;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,7 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class MembershipPathTest {
 
-    private static final int KEYS = 40;
+    private static final int KEYS = Tier.choose(12, 40);
 
     @TempDir
     private Path folder = Path.of("");
@@ -60,7 +61,7 @@ final class MembershipPathTest {
         assertSays(part, "apply " + file + " --wait 2m " + options);
     }
 
-    /// Lets a fifth node join and leave again, as the hooks of the Helm chart would.
+    /// Applies files as the hooks of the Helm chart would. In the full tier, a fifth node joins and leaves again.
     private void applyFilesAndNodeLists() throws Exception {
         String led = "namespaces.led { protocol = raft, size-max = 1GiB }, databases.1.size-max = 1GiB";
         String four = "--before-rollout --nodes n1,n2,n3,n4";
@@ -68,7 +69,8 @@ final class MembershipPathTest {
         assertApplySays("the namespace led has keys in database 0", "namespaces.led.protocol = paxos", four);
         assertApplySays("keys that begin with \"old:\"", led + ", namespaces.old.sloppy = on", four);
 
-        startNewNode(5);
+        if (Tier.choose(false, true)) {
+startNewNode(5);
         String five = "--nodes n1,n2,n3,n4,n5 --zone n5=west";
         assertApplySays("Started: zone n5 west, join n5", led, five);
         assertApplySays("The cluster matches the configuration.", led, five + " --check");
@@ -76,6 +78,9 @@ final class MembershipPathTest {
         assertApplySays("The rollout can begin.", led, four);
         assertSays("The last plan is done: leave n5.", "watch");
         nodes.stop(5);
+} else {
+assertApplySays("Started: ", led, "--nodes n1,n2,n3,n4");
+}
         String probed = nodes.run(new ProbeCommand(Map.of()), 2, "--prefix led: --wait 2m").output();
         assertTrue(probed.startsWith("Wrote, read and deleted a key"), probed);
     }

@@ -9,6 +9,7 @@ import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
@@ -33,7 +34,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class OnlineBackupPathTest {
 
     private static final List<String> PREFIXES = List.of("", "spread:", "paxos:", "active:", "passive:");
-    private static final int STRINGS = 80;
+    private static final int STRINGS = Tier.choose(20, 80);
 
     /// The writes that are executed in every namespace, in the databases 0 and 3.
     private static final String WRITES = """

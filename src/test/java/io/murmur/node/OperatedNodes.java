@@ -17,6 +17,7 @@ import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.storage.OfflineCopy;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -197,6 +198,15 @@ public final class OperatedNodes implements AutoCloseable {
         await("the nodes may join", () -> plan(1, "join").exitCode() == 0);
         plan(1, "replicas 3").assertIs(0, "Draft");
         plan(1, "commit").assertIs(0, "The last plan is done");
+    }
+
+    /// Starts three nodes for a test that holds for any cluster. Only the full tier takes the time to [#grow] it.
+    void formOrGrow() throws Exception {
+        if (Tier.choose(false, true)) {
+            grow();
+        } else {
+            form(3, "");
+        }
     }
 
     public MurmurNode node(int node) {

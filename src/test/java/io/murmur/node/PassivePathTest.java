@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// accepted them.
 final class PassivePathTest {
 
-    private static final int KEYS = 200;
+    private static final int KEYS = Tier.choose(30, 200);
 
     @AutoClose
     private ThreeNodes trio;

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -103,7 +104,7 @@ final class PaxosPathTest {
         assertSays(nodes.status(3), 0, "locks paxos");
     }
 
-    /// Limits the namespace that holds a lock, and writes four times that limit.
+    /// Limits the namespace that holds a lock, and writes more than that limit.
     private void evictsAboveALimit() throws Exception {
         nodes.plan(1, "namespace locks size-max=100KiB when-full=evict").assertIs(0, "Draft");
         nodes.plan(1, "commit").assertIs(0, "The last plan is done");
@@ -111,7 +112,7 @@ final class PaxosPathTest {
         try (RawClient subscriber = nodes.connect(3)) {
             subscriber.send(RawClient.command(List.of("SUBSCRIBE", "__keyevent@0__:evicted")));
             subscriber.read();
-            for (int key = 0; key < 400; key++) {
+            for (int key = 0; key < Tier.choose(150, 400); key++) {
                 assertEquals("OK", nodes.ask(1 + key % 3, "SET", "locks:" + key, "x".repeat(1_000)));
             }
             assertTrue(subscriber.read().contains("\"locks:"));

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.server.http.NodeView;
 import io.murmur.storage.Directories;
 import io.murmur.storage.rows.RowFiles;
+import io.murmur.testing.Full;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -57,6 +58,7 @@ final class RestartPathTest {
     /// Only `raft` keys are written, and all leaders are restarted. Only the heartbeats can therefore have revealed
     /// that the copy is old.
     @Test
+    @Full
     void oldCopyIsRejectedAndBecomesReadyOnlyAfterRebuild() throws Exception {
         form(3);
         nodes.stop(3);
@@ -88,6 +90,7 @@ final class RestartPathTest {
     }
 
     @Test
+    @Full
     void nodeWithoutRaftFilesIsNotTreatedAsOldCopyAndIsReadyAlone() throws Exception {
         form(3);
         long incarnation = nodes.node(3).view().identity().incarnation();
@@ -119,6 +122,7 @@ final class RestartPathTest {
 
     /// According to its old partition map, the restored replica is the only replica and could elect itself.
     @Test
+    @Full
     void nodeRestoredFromBeforeClusterGrewDoesNotElectItself() throws Exception {
         form(1);
         nodes.stop(1);

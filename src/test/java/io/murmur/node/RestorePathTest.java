@@ -4,6 +4,7 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// ways that it warns against.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
+@Full
 final class RestorePathTest {
 
     private static final String SERVES = "The nodes serve reads and writes again";

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests retries of sequenced operations through other nodes, on three nodes in this process.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class RetryPathTest {
 
     private static final List<String> PREFIXES = List.of("raft:", "spread:", "paxos:");

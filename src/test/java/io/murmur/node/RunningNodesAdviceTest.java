@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.http.NodeView;
+import io.murmur.testing.Full;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -45,6 +46,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
+    @Full
     void recoverAcceptsTheNodeNamesThatItSuggests() throws Exception {
         String wouldDo = "Nothing was done. To continue with these nodes, add --accept-loss";
         String needless = "no recovery is needed";
@@ -59,6 +61,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
+    @Full
     void emptyDataDirectoryIsSwappedForOriginalOrReplacesLostOne() throws Exception {
         assertEquals("OK", nodes.ask(3, "SET", "key", "value"));
         nodes.stop(3);
@@ -99,6 +102,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
+    @Full
     void duplicateNodeIsResolvedByDeletingCopyOrStoppingOriginal() throws Exception {
         nodes.stop(3);
         nodes.copyData(3, nodes.data(4));
@@ -143,6 +147,7 @@ final class RunningNodesAdviceTest {
     }
 
     @Test
+    @Full
     void unconfirmedStartWaitsForAnotherNodeOrOperator() throws Exception {
         String advice =
                 "start another node, or set murmur.membership.start-alone = on if all other nodes will stay down";

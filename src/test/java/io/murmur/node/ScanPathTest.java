@@ -13,6 +13,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -27,7 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
 /// Tests the listing of keys in pages, with real actors, data directories and frames.
 final class ScanPathTest {
 
-    private static final int KEYS = 300;
+    private static final int KEYS = Tier.choose(90, 300);
 
     @AutoClose
     private ThreeNodes trio;

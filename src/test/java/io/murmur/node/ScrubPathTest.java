@@ -14,6 +14,8 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
@@ -27,7 +29,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class ScrubPathTest {
 
-    private static final int KEYS = 60;
+    private static final int KEYS = Tier.choose(20, 60);
     private static final Key VICTIM = Key.of("key7");
 
     @AutoClose
@@ -71,6 +73,7 @@ final class ScrubPathTest {
     }
 
     @Test
+    @Full
     void restoresMissingObject() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);
         trio.loseObject(1, VICTIM);
@@ -81,6 +84,7 @@ final class ScrubPathTest {
 
     /// The object on disk is intact, but is not the one that the index row describes.
     @Test
+    @Full
     void restoresObjectReplacedByOlderOne() throws Exception {
         trio.restoreOldObject(1, VICTIM, StoredObject.ABSENT);
         byte[] row = trio.rowOf(0, VICTIM);
@@ -89,6 +93,7 @@ final class ScrubPathTest {
     }
 
     @Test
+    @Full
     void restoresMissingIndexRow() throws Exception {
         trio.loseIndexRow(1, VICTIM);
         await("it is there again", () -> trio.isIndexed(1, VICTIM));

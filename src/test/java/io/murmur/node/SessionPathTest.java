@@ -12,33 +12,50 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
-import org.junit.jupiter.api.AutoClose;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests sessions in a passive namespace, with real actors, data directories and frames. In such a namespace, a write
 /// is on one replica when it is acknowledged, and a read queries one replica. A client must still read its own writes
 /// through any node.
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class SessionPathTest {
 
-    private static final int ROUNDS = 100;
+    private static final int ROUNDS = Tier.choose(21, 100);
 
-    @AutoClose
     private ThreeNodes trio;
 
-    private VersionVector seen = VersionVector.EMPTY;
+    private VersionVector seen;
+    private String prefix;
     private final Clients clients = new Clients();
 
-    @BeforeEach
+    @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         trio = new ThreeNodes(folder);
     }
 
-    private static Key key(int number) {
-        return Key.of("passive:{one}" + number);
+    @AfterAll
+    void stop() throws Exception {
+        trio.close();
+    }
+
+    @BeforeEach
+    void beginSession(TestInfo test) {
+        trio.reconnect();
+        seen = VersionVector.EMPTY;
+        prefix = "passive:{one}" + test.getDisplayName();
+    }
+
+    private Key key(int number) {
+        return Key.of(prefix + number);
     }
 
     private Outcome ask(int node, ClientOperation.OfKey operation) {

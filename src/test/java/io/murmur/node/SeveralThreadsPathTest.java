@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.TrackingClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -31,7 +32,7 @@ final class SeveralThreadsPathTest {
     private static final int THREADS = 3;
     /// One client for each socket thread of each node.
     private static final int CLIENTS = 3 * THREADS;
-    private static final int ROUNDS = 20;
+    private static final int ROUNDS = Tier.choose(8, 20);
     private static final List<String> PREFIXES = List.of("together:", "spread:", "paxos:", "active:");
 
     @AutoClose

@@ -3,15 +3,20 @@ package io.murmur.node;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests that sizes and uses travel between three nodes in this process. Each key has only one replica, so two nodes
 /// know of it only through messages.
+@Full
+@Execution(ExecutionMode.CONCURRENT)
 final class SizeExchangePathTest {
 
     private static final List<String> KEYS = List.of("together:k", "spread:k", "paxos:k", "active:k", "passive:k");

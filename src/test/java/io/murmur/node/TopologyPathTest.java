@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.Ports;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -15,8 +16,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests the topology that real nodes report to clients that discover nodes by themselves.
+@Execution(ExecutionMode.CONCURRENT)
 final class TopologyPathTest {
 
     @TempDir
@@ -100,6 +104,7 @@ final class TopologyPathTest {
     }
 
     @Test
+    @Full
     void followsJoinsAndTheLossOfNodes() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.grow();

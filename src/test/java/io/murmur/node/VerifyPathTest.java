@@ -15,6 +15,8 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.AutoClose;
@@ -29,7 +31,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class VerifyPathTest {
 
-    private static final int KEYS = 100;
+    private static final int KEYS = Tier.choose(20, 100);
     private static final Key VICTIM = Key.of("key7");
 
     @AutoClose
@@ -95,6 +97,7 @@ final class VerifyPathTest {
     }
 
     @Test
+    @Full
     void findsMissingObject() throws Exception {
         trio.loseObject(2, VICTIM);
         AuditReport.Found found = damaged().flaws().getFirst();
@@ -114,6 +117,7 @@ final class VerifyPathTest {
     }
 
     @Test
+    @Full
     void findsRowLostWithItsIndexRow() throws Exception {
         trio.loseRows(2, VICTIM);
         AuditReport.Partition found = damaged();

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -16,6 +17,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Tests a cluster that has grown from one node, when that founder loses its disk. The founder's configuration still
 /// lists no other node.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class WipedFounderPathTest {
 
     @Test

@@ -16,6 +16,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.redis.RedisLogin;
@@ -40,11 +41,13 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Loads keys into a real node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.SAME_THREAD)
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("KeyLoaderTest")
 final class KeyLoaderTest {
 
     private static final long FAR = 4_000_000_000_000L;
@@ -267,6 +270,7 @@ final class KeyLoaderTest {
     }
 
     @Test
+    @Full
     void secondRunCompletesInterruptedLoad() throws Exception {
         List<StreamContent.Entry> entries = IntStream.range(1, 4)
                 .mapToObj(i -> new StreamContent.Entry(

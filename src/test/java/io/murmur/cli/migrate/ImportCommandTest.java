@@ -57,14 +57,16 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import picocli.CommandLine;
 
 /// Imports keys from a real Redis server, and from its files, into a real node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.SAME_THREAD)
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("ImportCommandTest")
 final class ImportCommandTest {
 
     private static final String ALL_TYPES = """

@@ -10,6 +10,7 @@ import io.murmur.leaderless.outage.ConflictOutcome;
 import io.murmur.leaderless.outage.ConflictingKey;
 import io.murmur.leaderless.outage.Outage;
 import io.murmur.leaderless.outage.OutageHistory;
+import io.murmur.load.target.Ports;
 import io.murmur.machine.Key;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.ServerFixture;
@@ -136,9 +137,10 @@ final class OutagesCommandTest {
 
     @Test
     void reportsUnresponsiveNodes() throws Exception {
-        views.get(0).see(2, false, 1_000, "none", "127.0.0.1:1");
+        String closed = "127.0.0.1:" + Ports.free(1).getFirst();
+        views.get(0).see(2, false, 1_000, "none", closed);
         assertEquals(1, run("--address", address), output);
-        assertSays("c did not report its outages: no node responds at 127.0.0.1:1");
+        assertSays("c did not report its outages: no node responds at " + closed);
     }
 
     @Test

@@ -10,6 +10,7 @@ import io.murmur.backup.load.Targets;
 import io.murmur.cli.backup.BackupCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -41,6 +42,7 @@ final class FenceBackupTest {
     private Path folder;
 
     @Test
+    @Full
     void restoresFencesAndNeverLowersThem() throws Exception {
         try (OperatedNodes source = Targets.start(folder.resolve("source"));
                 TargetSession client = Targets.cluster(source.plainPort(1)).session()) {

@@ -53,12 +53,14 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 import picocli.CommandLine;
 
 /// Restores generated backups into a real node. Each test uses its own keys and users.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Execution(ExecutionMode.SAME_THREAD)
 @Timeout(300)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("RestoreCommandTest")
 final class RestoreCommandTest {
 
     private static final long FAR = 4_000_000_000_000L;

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.Codec;
 import io.murmur.node.OperatedNodes;
+import io.murmur.testing.Full;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -25,9 +26,14 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.api.parallel.ResourceLock;
 
 /// Runs the example with the real client and three real nodes. Each test uses its own key prefix.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@Execution(ExecutionMode.CONCURRENT)
+@ResourceLock("FolderSyncTest")
 final class FolderSyncTest {
     private final List<Machine> machines = new ArrayList<>();
     private OperatedNodes nodes;
@@ -150,6 +156,7 @@ final class FolderSyncTest {
     }
 
     @Test
+    @Full
     void transfersOnlyChangedChunks() throws Exception {
         Machine a = machine("large", 1);
         Machine b = machine("large", 2);

@@ -7,6 +7,7 @@ import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.read.ListAppender;
 import io.murmur.node.OperatedNodes;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import io.murmur.tls.TestCertificates;
 import io.murmur.tls.TlsFiles;
@@ -109,6 +110,7 @@ final class NodeTlsPathTest {
     }
 
     @Test
+    @Full
     void rejectsPeersThatAreNotClusterNodes() throws Exception {
         startAll("required", "required", "required");
         assertServes(1, "first");
@@ -141,6 +143,7 @@ final class NodeTlsPathTest {
     /// A rolling restart must stop at the first node with such a certificate. A second such node would take the
     /// cluster down.
     @Test
+    @Full
     void staysUnreadyWithACertificateThatOthersRefuse() throws Exception {
         startAll("required", "required", "required");
         nodes.stop(1);
