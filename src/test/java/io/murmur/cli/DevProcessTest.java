@@ -26,6 +26,7 @@ final class DevProcessTest {
     private Path folder = Path.of("");
 
     @Test
+    @Full
     void restartsKilledNodeAndStopsCluster() throws Exception {
         try (Program dev = start()) {
             dev.awaitLine("All 3 nodes are ready.");
@@ -65,7 +66,6 @@ final class DevProcessTest {
     }
 
     @Test
-    @Full
     void showsLastLogLinesOfRefusedNode() throws Exception {
         Files.createDirectories(folder.resolve("murmur-1"));
         Files.createFile(folder.resolve("murmur-1/refuse"));
@@ -122,7 +122,7 @@ final class DevProcessTest {
         return Program.start(all);
     }
 
-    /// Returns a base port for which all ports of three nodes are free, and reserves them.
+    /// Returns a base port for which all ports of three nodes are free.
     private static int freeBase() throws IOException {
         while (true) {
             int base = Ports.free(1).getFirst();
@@ -135,9 +135,6 @@ final class DevProcessTest {
     private static boolean isFreeAbove(int base) {
         for (int offset : new int[] {0, 100, 200, 300, 320}) {
             for (int node = 1; node <= 3; node++) {
-                if (!Ports.claim(base + offset + node)) {
- return false;
- }
                 try (ServerSocket socket =
                         new ServerSocket(base + offset + node, 1, InetAddress.getLoopbackAddress())) {
                     assertTrue(socket.isBound());

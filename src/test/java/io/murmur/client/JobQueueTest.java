@@ -200,7 +200,9 @@ final class JobQueueTest {
         queue.addAll(tasks(300));
         String fill = "#!lua flags=allow-oom\nreturn redis.call('SET', KEYS[1], ARGV[1])";
         int[] fillers = {0};
-        await("the namespace is full", () -> isRefused(() -> db.call("EVAL", fill, 1, "small:" + fillers[0]++, new byte[60_000])));
+        await(
+                "the namespace is full",
+                () -> isRefused(() -> db.call("EVAL", fill, 1, "small:" + fillers[0]++, new byte[60_000])));
         assertTrue(isRefused(() -> queue.add(new Task("one more"))));
 
         List<Job<Task>> jobs = queue.take(1_000, Duration.ZERO);

@@ -38,10 +38,11 @@ final class SecureNodeTest {
         TestCertificates authority = new TestCertificates(folder);
         TlsFiles ofNode = authority.issue("node", "127.0.0.1");
         files = authority.issue("app");
-        nodes = new OperatedNodes(folder, "murmur.namespaces.default.protocol = raft").form(1, """
-            murmur.tls { certificate = "%s", key = "%s", authorities = "%s" }
-            murmur.tls { clients = required, client-certificates = required }
-            """.formatted(ofNode.certificate(), ofNode.key(), ofNode.authorities()));
+        nodes = new OperatedNodes(folder, "murmur.namespaces.default.protocol = raft")
+                .form(1, """
+                    murmur.tls { certificate = "%s", key = "%s", authorities = "%s" }
+                    murmur.tls { clients = required, client-certificates = required }
+                    """.formatted(ofNode.certificate(), ofNode.key(), ofNode.authorities()));
         admin = MurmurClient.connect(settings("127.0.0.1").build());
         admin.set("ready", 1);
         admin.call("ACL", "SETUSER", "app", "on", ">secret", "~shop:*", "+@all", "-@dangerous");
@@ -55,8 +56,7 @@ final class SecureNodeTest {
 
     private ClientSettings.Builder settings(String host) {
         return ClientSettings.builder()
-                .url("murmurs://" + host + ":" + nodes.plainPort(1)
-                        + "?timeout=90s&connect-timeout=60s&silence=20s")
+                .url("murmurs://" + host + ":" + nodes.plainPort(1) + "?timeout=90s&connect-timeout=60s&silence=20s")
                 .tlsCa(Objects.requireNonNull(files.authorities()))
                 .tlsCertificate(Objects.requireNonNull(files.certificate()))
                 .tlsKey(Objects.requireNonNull(files.key()));

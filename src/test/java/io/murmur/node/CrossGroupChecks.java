@@ -81,8 +81,7 @@ final class CrossGroupChecks {
         try (RawClient together = nodes.connect(2);
                 RawClient spread = nodes.connect(2)) {
             for (String command : COMMANDS.lines().toList()) {
-                assertEquals(
-                        ask(together, command, "together:" + prefix), ask(spread, command, prefix), command);
+                assertEquals(ask(together, command, "together:" + prefix), ask(spread, command, prefix), command);
             }
         }
     }
@@ -95,9 +94,9 @@ final class CrossGroupChecks {
 
     static void wakesBlockedClient(OperatedNodes nodes, String prefix) throws Exception {
         try (RawClient waiting = nodes.connect(2)) {
-            waiting.send(RawClient.command(List.of("BLPOP", prefix + "a1", prefix + "b1", prefix + "c1", prefix + "d1", "0")));
-            await(
-                    "the client waits", () -> nodes.ask(2, "INFO", "clients").contains("blocked_clients:1"));
+            waiting.send(RawClient.command(
+                    List.of("BLPOP", prefix + "a1", prefix + "b1", prefix + "c1", prefix + "d1", "0")));
+            await("the client waits", () -> nodes.ask(2, "INFO", "clients").contains("blocked_clients:1"));
             assertEquals("1", nodes.ask(1, "RPUSH", prefix + "c1", "job"));
             assertTrue(waiting.read().contains("job"));
             assertEquals("0", nodes.ask(3, "LLEN", prefix + "c1"));

@@ -35,8 +35,7 @@ final class CrossGroupPathTest {
             for (String protocol : List.of("two-phase", "three-phase")) {
                 nodes.plan(1, "namespace spread commit=" + protocol).assertIs(0, "Draft");
                 nodes.plan(1, "commit").assertIs(0, "The last plan is done");
-                await(
-                        "the setting is in force", () -> nodes.ask(2, apart).equals("OK"));
+                await("the setting is in force", () -> nodes.ask(2, apart).equals("OK"));
                 CrossGroupChecks.compareReplies(nodes, "spread:" + protocol);
                 CrossGroupChecks.wakesBlockedClient(nodes, "spread:");
                 LocalReadChecks.sessionSeesItsWrites(nodes);

@@ -162,7 +162,10 @@ final class DataPathTest {
             assertEquals("1", get(node, "a"));
             assertInstanceOf(Outcome.Written.class, put(node, "a", "1"));
         }
-        awaitValue("it is restored, and all replicas show it", () -> trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3)), Outcome.Read.class::isInstance);
+        awaitValue(
+                "it is restored, and all replicas show it",
+                () -> trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3)),
+                Outcome.Read.class::isInstance);
         assertTrue(trio.damaged(0) > 0, "it is counted");
         assertEquals(0, trio.damaged(1) + trio.damaged(2));
         assertInstanceOf(Outcome.Written.class, put(0, "b", "2"));

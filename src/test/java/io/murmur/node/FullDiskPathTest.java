@@ -53,13 +53,13 @@ final class FullDiskPathTest {
             // The replicas differ when their disks fill up: n3 lacks some keys, and only n1 has the last key.
             nodes.stop(3);
             for (String key : OperatedNodes.KEYS) {
-                await(
-                        "SET", () -> nodes.ask(1, "SET", key + "2", "value").equals("OK"));
+                await("SET", () -> nodes.ask(1, "SET", key + "2", "value").equals("OK"));
             }
             nodes.stop(2);
             assertEquals("OK", nodes.ask(1, "SET", "passive:unreplicated", "value"));
             nodes.stop(1);
-            nodes.form(3,
+            nodes.form(
+                    3,
                     "murmur.storage.reserve = " + 2 * Files.getFileStore(folder).getUsableSpace());
 
             for (String key : OperatedNodes.KEYS) {
@@ -69,9 +69,7 @@ final class FullDiskPathTest {
                     assertEquals("0", nodes.ask(2, "EXISTS", key), key);
                 }
                 for (int node : List.of(1, 2, 3)) {
-                    await(
-                            key + " is gone",
-                            () -> nodes.ask(node, "EXISTS", key).equals("0"));
+                    await(key + " is gone", () -> nodes.ask(node, "EXISTS", key).equals("0"));
                 }
             }
             await("KEYS", () -> nodes.ask(1, "KEYS", "*").contains("passive:unreplicated"));

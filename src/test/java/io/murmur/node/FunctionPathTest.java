@@ -45,8 +45,11 @@ final class FunctionPathTest {
         byte[] noise = new byte[104 << 10];
         new Random(1).nextBytes(noise);
         String comment = " --" + HexFormat.of().formatHex(noise);
-        assertEquals("\"large\"", checks.ask(2, "FUNCTION", "LOAD", "REPLACE", FunctionChecks.library("large", 7) + comment));
-        assertTrue(checks.ask(2, "FUNCTION", "LOAD", FunctionChecks.library("larger", 8) + comment).startsWith("-TOOLARGE"));
+        assertEquals(
+                "\"large\"",
+                checks.ask(2, "FUNCTION", "LOAD", "REPLACE", FunctionChecks.library("large", 7) + comment));
+        assertTrue(checks.ask(2, "FUNCTION", "LOAD", FunctionChecks.library("larger", 8) + comment)
+                .startsWith("-TOOLARGE"));
         nodes.plan(1, "namespace later protocol=paxos").assertIs(0, "Draft");
         nodes.plan(1, "commit").assertIs(0, "The last plan is done");
         checks.addKey("later:a");

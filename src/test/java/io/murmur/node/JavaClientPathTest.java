@@ -97,7 +97,8 @@ final class JavaClientPathTest {
     }
 
     private MurmurClient connect(String options) {
-        return MurmurClient.connect(ClientSettings.builder().url(nodes.url(1) + options).build());
+        return MurmurClient.connect(
+                ClientSettings.builder().url(nodes.url(1) + options).build());
     }
 
     private static void inParallel(int threads, Runnable task) throws Exception {
@@ -283,8 +284,7 @@ final class JavaClientPathTest {
     void renewsALockAndReportsItsLoss() throws Exception {
         try (Lock lock = db.lock("renewed", Duration.ofSeconds(6))) {
             long first = db.call("PEXPIRETIME", "renewed").asLong();
-            await(
-                    "it is renewed", () -> db.call("PEXPIRETIME", "renewed").asLong() > first);
+            await("it is renewed", () -> db.call("PEXPIRETIME", "renewed").asLong() > first);
             db.delete("renewed");
             lock.lost().get();
             assertFalse(lock.isHeld());

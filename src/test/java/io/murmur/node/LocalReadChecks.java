@@ -53,8 +53,7 @@ final class LocalReadChecks {
         nodes.writeAll(1, "last");
         try (RawClient client = nodes.connect(3)) {
             assertEquals("OK", client.ask("KV.READS", "STALE"));
-            await(
-                    "n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));
+            await("n3 has the value", () -> client.ask("GET", "together").equals("\"last\""));
             nodes.stop(1, 2);
             await("n3 is alone", () -> nodes.ask(3, "GET", "together").startsWith("-CLUSTERDOWN"));
             assertEquals("\"last\"", client.ask("GET", "together"));

@@ -135,17 +135,18 @@ public final class OperatedNodes implements AutoCloseable {
                 .map(this::entry)
                 .collect(Collectors.joining(","));
         // By default, each stop waits up to a second for nodes that have stopped earlier.
-        configurations.put(node, """
-            pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms
-            murmur {
-              node { name = n%d, host = "127.0.0.1", data = "%s" }
-              ports { redis = 0, single = 0, http = 0, internal = %d }
-              cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
-            }
-            %s
-            %s
-            %s
-            """.formatted(node, data(node), port(node), entries, named, proxySettings(node), common, more));
+        configurations.put(
+                node, """
+                    pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms
+                    murmur {
+                      node { name = n%d, host = "127.0.0.1", data = "%s" }
+                      ports { redis = 0, single = 0, http = 0, internal = %d }
+                      cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
+                    }
+                    %s
+                    %s
+                    %s
+                    """.formatted(node, data(node), port(node), entries, named, proxySettings(node), common, more));
     }
 
     private String proxySettings(int node) {
@@ -154,7 +155,8 @@ public final class OperatedNodes implements AutoCloseable {
         }
         FaultProxy.Route route = proxy.routeOf(node - 1);
         return "murmur.ports { links = %d, behind-proxy { internal = %d, links = %d } }"
-                .formatted(route.links(), route.behind().internal(), route.behind().links());
+                .formatted(
+                        route.links(), route.behind().internal(), route.behind().links());
     }
 
     String configuration(int node) {
@@ -286,20 +288,26 @@ public final class OperatedNodes implements AutoCloseable {
     /// Waits until these nodes are ready, and each of them considers the replicas on all of them available.
     public void awaitInTouch(int... some) {
         for (int node : some) {
-            await(() -> "n" + node + " is ready and reaches the others: " + node(node).view().readiness() + stops,
+            await(
+                    () -> "n" + node + " is ready and reaches the others: "
+                            + node(node).view().readiness() + stops,
                     () -> node(node).view().readiness().isReady() && reachedBy(node) >= some.length);
         }
     }
 
     /// Returns the number of members that a node considers available, including itself.
     public long reachedBy(int node) {
-        return node(node).view().members().stream().filter(one -> one.reachable() && one.answers()).count();
+        return node(node).view().members().stream()
+                .filter(one -> one.reachable() && one.answers())
+                .count();
     }
 
     /// Waits until all nodes offer a feature. A client that connects earlier learns of it only later.
     public void awaitFeature(String feature) {
         for (int node : nodes.keySet()) {
-            await("n" + node + " offers " + feature, () -> ask(node, "KV.TOPOLOGY").contains(feature));
+            await(
+                    "n" + node + " offers " + feature,
+                    () -> ask(node, "KV.TOPOLOGY").contains(feature));
         }
     }
 
@@ -355,9 +363,7 @@ public final class OperatedNodes implements AutoCloseable {
         int exitCode = parser.setOut(writer)
                 .setErr(writer)
                 .setExecutionExceptionHandler(new ErrorMessages())
-                .execute(("--address " + httpAddress(node) + " " + line)
-                        .strip()
-                        .split(" ", -1));
+                .execute(("--address " + httpAddress(node) + " " + line).strip().split(" ", -1));
         return new Ended(exitCode, printed.toString());
     }
 
@@ -370,7 +376,8 @@ public final class OperatedNodes implements AutoCloseable {
 
     private void stopAllAtOnce() throws IOException {
         List<Future<?>> closed = new ArrayList<>();
-        try (FaultProxy _ = proxy; ExecutorService threads = Executors.newCachedThreadPool()) {
+        try (FaultProxy _ = proxy;
+                ExecutorService threads = Executors.newCachedThreadPool()) {
             for (MurmurNode node : nodes.values()) {
                 closed.add(threads.submit(() -> {
                     node.close();

@@ -63,7 +63,7 @@ final class PassivePathTest {
         await("all hold the same", this::allHoldTheSame);
         await("all have said so", () -> trio.pulls(0).behindSeconds() == 0);
         assertTrue(lags.sum() > 0);
-        assertTrue(lags.sum() <= 2 * KEYS, "a pull may carry more than one write");
+        assertTrue(lags.sum() <= 2L * KEYS, "a pull may carry more than one write");
     }
 
     @Test

@@ -85,8 +85,7 @@ final class RestartPathTest {
         nodes.start(3);
         assertReadyOnlyWhenItCounts(3);
         nodes.stop(1);
-        await(
-                "the write is there", () -> nodes.ask(3, "GET", "together").equals("\"new\""));
+        await("the write is there", () -> nodes.ask(3, "GET", "together").equals("\"new\""));
     }
 
     @Test
@@ -154,8 +153,7 @@ final class RestartPathTest {
         nodes.restore(2, backup);
         nodes.start(2);
         awaitReady(2);
-        await(
-                "recover", () -> nodes.recover(1, "--nodes n1,n2 --accept-loss").exitCode() == 0);
+        await("recover", () -> nodes.recover(1, "--nodes n1,n2 --accept-loss").exitCode() == 0);
         nodes.awaitAll(2, "old");
     }
 }

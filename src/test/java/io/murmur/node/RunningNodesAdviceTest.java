@@ -108,7 +108,11 @@ final class RunningNodesAdviceTest {
         nodes.copyData(3, nodes.data(4));
         nodes.start(3);
         nodes.awaitInTouch(1, 2, 3);
-        nodes.configure(4, 3, "murmur { node.name = n3, cluster.nodes = [%s, %s, \"n3=%s\"] }".formatted(nodes.entry(1), nodes.entry(2), nodes.address(4)));
+        nodes.configure(
+                4,
+                3,
+                "murmur { node.name = n3, cluster.nodes = [%s, %s, \"n3=%s\"] }"
+                        .formatted(nodes.entry(1), nodes.entry(2), nodes.address(4)));
         nodes.start(4);
         nodes.awaitStop("Delete the copy; to move a node, stop it before you copy its data directory");
         nodes.stop(4);

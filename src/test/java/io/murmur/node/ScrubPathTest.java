@@ -102,7 +102,7 @@ final class ScrubPathTest {
 
     @Test
     void readsAllRowsRepeatedly() throws Exception {
-        await("all rows are read twice", () -> trio.scrub(0).rows() >= 2 * KEYS);
+        await("all rows are read twice", () -> trio.scrub(0).rows() >= 2L * KEYS);
         assertTrue(trio.scrub(0).bytes() > 0);
     }
 }

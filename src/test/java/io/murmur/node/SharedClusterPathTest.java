@@ -30,11 +30,15 @@ final class SharedClusterPathTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        nodes = new OperatedNodes(folder).form(3, CrossGroupChecks.NAMESPACES + "murmur.namespaces.spread.commit = two-phase");
+        nodes = new OperatedNodes(folder)
+                .form(3, CrossGroupChecks.NAMESPACES + "murmur.namespaces.spread.commit = two-phase");
         nodes.awaitFeature("local-reads");
         nodes.writeAll(1, "ready");
         for (String prefix : List.of("spread:", "two:", "three:")) {
-            await(prefix + " commits", () -> nodes.ask(2, "MSET", prefix + "{a}", "1", prefix + "{b}", "1").equals("OK"));
+            await(
+                    prefix + " commits",
+                    () -> nodes.ask(2, "MSET", prefix + "{a}", "1", prefix + "{b}", "1")
+                            .equals("OK"));
         }
     }
 

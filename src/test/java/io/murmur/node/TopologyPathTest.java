@@ -32,10 +32,7 @@ final class TopologyPathTest {
 
     private static String entry(OperatedNodes nodes, int node) {
         return "[name, n%d, host, 127.0.0.1, port, %d, cluster-port, %d, zone, , reachable, "
-                .formatted(
-                        node,
-                        nodes.plainPort(node),
-                        nodes.node(node).redisPort());
+                .formatted(node, nodes.plainPort(node), nodes.node(node).redisPort());
     }
 
     /// Returns the node that `asked` reports as the leader of the default namespace.
@@ -95,11 +92,8 @@ final class TopologyPathTest {
                                 .contains("\"" + ports.getFirst() + "\""));
                 assertTrue(sentinel.ask("SET", "key", "value").startsWith("-ERR unknown command 'set'"));
             }
-            await(
-                    "n1 is the master",
-                    () -> nodes.ask(1, "INFO", "replication").contains("role:master"));
-            await(
-                    "n2 follows", () -> nodes.ask(2, "INFO", "replication").contains("role:slave"));
+            await("n1 is the master", () -> nodes.ask(1, "INFO", "replication").contains("role:master"));
+            await("n2 follows", () -> nodes.ask(2, "INFO", "replication").contains("role:slave"));
         }
     }
 
@@ -127,17 +121,14 @@ final class TopologyPathTest {
             int other = leader % 3 + 1;
             int last = other % 3 + 1;
             String lost = entry(nodes, leader) + "0]";
-            await(
-                    "the leader is the master",
-                    () -> master(nodes, other).equals(address(nodes, leader(nodes, other))));
+            await("the leader is the master", () -> master(nodes, other).equals(address(nodes, leader(nodes, other))));
             nodes.stop(last);
             nodes.start(last);
             nodes.awaitInTouch(1, 2, 3);
             await("the new port is known", () -> topology(nodes, other).contains(entry(nodes, last) + "1]"));
 
             nodes.stop(leader);
-            await(
-                    "the leader is unreachable", () -> topology(nodes, other).contains(lost));
+            await("the leader is unreachable", () -> topology(nodes, other).contains(lost));
             assertNotEquals(leader, leader(nodes, other));
             assertNotEquals(0, leader(nodes, other));
             List<String> left = List.of(address(nodes, other), address(nodes, last));

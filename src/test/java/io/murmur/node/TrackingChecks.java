@@ -23,7 +23,8 @@ import java.util.stream.Stream;
 /// Checks client-side caching on three running nodes that have [CrossGroupChecks#NAMESPACES].
 final class TrackingChecks {
 
-    static final List<String> PREFIXES = List.of("together:", "spread:", "two:", "three:", "paxos:", "active:", "passive:");
+    static final List<String> PREFIXES =
+            List.of("together:", "spread:", "two:", "three:", "paxos:", "active:", "passive:");
 
     private final OperatedNodes nodes;
     private int names;
@@ -134,8 +135,7 @@ final class TrackingChecks {
     }
 
     void keepsTheCacheOfLettuceCurrent() throws Exception {
-        RedisClient client =
-                RedisClient.create("redis://127.0.0.1:" + nodes.plainPort(1));
+        RedisClient client = RedisClient.create("redis://127.0.0.1:" + nodes.plainPort(1));
         var connection = client.connect();
         Map<String, String> cache = new ConcurrentHashMap<>();
         try (CacheFrontend<String, String> frontend =

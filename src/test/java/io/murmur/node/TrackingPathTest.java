@@ -72,7 +72,8 @@ final class TrackingPathTest {
         try (TrackingClient listener = TrackingClient.on(nodes.connect(2), "BCAST")) {
             nodes.stop(1);
             List<String> keys = TrackingChecks.PREFIXES.stream()
-                    .flatMap(prefix -> Stream.generate(() -> checks.newKey(prefix)).limit(4))
+                    .flatMap(prefix ->
+                            Stream.generate(() -> checks.newKey(prefix)).limit(4))
                     .toList();
             for (String key : keys) {
                 checks.write(3, "SET", key, "1");

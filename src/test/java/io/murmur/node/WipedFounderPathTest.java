@@ -28,8 +28,7 @@ final class WipedFounderPathTest {
             String line =
                     "murmur.cluster.nodes = [" + nodes.entry(1) + ", " + nodes.entry(2) + ", " + nodes.entry(3) + "]";
             nodes.status(2).assertIs(0, line);
-            await(
-                    "plan names the line", () -> nodes.plan(2, "").output().contains(line));
+            await("plan names the line", () -> nodes.plan(2, "").output().contains(line));
 
             // No member can reach the founder while it starts.
             nodes.stop(1, 2, 3);

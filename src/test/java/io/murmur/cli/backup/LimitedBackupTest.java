@@ -87,7 +87,9 @@ final class LimitedBackupTest {
         plan("database", "0", "size-max=64KiB");
         plan("commit");
         var probe = List.of(new TargetCommand(0, Resp.request("APPEND", "large", "x")));
-        await("the limit is in force", () -> Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM"));
+        await(
+                "the limit is in force",
+                () -> Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM"));
         assertContains(restore(ExitCode.FAILURE, "--replace"), "a size limit has no room for more keys");
         plan("database", "0", "size-max=unlimited");
         plan("commit");

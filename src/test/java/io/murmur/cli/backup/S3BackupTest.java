@@ -140,7 +140,8 @@ final class S3BackupTest {
                     directory.resolve("token").toString());
             expireBefore("GET p/chunks/");
             CommandLine restore = new CommandLine(new RestoreCommand(environment, false));
-            assertSays("Restored 32 keys", run(restore, ExitCode.OK, "--from", TARGET, "--address", node.httpAddress(1)));
+            assertSays(
+                    "Restored 32 keys", run(restore, ExitCode.OK, "--from", TARGET, "--address", node.httpAddress(1)));
             assertEquals(5, mock.issued());
             assertTrue(mock.refusedAsExpired() >= 3);
             for (String key : keys) {

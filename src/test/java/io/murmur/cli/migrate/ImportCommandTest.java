@@ -197,7 +197,9 @@ final class ImportCommandTest {
     }
 
     private static void awaitReply(RedisConnection from, String command, String part) throws Exception {
-        await(command + " returns " + part, () -> Resp.text(from.call(command.split(" ", -1))).contains(part));
+        await(
+                command + " returns " + part,
+                () -> Resp.text(from.call(command.split(" ", -1))).contains(part));
     }
 
     private ImportRun murmurImport() {

@@ -77,7 +77,9 @@ final class StatusCommandTest {
     /// Without `--address`, the command tries the nodes of `murmur dev` first, then the node of this machine.
     @Test
     void triesNextAddressesIfNoNodeResponds() throws IOException {
-        List<Address> dev = List.of(new Address("127.0.0.1", Ports.free(1).getFirst()), new Address("127.0.0.1", Ports.free(1).getFirst()));
+        List<Address> dev = List.of(
+                new Address("127.0.0.1", Ports.free(1).getFirst()),
+                new Address("127.0.0.1", Ports.free(1).getFirst()));
         List<Address> node = List.of(new Address("127.0.0.1", ports.get(1)));
         try (StatusQuery query =
                 new StatusQuery(NodeHttp.anonymous(null), Duration.ofMinutes(1), Duration.ofMinutes(1))) {

@@ -42,7 +42,9 @@ final class FolderSyncTest {
     @BeforeAll
     void start(@TempDir Path temporary) throws Exception {
         folder = temporary;
-        nodes = new OperatedNodes(folder, "murmur.namespaces.passive.protocol = passive").behindProxy().form(3, "");
+        nodes = new OperatedNodes(folder, "murmur.namespaces.passive.protocol = passive")
+                .behindProxy()
+                .form(3, "");
     }
 
     @AfterEach
@@ -67,15 +69,14 @@ final class FolderSyncTest {
     private static Map<String, String> converge(Machine... some) throws Exception {
         List<String> problems = new ArrayList<>();
         await(() -> "the folders are equal, but: " + problems, () -> {
-                problems.clear();
-                List<Map<String, String>> folders = new ArrayList<>();
-                for (Machine machine : some) {
-                    problems.add(machine.round());
-                    folders.add(machine.files());
-                }
-                return String.join("", problems).isEmpty()
-                        && Set.copyOf(folders).size() == 1;
-            });
+            problems.clear();
+            List<Map<String, String>> folders = new ArrayList<>();
+            for (Machine machine : some) {
+                problems.add(machine.round());
+                folders.add(machine.files());
+            }
+            return String.join("", problems).isEmpty() && Set.copyOf(folders).size() == 1;
+        });
         return some[0].files();
     }
 
@@ -92,7 +93,9 @@ final class FolderSyncTest {
         assertEquals(9, converge(a, b, c).size());
 
         nodes.isolate(3, true);
-        await("the network is split", () -> nodes.reachedBy(1) == 2 && nodes.reachedBy(2) == 2 && nodes.reachedBy(3) == 1);
+        await(
+                "the network is split",
+                () -> nodes.reachedBy(1) == 2 && nodes.reachedBy(2) == 2 && nodes.reachedBy(3) == 1);
         a.write("both.txt", "both by a");
         c.write("both.txt", "both by c");
         a.write("edit-a", "edited by a");

@@ -37,7 +37,9 @@ final class ServerNameTest {
                         .cacheConfig(CacheConfig.builder().build())
                         .build()) {
             jedis.set("price", "5");
-            await("a read comes from the cache", () -> "5".equals(jedis.get("price"))
+            await(
+                    "a read comes from the cache",
+                    () -> "5".equals(jedis.get("price"))
                             && jedis.getCache().getStats().getHitCount() > 0);
             assertEquals(1, jedis.getCache().getSize());
         }

@@ -91,7 +91,9 @@ final class NodeTlsPathTest {
 
     /// Writes a value. Retries while nodes are temporarily unreachable, which can happen on a busy machine.
     private void write(int node, String value) throws Exception {
-        await("a write is acknowledged", () -> nodes.ask(node, "SET", "key", value).equals("OK"));
+        await(
+                "a write is acknowledged",
+                () -> nodes.ask(node, "SET", "key", value).equals("OK"));
     }
 
     private void assertRead(int node, String value) throws Exception {

@@ -83,8 +83,8 @@ final class PeerLinksTest {
         accept(SECOND);
 
         await("a frame at the new process", () -> {
-                    announce(SECOND, second);
-                    return here.send(NAME, FRAME) && atSecond.contains(FRAME);
-                });
+            announce(SECOND, second);
+            return here.send(NAME, FRAME) && atSecond.contains(FRAME);
+        });
     }
 }
