@@ -1,11 +1,11 @@
 package io.murmur.load.absence;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.absence.KeyCheck.Verdict;
 import io.murmur.load.fake.FakeNode;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

@@ -1,6 +1,5 @@
 package io.murmur.load.crowd;
 
-import java.time.Duration;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -10,6 +9,7 @@ import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -32,7 +32,10 @@ class ManyClientsTest {
                 assertEquals("\"v\"", other.ask("GET", "k"));
                 assertEquals(0, crowd.refused());
             }
-            await("the crowd is gone", Duration.ofSeconds(20), () -> fixture.server(0).connections() == 1);
+            await(
+                    "the crowd is gone",
+                    Duration.ofSeconds(20),
+                    () -> fixture.server(0).connections() == 1);
             assertEquals("PONG", other.ask("PING"));
         }
     }

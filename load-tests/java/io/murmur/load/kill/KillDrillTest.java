@@ -1,6 +1,5 @@
 package io.murmur.load.kill;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -14,6 +13,7 @@ import io.murmur.load.history.Service;
 import io.murmur.load.history.Values;
 import io.murmur.load.history.Violation;
 import io.murmur.load.history.Violation.Kind;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.util.List;
 import org.junit.jupiter.api.Test;

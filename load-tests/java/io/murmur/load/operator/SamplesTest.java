@@ -1,12 +1,13 @@
 package io.murmur.load.operator;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.backup.load.TargetNode;
+import io.murmur.backup.load.Targets;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Ports;
+import io.murmur.node.OperatedNodes;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -19,8 +20,8 @@ final class SamplesTest {
     @Test
     void findsWrongFieldsExpiryTimesAndFences(@TempDir Path folder) throws Exception {
         Samples samples = new Samples(List.of(Kind.TOGETHER), 7, 1);
-        try (TargetNode node = new TargetNode(folder);
-                Caller caller = new Caller(Ports.loopback(node.plainPort()), 60_000)) {
+        try (OperatedNodes node = Targets.start(folder);
+                Caller caller = new Caller(Ports.loopback(node.plainPort(1)), 60_000)) {
             assertTrue(caller.connect());
             samples.write(caller);
             assertEquals(List.of(), samples.faults(caller));

@@ -1,6 +1,5 @@
 package io.murmur.load.raft;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.murmur.linear.LinearizabilityChecker;
 import io.murmur.linear.Verdict;
 import io.murmur.load.fake.EngineFleet;
 import io.murmur.load.fake.EngineFleet.Defect;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;

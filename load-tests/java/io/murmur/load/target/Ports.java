@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.IntStream;
 
 /// Finds free ports on the loopback address.
 ///
@@ -43,8 +44,16 @@ public final class Ports {
         return List.copyOf(ports);
     }
 
+    /// Reserves all ports that `murmur dev` derives from `--base-port` for three nodes, and returns that base.
+    public static int freeDevBase() throws IOException {
+        return freeBase(IntStream.of(0, 100, 200, 300, 320)
+                .flatMap(offset -> IntStream.rangeClosed(offset, offset + 3))
+                .boxed()
+                .toList());
+    }
+
     /// Reserves the ports at the given offsets from a base port, and returns that base.
-    public static synchronized int freeBase(List<Integer> offsets) throws IOException {
+    private static synchronized int freeBase(List<Integer> offsets) throws IOException {
         int limit = Math.min(clientPortMin(), PORT_MAX);
         for (int tries = 0; tries < TRIES_MAX; tries++) {
             int base = ThreadLocalRandom.current().nextInt(PORT_MIN, limit);

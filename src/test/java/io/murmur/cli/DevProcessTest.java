@@ -79,7 +79,7 @@ final class DevProcessTest {
 
     @Test
     void checksPortsBeforeStartingNodes() throws Exception {
-        int base = freeBase();
+        int base = Ports.freeDevBase();
         try (ServerSocket taken = new ServerSocket(base + 102, 1, InetAddress.getLoopbackAddress());
                 Program dev = Program.start("dev", "--data", folder.toString(), "--base-port", "" + base)) {
             String output = dev.awaitOutput();
@@ -117,33 +117,9 @@ final class DevProcessTest {
         all[1] = "--data";
         all[2] = folder.toString();
         all[3] = "--base-port";
-        all[4] = Integer.toString(freeBase());
+        all[4] = Integer.toString(Ports.freeDevBase());
         System.arraycopy(arguments, 0, all, 5, arguments.length);
         return Program.start(all);
-    }
-
-    /// Returns a base port for which all ports of three nodes are free.
-    private static int freeBase() throws IOException {
-        while (true) {
-            int base = Ports.free(1).getFirst();
-            if (isFreeAbove(base)) {
-                return base;
-            }
-        }
-    }
-
-    private static boolean isFreeAbove(int base) {
-        for (int offset : new int[] {0, 100, 200, 300, 320}) {
-            for (int node = 1; node <= 3; node++) {
-                try (ServerSocket socket =
-                        new ServerSocket(base + offset + node, 1, InetAddress.getLoopbackAddress())) {
-                    assertTrue(socket.isBound());
-                } catch (IOException taken) {
-                    return false;
-                }
-            }
-        }
-        return true;
     }
 
     private long pid(int node) throws IOException {

@@ -1,12 +1,12 @@
 package io.murmur.it;
 
-import io.murmur.testing.InstalledTool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.testing.Full;
+import io.murmur.testing.InstalledTool;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

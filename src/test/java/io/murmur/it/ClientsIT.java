@@ -16,6 +16,7 @@ import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.protocol.ProtocolVersion;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.MurmurTarget;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -327,6 +328,7 @@ final class ClientsIT {
     /// they time out, so the test gives it a short timeout.
     @Test
     @SuppressWarnings("deprecation") // See above.
+    @Full
     void clientsKeepWorkingWhileNodeRestarts() throws IOException {
         try (RedisClusterClient client = lettuce(Duration.ofSeconds(1));
                 var connection = client.connect();

@@ -20,7 +20,6 @@ import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -44,21 +43,12 @@ final class DevIT {
     private Path folder;
 
     private final List<Process> started = new ArrayList<>();
-    private final int basePort = freeBase();
+    private final int basePort = assertDoesNotThrow(Ports::freeDevBase);
 
     @AfterEach
     void stopAll() {
         started.forEach(process -> process.destroy());
         started.forEach(process -> process.onExit().join());
-    }
-
-    /// Reserves all ports that `dev` derives from `--base-port`.
-    static int freeBase() {
-        List<Integer> offsets = IntStream.of(0, 100, 200, 300, 320)
-                .flatMap(offset -> IntStream.rangeClosed(offset, offset + 3))
-                .boxed()
-                .toList();
-        return assertDoesNotThrow(() -> Ports.freeBase(offsets));
     }
 
     private Process start(String log, String... command) throws IOException {

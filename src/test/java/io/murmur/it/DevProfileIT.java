@@ -1,9 +1,11 @@
 package io.murmur.it;
 
 import static io.murmur.testing.Await.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Ports;
 import io.murmur.server.http.Browser;
 import io.murmur.testing.Full;
 import java.io.IOException;
@@ -27,7 +29,7 @@ final class DevProfileIT {
     private static final String ZONES = "fetch('plan').then(reply => reply.json())"
             + ".then(plan => document.body.append('zones ' + plan.nodes.map(node => node.zone).join())) && true";
 
-    private final int basePort = DevIT.freeBase();
+    private final int basePort = assertDoesNotThrow(Ports::freeDevBase);
     private final String home = "http://127.0.0.1:" + (basePort + 100) + "/";
     private final List<Process> started = new ArrayList<>();
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import io.murmur.storage.faults.DiskFaults;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,6 +85,7 @@ final class DiskFaultIT {
 
     /// The node cannot flush its writes. It must report the problem and exit, instead of waiting forever.
     @Test
+    @Full
     void exitsInTimeWhenDiskHangs() throws Exception {
         breakSyncs("sync_hang=1");
         assertThrows(IOException.class, () -> call("SET", "waits", "v"));

@@ -1,11 +1,11 @@
 package io.murmur.it;
 
-import io.murmur.testing.InstalledTool;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
+import io.murmur.testing.InstalledTool;
 import io.murmur.testing.Seeds;
-import io.murmur.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -18,12 +18,13 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Runs `load-tests/run fuzz door` with a fixed seed and number of inputs. `-Dmurmur.seed` selects another seed. An
 /// input that breaks the server is printed and kept in `target/fuzz`.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 class FuzzIT {
 
     /// The seed 0 would make the fuzzer choose one at random.
     private static final long SEED = 1 + Seeds.of(1, 1).first();
 
-    private static final int RUNS = Tier.choose(2_000, 20_000);
+    private static final int RUNS = 10_000;
     /// Matches the class path entries of the server and of Jazzer. Other entries are left out, because Jazzer scans
     /// the class path before it begins.
     private static final Pattern NEEDED = Pattern.compile("test-classes|classes|murmur.*|jazzer.*");

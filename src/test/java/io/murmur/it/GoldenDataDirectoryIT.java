@@ -23,6 +23,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipInputStream;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -35,6 +36,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 ///
 /// The directories were created with `src/test/resources/golden/volume/make` and are never regenerated.
 @Execution(ExecutionMode.CONCURRENT)
+@Order(3)
 final class GoldenDataDirectoryIT {
 
     private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");

@@ -1,6 +1,5 @@
 package io.murmur.it;
 
-import java.util.function.Supplier;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -13,6 +12,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -84,7 +84,7 @@ final class PackagedClusterIT {
         String dump = folder.resolve("dump.rdb").toString();
         murmur("export", dump);
         ask("flush", "miss before");
-        murmur("import", dump);
+        murmur("import", dump, "--use-namespaces");
         murmur("verify");
 
         // Each quorum now needs the node that was killed.
@@ -110,7 +110,11 @@ final class PackagedClusterIT {
         Supplier<String> log = () -> Tools.read(fleet.logFile(node));
         await(log, LIMIT, () -> {
             assertTrue(fleet.isRunning(node), log);
-            return log.get().lines().filter(line -> line.contains(" ready: serving")).count() >= starts;
+            return log.get()
+                            .lines()
+                            .filter(line -> line.contains(" ready: serving"))
+                            .count()
+                    >= starts;
         });
     }
 

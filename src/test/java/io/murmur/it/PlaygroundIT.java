@@ -1,9 +1,11 @@
 package io.murmur.it;
 
 import static io.murmur.testing.Await.await;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.load.target.Ports;
 import io.murmur.server.http.Browser;
 import io.murmur.testing.Full;
 import java.io.IOException;
@@ -39,7 +41,7 @@ final class PlaygroundIT {
     private static final String MARKUP = "<script>alert(1)</script>";
     private static final int STEPS = 5;
 
-    private final int basePort = DevIT.freeBase();
+    private final int basePort = assertDoesNotThrow(Ports::freeDevBase);
     private final String home = "http://127.0.0.1:" + (basePort + 100) + "/";
     private @Nullable Process dev;
     private @Nullable Browser started;

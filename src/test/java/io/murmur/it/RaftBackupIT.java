@@ -9,6 +9,7 @@ import io.murmur.load.target.RespClient;
 import io.murmur.shard.CorruptRows;
 import io.murmur.storage.OfflineCopy;
 import io.murmur.storage.rows.RowFiles;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests `bin/murmur backup` with keys of a `raft` namespace.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class RaftBackupIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -1,12 +1,13 @@
 package io.murmur.it;
 
-import io.murmur.testing.InstalledTool;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
+import io.murmur.testing.Full;
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// is refused, the error message suggests a fix, and the test applies that fix.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
+@Full
 final class RecoverIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Tests a data directory that is restored from an old copy after its node has written more data. Only the other
 /// nodes can detect this.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class RestoredCopyIT {
 
     private static final Duration LIMIT = Duration.ofSeconds(60);

@@ -1,20 +1,17 @@
 package io.murmur.it;
 
-import java.time.Duration;
-import io.murmur.testing.InstalledTool.Result;
-import io.murmur.testing.InstalledTool;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertTrue;
-import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.testing.InstalledTool;
+import io.murmur.testing.InstalledTool.Result;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 
 /// Runs `bin/murmur` and other programs, with the JVM options for short-lived processes.
 final class Tools {
@@ -37,8 +34,12 @@ final class Tools {
 
     /// Runs a program, which must exit within `seconds`. The output includes standard error.
     static Result run(long seconds, Path tool, String... arguments) throws IOException {
-        return new InstalledTool(tool).execute(List.of(arguments), Duration.ofSeconds(seconds),
-                builder -> builder.redirectErrorStream(true).environment().putAll(MurmurFleet.SHORT_LIVED));
+        return new InstalledTool(tool)
+                .execute(
+                        List.of(arguments),
+                        Duration.ofSeconds(seconds),
+                        builder ->
+                                builder.redirectErrorStream(true).environment().putAll(MurmurFleet.SHORT_LIVED));
     }
 
     /// Returns the output that a process has written to a file so far.

@@ -18,6 +18,7 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.storage.OfflineCopy;
 import io.murmur.testing.Tier;
+import io.murmur.tool.PortProbe;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
@@ -239,6 +240,7 @@ public final class OperatedNodes implements AutoCloseable {
             if (proxy != null) {
                 proxy.stopListening(node - 1);
             }
+            PortProbe.awaitRelease(port(node));
         }
     }
 
