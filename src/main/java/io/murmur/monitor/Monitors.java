@@ -8,6 +8,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -88,7 +89,7 @@ public final class Monitors {
         memberNames = new TreeMap<>(names);
         for (NodeId node : List.copyOf(sources.keySet())) {
             if (!names.containsKey(node)) {
-                showNotice(sources.remove(node).notice("left"));
+                showNotice(Objects.requireNonNull(sources.remove(node)).notice("left"));
             }
         }
         if (showsAllNodes()) {

@@ -71,7 +71,7 @@ final class LinterTest {
         20: warning: [SealedSwitch] default over a sealed type hides new subtypes
         """;
 
-    private static final String NULL_FAULT = "25: warning: [NullAway] dereferenced expression text is @Nullable\n";
+    private static final String NULL_FAULT = "25: warning: [NullAway] dereferenced expression 'text' is @Nullable\n";
 
     private static final String SPLIT_FAULT =
             "29: warning: [StringSplitter] String.split(String) has surprising behavior\n";
@@ -86,7 +86,7 @@ final class LinterTest {
         }
         """;
 
-    private static final String NULL_FAULT_17 = "5: warning: [NullAway] dereferenced expression text is @Nullable\n";
+    private static final String NULL_FAULT_17 = "5: warning: [NullAway] dereferenced expression 'text' is @Nullable\n";
 
     private static final List<String> EXPORTED =
             List.of("api", "code", "comp", "file", "main", "model", "parser", "processing", "tree", "util");
@@ -150,6 +150,7 @@ final class LinterTest {
         String findings = output.stream()
                 .filter(line -> line.contains(": warning: ") || line.contains("error: "))
                 .map(line -> line.replace(directory.resolve("Faulty.java") + ":", "") + "\n")
+                .sorted()
                 .collect(Collectors.joining());
         assertEquals(expected, findings, () -> String.join("\n", output));
         // A linter that crashed may have reported the planted faults without checking all files.
