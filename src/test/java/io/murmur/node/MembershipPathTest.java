@@ -69,18 +69,14 @@ final class MembershipPathTest {
         assertApplySays("the namespace led has keys in database 0", "namespaces.led.protocol = paxos", four);
         assertApplySays("keys that begin with \"old:\"", led + ", namespaces.old.sloppy = on", four);
 
-        if (Tier.choose(false, true)) {
-            startNewNode(5);
-            String five = "--nodes n1,n2,n3,n4,n5 --zone n5=west";
-            assertApplySays("Started: zone n5 west, join n5", led, five);
-            assertApplySays("The cluster matches the configuration.", led, five + " --check");
+        startNewNode(5);
+        String five = "--nodes n1,n2,n3,n4,n5 --zone n5=west";
+        assertApplySays("Started: zone n5 west, join n5", led, five);
+        assertApplySays("The cluster matches the configuration.", led, five + " --check");
 
-            assertApplySays("The rollout can begin.", led, four);
-            assertSays("The last plan is done: leave n5.", "watch");
-            nodes.stop(5);
-        } else {
-            assertApplySays("Started: ", led, "--nodes n1,n2,n3,n4");
-        }
+        assertApplySays("The rollout can begin.", led, four);
+        assertSays("The last plan is done: leave n5.", "watch");
+        nodes.stop(5);
         String probed = nodes.run(new ProbeCommand(Map.of()), 2, "--prefix led: --wait 2m")
                 .output();
         assertTrue(probed.startsWith("Wrote, read and deleted a key"), probed);
