@@ -16,6 +16,12 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /// Checks that transactions across groups are atomic and strictly serializable under faults, with both two-phase and
 /// three-phase commit.
+///
+/// Coordinators crash or are cut off at about the time of their decision, and an operator resolves blocked
+/// transactions. Clients transfer amounts, move list elements, run scripts, block, watch, flush, and read expiring keys
+/// under clocks that differ by up to 400 ms. All replies on strings must fit one order, the accounts must keep their
+/// total, and no list element may be lost or duplicated. At the end the replicas must be equal, and no transaction or
+/// unused page may be left.
 @Execution(ExecutionMode.CONCURRENT)
 final class CommitSimulationTest {
 
