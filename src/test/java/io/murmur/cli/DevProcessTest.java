@@ -26,7 +26,6 @@ final class DevProcessTest {
     private Path folder = Path.of("");
 
     @Test
-    @Full
     void restartsKilledNodeAndStopsCluster() throws Exception {
         try (Program dev = start()) {
             dev.awaitLine("All 3 nodes are ready.");

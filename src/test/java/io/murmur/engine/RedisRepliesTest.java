@@ -69,7 +69,7 @@ final class RedisRepliesTest {
     private static void compare(Path folder, RealRedis.Release release, List<List<String>> families, int count)
             throws IOException {
         Integer only = Integer.getInteger("murmur.seed");
-        int to = only == null ? count / COMMANDS_PER_SEED : only + 1;
+        int to = only == null ? Math.ceilDiv(count, COMMANDS_PER_SEED) : only + 1;
         List<String> failures = new ArrayList<>();
         try (RealRedis server = new RealRedis(folder, release)) {
             for (int seed = only == null ? 0 : only; seed < to; seed++) {

@@ -83,7 +83,7 @@ final class TransactionRepliesTest {
     @Test
     void repliesMatchRedis(@TempDir Path folder) throws IOException {
         Integer only = Integer.getInteger("murmur.seed");
-        int to = only == null ? STEPS / STEPS_PER_SEED : only + 1;
+        int to = only == null ? Math.ceilDiv(STEPS, STEPS_PER_SEED) : only + 1;
         List<String> failures = new ArrayList<>();
         try (RealRedis redis = new RealRedis(folder);
                 RaftServer murmur = new RaftServer(

@@ -2,7 +2,9 @@ package io.murmur.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,7 +41,8 @@ final class ArchiveIT {
 
     @Test
     void runsWhereItIsUnpacked() throws Exception {
-        String version = Tools.output(home.resolve("bin/murmur"), "--version");
+        String version = new InstalledTool(home.resolve("bin/murmur")).run("--version");
+        assumeTrue(Files.exists(Path.of(".git")), "the version names a commit only in a Git checkout");
         assertTrue(version.matches("murmur [0-9.]+(-SNAPSHOT)?\ncommit [0-9a-f]{7,}(, changed since)?\n"), version);
     }
 

@@ -53,6 +53,7 @@ final class ClientJarIT {
                 "-XX:TieredStopAtLevel=1",
                 "-XX:+UseSerialGC",
                 "-Xmx1g",
+                "-Dmurmur.full=true",
                 "-cp",
                 JAR + File.pathSeparator + System.getProperty("java.class.path"),
                 "org.junit.platform.console.ConsoleLauncher",

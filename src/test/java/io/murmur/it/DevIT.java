@@ -161,7 +161,7 @@ final class DevIT {
         Process dev = start("second", command);
         awaitLine("second", "All 3 nodes are ready.");
         assertEquals("without 2", Tools.output(cli, "-p", port(2), "GET", "k").strip());
-        Tools.output(Path.of("/bin/kill"), "-INT", "--", "-" + dev.pid());
+        Tools.output(Tools.installed("kill"), "-INT", "--", "-" + dev.pid());
         assertStopped(dev);
         assertTrue(text("second").contains("Stopped."), text("second"));
     }

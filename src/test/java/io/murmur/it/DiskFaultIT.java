@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
@@ -34,7 +34,10 @@ final class DiskFaultIT {
     private Path folder;
 
     private DiskFaults faults;
+
+    @AutoClose
     private NodeRuns nodes;
+
     private SingleNode node;
     private Path configuration;
     private Process first;
@@ -50,11 +53,6 @@ final class DiskFaultIT {
         configuration = nodes.configure("node", node);
         first = nodes.startServing("first", configuration, node);
         assertEquals("OK", call("SET", "kept", "v"));
-    }
-
-    @AfterEach
-    void end() {
-        nodes.close();
     }
 
     private String call(String... words) throws IOException {

@@ -63,8 +63,7 @@ final class GoldenDataDirectoryIT {
                     Files.readString(GOLDEN.resolve("node.conf")) + node.configuration() + "murmur.ports.single = "
                             + plainPort);
             Process process = nodes.startServing("node", configuration, node);
-            Dialogue.assertMatches(
-                    GOLDEN.resolve(name + ".txt"), List.of(node.redisAddress().getPort()));
+            Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(node.redisPort()));
             switchDatabasesOn(node, plainPort);
             nodes.assertStopsCleanly(process, "node");
         }

@@ -41,18 +41,16 @@ final class LifecycleIT {
     @Test
     void keepsDataAfterSigtermAndServesWhileDraining() throws Exception {
         nodes = new NodeRuns(folder, Map.of());
-        Path cli = Tools.installed("redis-cli");
         SingleNode node = SingleNode.on(folder.resolve("data"));
         Path leaving =
                 nodes.configure("leaving", node.configuration() + "murmur.shutdown { leave = 5 s, limit = 15 s }");
         Process first = nodes.startServing("first", leaving, node);
         first.destroy();
         await("it is not ready", Duration.ofSeconds(5), () -> node.health().contains("\"ready\":false"));
-        assertEquals(
-                "OK", Tools.output(cli, "-p", node.redisPort(), "SET", "k", "v").strip());
+        assertEquals("OK\n", Dialogue.ask(node.redisPort(), "SET k v"));
         nodes.assertEnds(first, "first", 0);
         Process second = nodes.startServing("second", nodes.configure("node", node), node);
-        assertEquals("v", Tools.output(cli, "-p", node.redisPort(), "GET", "k").strip());
+        assertEquals("v\n", Dialogue.ask(node.redisPort(), "GET k"));
         assertTrue(nodes.log("second").contains("stopped cleanly"), nodes.log("second"));
         nodes.assertStopsCleanly(second, "second");
     }

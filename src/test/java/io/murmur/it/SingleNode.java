@@ -48,8 +48,8 @@ record SingleNode(Path data, List<Integer> ports, int nodes) {
         return Ports.loopback(ports.get(0));
     }
 
-    String redisPort() {
-        return ports.get(0).toString();
+    int redisPort() {
+        return ports.get(0);
     }
 
     int httpPort() {

@@ -1,6 +1,6 @@
 package io.murmur.node;
 
-import static io.murmur.testing.Await.awaitValue;
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -21,6 +21,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
@@ -162,10 +163,10 @@ final class DataPathTest {
             assertEquals("1", get(node, "a"));
             assertInstanceOf(Outcome.Written.class, put(node, "a", "1"));
         }
-        awaitValue(
+        await(
                 "it is restored, and all replicas show it",
-                () -> trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3)),
-                Outcome.Read.class::isInstance);
+                Duration.ofSeconds(15),
+                () -> trio.askBriefly(1, new ClientOperation.Get(Key.of("a"), 3)) instanceof Outcome.Read);
         assertTrue(trio.damaged(0) > 0, "it is counted");
         assertEquals(0, trio.damaged(1) + trio.damaged(2));
         assertInstanceOf(Outcome.Written.class, put(0, "b", "2"));

@@ -61,7 +61,7 @@ final class MembershipPathTest {
         assertSays(part, "apply " + file + " --wait 2m " + options);
     }
 
-    /// Applies files as the hooks of the Helm chart would. In the full tier, a fifth node joins and leaves again.
+    /// Applies files as the hooks of the Helm chart would. A fifth node joins and leaves again.
     private void applyFilesAndNodeLists() throws Exception {
         String led = "namespaces.led { protocol = raft, size-max = 1GiB }, databases.1.size-max = 1GiB";
         String four = "--before-rollout --nodes n1,n2,n3,n4";

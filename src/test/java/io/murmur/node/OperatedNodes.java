@@ -136,18 +136,21 @@ public final class OperatedNodes implements AutoCloseable {
                 .map(this::entry)
                 .collect(Collectors.joining(","));
         // By default, each stop waits up to a second for nodes that have stopped earlier.
+        String quickStop = Tier.choose("pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms\n", "");
         configurations.put(
-                node, """
-                    pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms
-                    murmur {
-                      node { name = n%d, host = "127.0.0.1", data = "%s" }
-                      ports { redis = 0, single = 0, http = 0, internal = %d }
-                      cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
-                    }
-                    %s
-                    %s
-                    %s
-                    """.formatted(node, data(node), port(node), entries, named, proxySettings(node), common, more));
+                node,
+                quickStop
+                        + """
+                        murmur {
+                          node { name = n%d, host = "127.0.0.1", data = "%s" }
+                          ports { redis = 0, single = 0, http = 0, internal = %d }
+                          cluster { nodes = [%s], replicas = %d, partitions = 4, join-token = hello }
+                        }
+                        %s
+                        %s
+                        %s
+                        """.formatted(
+                                node, data(node), port(node), entries, named, proxySettings(node), common, more));
     }
 
     private String proxySettings(int node) {

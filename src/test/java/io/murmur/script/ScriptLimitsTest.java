@@ -203,7 +203,9 @@ final class ScriptLimitsTest {
             for i = 1, 200 do pcall(functions[math.random(#functions)], any(math.random(0, 4))) end
             return 1
             """;
-        for (int seed = 0; seed < Integer.getInteger("murmur.scripts", Tier.choose(600, 3_000)) / 20; seed++) {
+        for (int seed = 0;
+                seed < Math.ceilDiv(Integer.getInteger("murmur.scripts", Tier.choose(600, 3_000)), 20);
+                seed++) {
             try {
                 assertEquals("1", keys.ask("EVAL", script, "0", Integer.toString(seed)), "seed " + seed);
             } catch (Aborted _) {

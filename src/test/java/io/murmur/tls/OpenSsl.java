@@ -1,5 +1,8 @@
 package io.murmur.tls;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
+
 import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -14,6 +17,8 @@ public final class OpenSsl {
 
     public OpenSsl(Path folder) {
         this.folder = folder;
+        String version = assertDoesNotThrow(() -> tool.run("version"));
+        assumeTrue(version.matches("(?s)OpenSSL [3-9].*"), "needs OpenSSL 3 or newer, but found " + version);
     }
 
     /// Runs an `openssl` command.

@@ -3,6 +3,7 @@ package io.murmur.cli.config;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.tls.TestCertificates;
@@ -13,6 +14,7 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -148,6 +150,11 @@ class ConfigCommandTest {
 
     @Test
     void warnsOfWorldReadablePasswords() throws Exception {
+        for (Path each = folder.getParent(); each != null; each = each.getParent()) {
+            assumeTrue(
+                    Files.getPosixFilePermissions(each).contains(PosixFilePermission.OTHERS_EXECUTE),
+                    "the directory for temporary files is private");
+        }
         String file = write("murmur.access.users.default.password = sesame");
         for (Path each = Path.of(file); each != null && each.startsWith(folder); each = each.getParent()) {
             Files.setPosixFilePermissions(each, PosixFilePermissions.fromString("rwxr-xr-x"));

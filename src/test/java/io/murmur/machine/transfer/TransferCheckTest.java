@@ -14,7 +14,6 @@ import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.ChunkMessage.Granted;
 import io.murmur.machine.transfer.message.ChunkMessage.Offered;
 import io.murmur.machine.transfer.message.ChunkMessage.Sent;
-import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.UnaryOperator;
@@ -75,7 +74,7 @@ class TransferCheckTest {
     void findsNothingWhenAllRulesHold() {
         TransferLimits strict =
                 STRICT.timeouts(new Timeouts(100, 3, 5_000, 2_000)).now();
-        for (long seed : Seeds.of(8, 40).stream().toArray()) {
+        for (long seed = 1; seed <= SEEDS_TO_NOTICE; seed++) {
             run(seed, strict, strict);
         }
     }

@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -113,6 +115,7 @@ final class LauncherTest {
 
     /// Services and containers have no locale, but directory names may contain non-ASCII letters.
     @Test
+    @EnabledOnOs(OS.LINUX)
     void setsUtf8Locale() throws Exception {
         script(jdk.resolve("bin/java"), """
             [ "$1" = -version ] && { echo 'openjdk version "25.0.3" 2026-04-21' >&2; exit 0; }

@@ -1,5 +1,6 @@
 package io.murmur.shard.health;
 
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -61,10 +62,10 @@ final class DiskWatchTest {
 
     /// Checks that the first node has all rows and forms a majority with one other node.
     private void assertFirstIsWhole(int steps) {
-        List<ComparedReplicas> found;
-        do {
-            found = shards.compare(1, true, 0, 1, 2, 3);
-        } while (found.stream().anyMatch(one -> one.stateOf(shards.nodeAt(0)) != ComparedReplicas.State.COMPARED));
+        List<ComparedReplicas> found = awaitValue(
+                "the first node is compared",
+                () -> shards.compare(1, true, 0, 1, 2, 3),
+                all -> all.stream().allMatch(one -> one.stateOf(shards.nodeAt(0)) == ComparedReplicas.State.COMPARED));
         found.forEach(one -> assertEquals(List.of(), one.differing()));
         shards.kill(1);
         ShardWorkload.assertHolds(shards, 0, steps);

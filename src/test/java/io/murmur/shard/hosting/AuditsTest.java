@@ -1,5 +1,6 @@
 package io.murmur.shard.hosting;
 
+import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -131,9 +132,8 @@ final class AuditsTest {
         write(0, KEYS);
         ComparedReplicas found = shards.compareBriefly(0, PARTITION, 7);
         assertFalse(found.isFinished());
-        while (!found.isFinished()) {
-            found = shards.compareBriefly(0, PARTITION, 7);
-        }
+        found = awaitValue(
+                "the comparison ends", () -> shards.compareBriefly(0, PARTITION, 7), ComparedReplicas::isFinished);
         assertAgreed(found, KEYS);
         assertFalse(shards.compareBriefly(0, PARTITION, 7).isFinished(), "a ticket is used up with the last report");
     }

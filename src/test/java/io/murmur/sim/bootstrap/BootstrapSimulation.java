@@ -40,7 +40,7 @@ public final class BootstrapSimulation {
         public String report() {
             return "seed " + seed + " broke a promise\n  "
                     + violations.stream().distinct().limit(6).collect(Collectors.joining("\n  ")) + "\n  " + options
-                    + "\n  replay: mvn -q test -Dtest=FormationSimulationTest -Dmurmur.seed=" + seed;
+                    + "\n  replay: mvn -q test -Dtest=BootstrapSimulationTest -Dmurmur.seed=" + seed;
         }
     }
 

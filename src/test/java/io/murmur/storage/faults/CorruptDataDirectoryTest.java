@@ -82,7 +82,7 @@ class CorruptDataDirectoryTest {
         assertTrue(noticed > 40, "only " + noticed + " of 60 flipped bits were noticed");
     }
 
-    /// RocksDB itself would read the manifest of seed 19 for ever.
+    /// RocksDB itself would read some corrupt manifests for ever.
     @Test
     void refusesACorruptManifest() throws Exception {
         for (int seed = 0; seed < 20; seed++) {
@@ -90,7 +90,7 @@ class CorruptDataDirectoryTest {
             Path corrupt = folder.resolve("rotten" + seed);
             DataDirectories.copy(data, corrupt);
             flip(files(corrupt, "MANIFEST").getFirst(), random);
-            isNoticed(corrupt, "seed " + seed);
+            assertTrue(isNoticed(corrupt, "seed " + seed), "seed " + seed);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.storage.rows;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -18,7 +19,6 @@ import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
-import io.murmur.load.target.Pause;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.storage.rocks.NativeLibrary;
@@ -140,9 +140,7 @@ final class RocksRowsTest {
 
             assertEquals(1, rows.nextStartNumber(1));
 
-            while (entriesInFiles(rows) >= entries) {
-                Pause.millis(10);
-            }
+            await("the tables are compacted", () -> entriesInFiles(rows) < entries);
         }
     }
 

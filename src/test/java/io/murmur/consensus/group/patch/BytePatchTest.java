@@ -116,7 +116,7 @@ class BytePatchTest {
     void staysSmallForSeveralInsertionsAmongSimilarElements() {
         int insertions = 3;
         long patchBytes = 0;
-        for (long seed : Seeds.of(20, 100).stream().toArray()) {
+        for (long seed = 0; seed < 100; seed++) {
             SplittableRandom random = new SplittableRandom(seed);
             TreeSet<String> elements = new TreeSet<>();
             while (elements.size() < 30) {
