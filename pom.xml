@@ -36,6 +36,7 @@
     <errorprone.version>2.52.0</errorprone.version>
     <nullaway.version>0.13.8</nullaway.version>
     <palantir-java-format.version>2.101.0</palantir-java-format.version>
+    <maven-enforcer.version>3.6.3</maven-enforcer.version>
     <maven-toolchains.version>3.2.0</maven-toolchains.version>
     <maven-resources.version>3.3.1</maven-resources.version>
     <maven-compiler.version>3.15.0</maven-compiler.version>
@@ -281,6 +282,24 @@
       </testResource>
     </testResources>
     <plugins>
+      <plugin>
+        <!-- Otherwise a mistyped -Pfull would run the default tier and succeed. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-enforcer-plugin</artifactId>
+        <version>${maven-enforcer.version}</version>
+        <executions>
+          <execution>
+            <goals>
+              <goal>enforce</goal>
+            </goals>
+          </execution>
+        </executions>
+        <configuration>
+          <rules>
+            <requireProfileIdsExist/>
+          </rules>
+        </configuration>
+      </plugin>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-toolchains-plugin</artifactId>
@@ -642,13 +661,28 @@
       </properties>
     </profile>
     <profile>
-      <!-- "mvn verify -Dit.test=NAME" runs only the named integration tests. -->
+      <!-- If "-Dtest=NAME" selects a test that needs -Pfull, report it as skipped instead of dropping it silently. -->
+      <id>one-test</id>
+      <activation>
+        <property>
+          <name>test</name>
+        </property>
+      </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
+    </profile>
+    <profile>
+      <!-- The same for "mvn verify -Dit.test=NAME", which also leaves out the unit tests. -->
       <id>one-integration-test</id>
       <activation>
         <property>
           <name>it.test</name>
         </property>
       </activation>
+      <properties>
+        <excludedGroups/>
+      </properties>
       <build>
         <plugins>
           <plugin>

@@ -5,6 +5,7 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.condition.DisabledIfSystemProperty;
 
 /// Marks a test class or method that runs only with `-Pfull`.
 ///
@@ -12,4 +13,5 @@ import org.junit.jupiter.api.Tag;
 @Target({ElementType.TYPE, ElementType.METHOD})
 @Retention(RetentionPolicy.RUNTIME)
 @Tag("full")
+@DisabledIfSystemProperty(named = "murmur.full", matches = "false", disabledReason = "needs -Pfull")
 public @interface Full {}

@@ -2,7 +2,8 @@ package io.murmur.testing;
 
 import java.util.stream.LongStream;
 
-/// The consecutive seeds that a randomized test runs.
+/// The consecutive seeds that a randomized test runs. A wrong property causes an `AssertionError`, because a
+/// static initializer would hide the message of an exception.
 ///
 /// @param fullCount the number of seeds with `-Pfull`, for which a test states its coverage minimums
 /// @param isReplay whether the user has asked for one seed
@@ -10,7 +11,7 @@ public record Seeds(long first, int count, int fullCount, boolean isReplay) {
 
     public Seeds {
         if (count < 1) {
-            throw new IllegalArgumentException("murmur.seeds must be at least 1, but is " + count);
+            throw new AssertionError("murmur.seeds must be at least 1, but is " + count);
         }
     }
 
@@ -39,7 +40,7 @@ public record Seeds(long first, int count, int fullCount, boolean isReplay) {
         try {
             return text == null ? otherwise : Long.parseLong(text);
         } catch (NumberFormatException e) {
-            throw new IllegalArgumentException(name + " must be a whole number, but is '" + text + "'", e);
+            throw new AssertionError(name + " must be a whole number, but is '" + text + "'", e);
         }
     }
 }

@@ -17,6 +17,6 @@ final class SeedsTest {
 
     @Test
     void refusesARunWithoutSeeds() {
-        assertThrows(IllegalArgumentException.class, () -> new Seeds(0, 0, 100, false));
+        assertThrows(AssertionError.class, () -> new Seeds(0, 0, 100, false));
     }
 }

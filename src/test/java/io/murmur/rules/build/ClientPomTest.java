@@ -39,7 +39,6 @@ final class ClientPomTest {
         }
     }
 
-    /// This test covers the libraries whose versions the server inherits from Pekko.
     @Test
     void dependsOnTheJarsThatTheTestsRunWith() throws Exception {
         String classPath = System.getProperty("java.class.path");
