@@ -263,9 +263,32 @@ final class DiskWatchTest {
         corrupt(1);
         shards.start(2);
         shards.watchDisk(0);
-        awaitObstacle(0, "known to be intact");
-        awaitObstacle(1, "known to be intact");
+        awaitDistrust(0, 1);
+        awaitDistrust(1, 0);
         assertFalse(Files.exists(aside(0)) || Files.exists(aside(1)));
+    }
+
+    /// Waits until a damaged node has refused to rely on another one. Usually a comparison shows the other's damage.
+    /// But if the corrupt row has already stopped the other's replicas, they count as unavailable.
+    private void awaitDistrust(int place, int other) {
+        shards.await(place, shard -> {
+            DamageRepair repair = shard.disk.repair();
+            boolean hasStopped = shard.peers.disks.stateOf(shards.nodeAt(other)) == DiskStates.State.DAMAGED;
+            return repair != null
+                    && repair.lastObstacle().contains(hasStopped ? "are available" : "known to be intact");
+        });
+    }
+
+    @Test
+    void keepsItsFilesWhileDamageHasStoppedAnotherNode() throws IOException {
+        // Files from earlier damage keep the first node from repairing itself.
+        Files.createDirectory(aside(0));
+        corrupt(0);
+        ShardWorkload.assertHolds(shards, 0, STEPS);
+        awaitState(0, DiskStates.State.DAMAGED);
+        shards.on(1, shard -> shard.disk.reportDamage("a corrupt row"));
+        awaitObstacle(1, "are available");
+        assertFalse(Files.exists(aside(1)));
     }
 
     /// The other nodes remember replies to the commands of the node's earlier process, which used the same numbers.
