@@ -165,8 +165,9 @@ final class Commands {
         effects.lookups().forEach(Lookups::report);
         if (!effects.notices().isEmpty()) {
             // Paxos has no log index or term. The request id and the time serve callers as a unique id for detecting
-            // duplicates.
-            context.step.announce(new GroupMessage.Announced(requestId >>> 1, now.wallMillis(), effects.notices()));
+            // duplicates. Request ids are consecutive, so only the sign may be dropped.
+            context.step.announce(
+                    new GroupMessage.Announced(requestId & Long.MAX_VALUE, now.wallMillis(), effects.notices()));
         }
     }
 

@@ -56,6 +56,7 @@ final class PlayedGroup {
     /// All messages sent so far.
     final List<Sent> sent = new ArrayList<>();
 
+    final List<GroupMessage.Announced> announced = new ArrayList<>();
     final Set<Key> reserved = new TreeSet<>();
     final CommandEnvironment surroundings = new CommandEnvironment() {
         @Override
@@ -79,6 +80,8 @@ final class PlayedGroup {
 
     /// Whether all nodes have the feature level of the shortcuts.
     boolean hasShortcuts = true;
+
+    boolean hasKeyspaceEvents;
 
     Replicas replicas = Replicas.first(List.of(A, B, C));
 

@@ -7,6 +7,7 @@ import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.MemoryRows;
 import io.murmur.consensus.group.TestCapacity;
 import io.murmur.consensus.group.leader.GroupSettings;
+import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.Engine;
@@ -93,6 +94,11 @@ final class PlayedNode implements PaxosStep {
     private CommandEnvironment environment() {
         return new CommandEnvironment() {
             @Override
+            public boolean wantsEvents(char eventClass) {
+                return group.hasKeyspaceEvents;
+            }
+
+            @Override
             public boolean ownsKey(Key key) {
                 return group.surroundings.ownsKey(key);
             }
@@ -174,7 +180,9 @@ final class PlayedNode implements PaxosStep {
     }
 
     @Override
-    public void announce(Message message) {}
+    public void announce(Message message) {
+        group.announced.add((GroupMessage.Announced) message);
+    }
 
     @Override
     public void write(Consumer<BytesWriter> record) {
