@@ -451,6 +451,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasLeaderlessCommands() {
+        return cluster.order().features().has(Feature.LEADERLESS_COMMANDS);
+    }
+
+    @Override
     public boolean hasLocks() {
         return cluster.order().features().has(Feature.LOCKS);
     }

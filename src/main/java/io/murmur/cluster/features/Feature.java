@@ -106,7 +106,11 @@ public enum Feature {
     KEY_AGES(16),
 
     /// A plan can remove a namespace without keys.
-    NAMESPACE_REMOVAL(16);
+    NAMESPACE_REMOVAL(16),
+
+    /// The first replica of a leaderless key executes commands, transactions and scripts. A namespace can allow
+    /// conditions.
+    LEADERLESS_COMMANDS(16);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 16;

@@ -20,6 +20,8 @@ import java.util.List;
 /// @param commit how a spread `raft` namespace commits a transaction across groups; off for all other namespaces
 /// @param locality where the commands of a `raft` or `paxos` namespace are executed
 /// @param limit the settings `size-max` and `when-full`
+/// @param hasBestEffortConditions whether a leaderless namespace serves the commands that decide on a value that they
+///     have read (`conditions = best-effort`)
 public record Namespace(
         String name,
         int writeQuorum,
@@ -32,7 +34,38 @@ public record Namespace(
         boolean together,
         CommitProtocol commit,
         Locality locality,
-        SizeLimit limit) {
+        SizeLimit limit,
+        boolean hasBestEffortConditions) {
+
+    /// Creates a namespace with `conditions = off`.
+    public Namespace(
+            String name,
+            int writeQuorum,
+            int readQuorum,
+            ConflictRule conflict,
+            boolean synced,
+            ReplicationProtocol protocol,
+            ReadRepair repair,
+            boolean sloppy,
+            boolean together,
+            CommitProtocol commit,
+            Locality locality,
+            SizeLimit limit) {
+        this(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                locality,
+                limit,
+                false);
+    }
 
     /// Creates a namespace with automatic placement, linearizable reads and no size limit.
     public Namespace(
@@ -123,7 +156,8 @@ public record Namespace(
                 together,
                 commit,
                 next,
-                limit);
+                limit,
+                hasBestEffortConditions);
     }
 
     /// Returns a copy with another size limit.
@@ -140,7 +174,26 @@ public record Namespace(
                 together,
                 commit,
                 locality,
-                next);
+                next,
+                hasBestEffortConditions);
+    }
+
+    /// Returns a copy with `conditions = best-effort` if `allowed`, and otherwise with `conditions = off`.
+    public Namespace withBestEffortConditions(boolean allowed) {
+        return new Namespace(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                locality,
+                limit,
+                allowed);
     }
 
     /// Returns the zones or node names that should lead or propose, best first. Empty if the cluster chooses.

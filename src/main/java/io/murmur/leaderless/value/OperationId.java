@@ -15,6 +15,9 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
 
     private static final int COUNTER_BITS = 20;
 
+    /// The high 32 bits of the origin of a decision. Stored events contain it, so it must never change.
+    private static final int DECISION_MARKER = 0xDEC1_DED0;
+
     /// Returns the first sequence number that an origin may use at `wallMillis`.
     public static long firstSequenceAt(long wallMillis) {
         return wallMillis << COUNTER_BITS;
@@ -24,6 +27,18 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
     /// displace those of clients from the replicas' windows.
     public static OperationId ofEvictions(ActorId writer) {
         return new OperationId(writer.incarnation(), 0);
+    }
+
+    /// Returns the origin for those operations of `origin` that decide on a value that they have read, such as
+    /// `SET NX`, a pop or a script. A marker replaces its high 32 bits.
+    public static long originOfDecisions(long origin) {
+        return (long) DECISION_MARKER << Integer.SIZE | Integer.toUnsignedLong((int) origin);
+    }
+
+    /// Returns whether the origin comes from [#originOfDecisions]. A random origin has the marker with a probability
+    /// of 2^-32, so the result is good for reports, but no guarantee may depend on it.
+    public boolean isDecision() {
+        return (int) (origin >>> Integer.SIZE) == DECISION_MARKER;
     }
 
     /// Parses the text form, which is 32 hexadecimal digits.

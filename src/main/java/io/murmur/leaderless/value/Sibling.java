@@ -72,6 +72,11 @@ public record Sibling(
         return operation.sequence() == 0 && operation.equals(OperationId.ofEvictions(dot.actor()));
     }
 
+    /// Returns whether the operation that created this event decided on a value that it had read.
+    public boolean isDecision() {
+        return operation.isDecision();
+    }
+
     /// Returns whether this sibling records a removal of elements.
     public boolean isRemoval() {
         return part != null && part.isRemoval();

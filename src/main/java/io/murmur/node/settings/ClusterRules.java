@@ -74,7 +74,8 @@ public final class ClusterRules {
                     namespace.together(),
                     namespace.commit(),
                     namespace.locality(),
-                    namespace.limit()));
+                    namespace.limit(),
+                    namespace.hasBestEffortConditions()));
         }
         return new GroupNumbering(formed.rules().settings())
                 .applyTo(new Namespaces(merged.getFirst(), merged.subList(1, merged.size())))

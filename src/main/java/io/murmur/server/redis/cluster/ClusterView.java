@@ -44,6 +44,10 @@ public interface ClusterView {
     /// Returns whether all members can replace a leaderless key with a collection in one write.
     boolean hasContentWrites();
 
+    /// Returns whether all members can execute commands, transactions and scripts as the first replica of a
+    /// leaderless key. Once true, it stays true.
+    boolean hasLeaderlessCommands();
+
     /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 

@@ -48,6 +48,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasLeaderlessCommands() {
+            return true;
+        }
+
+        @Override
         public boolean hasContentWrites() {
             return true;
         }
