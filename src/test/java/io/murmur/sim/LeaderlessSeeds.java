@@ -78,7 +78,7 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.gone", 71L,
             "AdditionsAreCounted.refusals", 71L,
             "ElementsMatchWrites.replaced", 80L,
-            "RefusedMeansNotExecuted.takenBack", 18L,
+            "RefusedMeansNotExecuted.takenBack", 149L,
             "RepliesMatchSerialOrder.changes", 7L,
             "RepliesMatchSerialOrder.increments", 1L);
 

@@ -188,9 +188,12 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     /// Returns whether to start an exchange with `peer`. If this node has applied more events, it probably lacks
     /// nothing, and the peer will fetch from it. But both nodes may lack events, so the peer is skipped at most
     /// [#SKIPS_MAX] times in a row.
+    ///
+    /// A node that is rebuilding skips no peer. It serves nothing until it has compared its data with enough peers,
+    /// and an old copy can count events that the peers do not.
     private boolean shouldExchangeWith(NodeId peer, boolean isAhead) {
         int skipCount = skipCounts.getOrDefault(peer, 0);
-        boolean shouldSkip = isAhead && skipCount < SKIPS_MAX;
+        boolean shouldSkip = isAhead && sourcesNeeded == 0 && skipCount < SKIPS_MAX;
         skipCounts.put(peer, shouldSkip ? skipCount + 1 : 0);
         return !shouldSkip;
     }

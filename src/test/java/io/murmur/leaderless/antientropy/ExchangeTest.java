@@ -5,20 +5,24 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.ring.Partitions;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that exchanges between two nodes that differ in a known number of keys terminate and leave the nodes equal.
@@ -122,6 +126,22 @@ class ExchangeTest {
             b.lose(key(200 + number));
         }
         assertTrue(become(MINUTES));
+    }
+
+    /// The node with more events waits for its peer to fetch them, unless it is rebuilding.
+    @ParameterizedTest
+    @CsvSource({"0, 3", "1, 1"})
+    void nodeThatIsAheadSkipsAnnouncementsOnlyIfItsDataIsComplete(int sourcesNeeded, int announcementsNeeded) {
+        writeBoth(0, 10);
+        writeTo(a, 10, 20);
+        a.needs(sourcesNeeded);
+        List<Message> announcements = new ArrayList<>();
+        // The peer hears no announcement, so it stays behind and every request is from the node that is ahead.
+        dialogue.loses(message -> message instanceof SyncMessage.Announced(_, _, var applied)
+                && (applied > 10 || !announcements.add(message)));
+
+        assertTrue(dialogue.runUntil(() -> dialogue.frames() > dialogue.announcements(), MINUTES));
+        assertEquals(announcementsNeeded, announcements.size());
     }
 
     /// Only the last of a key's many events is live. The earlier events are adopted together with it.
