@@ -47,7 +47,7 @@ zones:
   enabled: false
 
 # Murmur's namespaces, with the keys of murmur.namespaces in reference.conf. For example:
-#   sessions: {protocol: active, conflict: last-writer}
+#   sessions: {protocol: active, conflict: last-writer, conditions: best-effort}
 #   cache: {protocol: passive, size-max: 2 GiB, when-full: evict, expendable: on}
 namespaces:
   default:

@@ -8,7 +8,8 @@ import { sizeCards } from "./sizes.js";
 function rulesOf(namespace) {
   if (namespace.protocol === "raft") return namespace.commit ? `with ${namespace.commit} commit` : "";
   if (namespace.protocol === "paxos") return "";
-  return `W=${namespace.writeOwners} R=${namespace.readOwners}${namespace.sloppy ? ", sloppy" : ""}`;
+  const conditions = namespace.conditions ? `, ${namespace.conditions} conditions` : "";
+  return `W=${namespace.writeOwners} R=${namespace.readOwners}${namespace.sloppy ? ", sloppy" : ""}${conditions}`;
 }
 
 function leadersOf(namespace, { led, members }) {

@@ -188,6 +188,8 @@ final class ChartTest {
             namespaces:
               'a."$b': {together: off, commit: two-phase, leaders: [eu-1a, murmur-2], size-max: 4294967296}
               cache: {protocol: active, read-repair: off, sloppy: on, write-quorum: 3, expendable: true}
+              sessions: {protocol: active, conditions: best-effort}
+              carts: {protocol: active, conditions: off}
             """.formatted(json(AWKWARD_TEXT), json(extraConfig)));
         release = SecretsJob.install(release, folder);
         assertEquals(extraConfig, release.data("ConfigMap/murmur-config").get("extra.conf"));
@@ -200,6 +202,8 @@ final class ChartTest {
         assertEquals("off", values.get("murmur.namespaces.\"a.\\\"$b\".together"));
         assertEquals("4294967296", values.get("murmur.namespaces.\"a.\\\"$b\".size-max"));
         assertEquals("on", values.get("murmur.namespaces.cache.expendable"));
+        assertEquals("best-effort", values.get("murmur.namespaces.sessions.conditions"));
+        assertEquals("off", values.get("murmur.namespaces.carts.conditions"));
     }
 
     @Test

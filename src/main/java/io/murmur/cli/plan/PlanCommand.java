@@ -58,6 +58,8 @@ import picocli.CommandLine.Spec;
             "  namespace NAME size-max=2GiB limit its size; unlimited removes the limit",
             "    when-full=POLICY           refuse (default), evict or evict-expiring",
             "  namespace NAME expendable=on let self-repair give up writes with one copy",
+            "  namespace NAME conditions=best-effort",
+            "                               allow SET NX, pops and scripts without a leader",
             "  remove-namespace NAME        remove a namespace that has no keys",
             "  database NUMBER KEY=VALUE... set size-max and when-full of a database",
             "  balance                      give each node its share again",

@@ -28,8 +28,15 @@ final class RuleChanges {
 
     private static final String PROTOCOL = "protocol";
     private static final String TOGETHER = "together";
-    private static final List<String> LEADERLESS_KEYS =
-            List.of("write-quorum", "read-quorum", "conflict", "durability", "read-repair", "sloppy", "expendable");
+    private static final List<String> LEADERLESS_KEYS = List.of(
+            "write-quorum",
+            "read-quorum",
+            "conflict",
+            "durability",
+            "read-repair",
+            "sloppy",
+            "expendable",
+            "conditions");
 
     final List<Step> steps = new ArrayList<>();
     final List<String> mustBeEmpty = new ArrayList<>();

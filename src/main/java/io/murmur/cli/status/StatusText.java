@@ -198,6 +198,7 @@ final class StatusText {
                         + describeLocality(namespace)
                 : " W=" + namespace.writeOwners() + " R=" + namespace.readOwners()
                         + ("passive".equals(namespace.protocol()) ? " passive" : "")
-                        + (namespace.sloppy() ? " sloppy" : "");
+                        + (namespace.sloppy() ? " sloppy" : "")
+                        + (namespace.conditions() == null ? "" : " conditions=" + namespace.conditions());
     }
 }

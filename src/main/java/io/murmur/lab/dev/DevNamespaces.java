@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.configuration.ConfigurationFile;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,8 @@ public enum DevNamespaces {
         murmur.namespaces { default.protocol = raft, active.protocol = active }
         murmur.namespaces.cache { protocol = raft, size-max = 64 MiB, when-full = evict }
         """),
+    /// Used for a new cluster if the environment sets `conditions` for the namespace `passive`, which must then exist.
+    RAFT_WITH_PASSIVE(RAFT_WITH_CACHE.settings + "murmur.namespaces.passive { protocol = passive }\n"),
     /// Used for a cluster that was formed by a version without size limits.
     RAFT_BY_DEFAULT("murmur.namespaces { default.protocol = raft, active.protocol = active }\n"),
     /// Used for a new cluster if the user configures namespaces. Those inherit from the default namespace, which
@@ -26,6 +29,11 @@ public enum DevNamespaces {
     NONE("");
 
     private static final String PATH = "murmur.namespaces";
+    private static final String PASSIVE_CONDITIONS = "MURMUR_NAMESPACES_PASSIVE_CONDITIONS";
+
+    /// The variables that change a namespace of `murmur dev`. Any other one configures the user's own namespaces.
+    private static final List<String> OWN_VARIABLES =
+            List.of("MURMUR_NAMESPACES_ACTIVE_CONDITIONS", PASSIVE_CONDITIONS);
 
     private final String settings;
 
@@ -38,11 +46,15 @@ public enum DevNamespaces {
     /// @param sharedConfig the user's file with settings for all nodes, or null
     static DevNamespaces forNewCluster(@Nullable Path sharedConfig, Map<String, String> environment)
             throws BadSettings {
-        boolean isConfigured = environment.keySet().stream().anyMatch(name -> name.startsWith("MURMUR_NAMESPACES_"))
+        boolean isConfigured = environment.keySet().stream()
+                        .anyMatch(name -> name.startsWith("MURMUR_NAMESPACES_") && !OWN_VARIABLES.contains(name))
                 || (sharedConfig != null
                         && setsNamespaces(ConfigurationFile.parse(sharedConfig, environment)
                                 .config()));
-        return isConfigured ? RAFT_BY_PREFIX : RAFT_WITH_CACHE;
+        if (isConfigured) {
+            return RAFT_BY_PREFIX;
+        }
+        return environment.containsKey(PASSIVE_CONDITIONS) ? RAFT_WITH_PASSIVE : RAFT_WITH_CACHE;
     }
 
     /// Returns whether the user's configuration sets any namespace. Compares the origin of the settings and not
@@ -56,7 +68,7 @@ public enum DevNamespaces {
 
     /// Recognises the namespaces in a configuration that an earlier start has written.
     static DevNamespaces detect(String configuration) {
-        return Stream.of(RAFT_WITH_CACHE, RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
+        return Stream.of(RAFT_WITH_PASSIVE, RAFT_WITH_CACHE, RAFT_BY_DEFAULT, RAFT_BY_PREFIX)
                 .filter(candidate -> configuration.startsWith(candidate.settings))
                 .findFirst()
                 .orElse(NONE);
@@ -71,6 +83,9 @@ public enum DevNamespaces {
         return switch (this) {
             case RAFT_WITH_CACHE -> RAFT_BY_DEFAULT.examples(port) + """
                   cache     redis-cli -p %d incr cache:visits      # keys cache:*: 64 MiB, then old keys are evicted
+                """.formatted(port);
+            case RAFT_WITH_PASSIVE -> RAFT_WITH_CACHE.examples(port) + """
+                  passive   redis-cli -p %d incr passive:visits    # keys passive:*: one replica acknowledges a write
                 """.formatted(port);
             case RAFT_BY_DEFAULT -> """
                   raft      redis-cli -p %d lpush jobs first       # any key: a leader decides, as in one Redis

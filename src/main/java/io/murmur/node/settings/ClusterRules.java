@@ -223,7 +223,7 @@ public final class ClusterRules {
     }
 
     /// Returns the rules with a namespace added or changed. A new namespace inherits omitted settings from the
-    /// default namespace, except for its size limit and `expendable`.
+    /// default namespace, except for its size limit, `expendable` and `conditions`.
     ///
     /// @param settings the settings, each as `key=value`
     /// @throws PlanRefused if the resulting rules are invalid
@@ -251,6 +251,9 @@ public final class ClusterRules {
             if (!givenSettings.containsKey(key) && !LocalitySettings.applies(key, protocol)) {
                 after.put(key, SettingsText.defaultOf(key));
             }
+        }
+        if (!givenSettings.containsKey(ConditionsSetting.KEY) && !ConditionsSetting.applies(protocol)) {
+            after.put(ConditionsSetting.KEY, ConditionsSetting.OFF);
         }
         ReplicationProtocol knownProtocol = ReplicationProtocol.fromSettingName(protocol);
         // Released versions accept any setting for a new namespace with a protocol that they know. So this check
@@ -297,7 +300,7 @@ public final class ClusterRules {
         return rulesOf(valuesOf(rules), databases, rules.replicas(), rules);
     }
 
-    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit` and the
+    /// Refuses a setting that the protocol would ignore. [NamespaceReader] checks `commit`, `conditions` and the
     /// [LocalitySettings], and every protocol has the [SizeLimitSettings].
     private static void requireApplicable(String key, ReplicationProtocol protocol) {
         // The argument is `together`, which makes no difference here.
@@ -312,6 +315,7 @@ public final class ClusterRules {
         };
         if (reason != null
                 && !key.equals(NamespaceReader.COMMIT)
+                && !key.equals(ConditionsSetting.KEY)
                 && !LocalitySettings.KEYS.contains(key)
                 && !SizeLimitSettings.KEYS.contains(key)) {
             throw new PlanRefused(key + " has no meaning with protocol = " + protocol.settingName() + ", " + reason);
@@ -340,6 +344,9 @@ public final class ClusterRules {
                 throw unsupported("the setting " + SettingsText.EXPENDABLE);
             } else if (hasLimit(namespace) && !features.has(Feature.SIZE_LIMITS)) {
                 throw unsupported("size limits");
+            } else if (!ConditionsSetting.OFF.equals(namespace.get(ConditionsSetting.KEY))
+                    && !features.has(Feature.LEADERLESS_COMMANDS)) {
+                throw unsupported("the setting " + ConditionsSetting.KEY);
             }
         }
         List<Map<String, String>> databases = databaseValuesOf(rules);

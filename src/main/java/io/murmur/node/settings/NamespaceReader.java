@@ -30,9 +30,9 @@ final class NamespaceReader {
 
     static final String COMMIT = "commit";
 
-    /// The settings that give up data. A namespace never inherits them, so it loses no key without saying so.
+    /// The settings that give up data or safety. A namespace never inherits them, so it has to ask for each risk.
     static final List<String> NOT_INHERITED =
-            List.of(SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE);
+            List.of(SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE, SettingsText.CONDITIONS);
 
     private static final String MAJORITY = "majority";
     private static final int NAMESPACES_MAX = 256;
@@ -131,7 +131,14 @@ final class NamespaceReader {
         if (locality.maxStalenessMillis() > 0 && !locality.readsStale()) {
             warnings.add(namespaceConfig.path() + ": max-staleness has no effect, since reads is linearizable");
         }
-        return namespace.withLocality(locality).withLimit(SizeLimitSettings.readNamespace(namespaceConfig));
+        boolean hasConditions = ConditionsSetting.read(namespaceConfig, protocol);
+        if (hasConditions) {
+            warnings.add(namespaceConfig.path() + ConditionsSetting.WARNING);
+        }
+        return namespace
+                .withLocality(locality)
+                .withLimit(SizeLimitSettings.readNamespace(namespaceConfig))
+                .withBestEffortConditions(hasConditions);
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
@@ -206,7 +213,8 @@ final class NamespaceReader {
                         : ",commit=" + namespace.commit().settingName())
                 + Stream.of(
                                 LocalitySettings.storedValuesOf(namespace.locality()),
-                                SizeLimitSettings.storedValuesOf(namespace.limit()))
+                                SizeLimitSettings.storedValuesOf(namespace.limit()),
+                                ConditionsSetting.storedValuesOf(namespace.hasBestEffortConditions()))
                         .flatMap(values -> values.entrySet().stream())
                         .map(setting -> "," + setting.getKey() + "=" + setting.getValue())
                         .collect(Collectors.joining())

@@ -122,7 +122,8 @@ final class StatusReport {
                         : namespace.commit().settingName(),
                 namespace.leaders().isEmpty() ? null : namespace.leaders(),
                 namespace.readsStale() ? "stale" : null,
-                namespace.maxStalenessMillis() == 0 ? null : Double.valueOf(namespace.maxStalenessMillis() / 1e3));
+                namespace.maxStalenessMillis() == 0 ? null : Double.valueOf(namespace.maxStalenessMillis() / 1e3),
+                namespace.hasBestEffortConditions() ? "best-effort" : null);
     }
 
     private NodeStatus.Member member(NodeView.Member member) {

@@ -16,6 +16,7 @@ import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.migrate.ImportCommand;
 import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.restore.RestoreCommand;
+import io.murmur.cli.status.StatusCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -83,6 +84,7 @@ final class LimitedBackupTest {
                 client.sendOrThrow(0, "SET", key, "value");
             }
             changesLimits();
+            allowsConditions();
             skipsNamespaces(client);
             failsAtALimitThatRefuses(client);
             checksAnImportBeforeItWrites(client);
@@ -99,6 +101,14 @@ final class LimitedBackupTest {
                 plan("namespace", "active", "size-max=1MiB", "when-full=evict"),
                 "Note: all keys of the namespace active become evictable");
         plan("commit");
+    }
+
+    private void allowsConditions() {
+        assertContains(plan("namespace", "active", "conditions=best-effort"), "lock libraries run but are unsafe");
+        plan("commit");
+        assertContains(
+                run(new CommandLine(new StatusCommand(Map.of())), ExitCode.OK, Stream.of("--address", address)),
+                " conditions=best-effort");
     }
 
     private void skipsNamespaces(TargetSession client) throws Exception {
@@ -121,7 +131,8 @@ final class LimitedBackupTest {
         assertContains(backUp(ExitCode.OK), "is complete: 4 keys");
         assertContains(restore(ExitCode.OK, "--replace"), "Restored 4 keys.", "A size limit may evict 1 key of this");
         assertContains(
-                restore(ExitCode.FAILURE, "--namespace=active", "--as=other"), " size-max=1048576 when-full=evict\n");
+                restore(ExitCode.FAILURE, "--namespace=active", "--as=other"),
+                " conditions=best-effort size-max=1048576 when-full=evict\n");
     }
 
     private void failsAtALimitThatRefuses(TargetSession client) throws Exception {

@@ -174,7 +174,7 @@ final class ReconcilerTest {
         List<String> variants = List.of(
                 "protocol = active, write-quorum = 3, read-quorum = 1, durability = os, read-repair = off, sloppy = on",
                 "protocol = passive, write-quorum = 1, read-quorum = 2, size-max = 1GiB, when-full = evict",
-                "protocol = passive, write-quorum = 1, expendable = on",
+                "protocol = passive, write-quorum = 1, expendable = on, conditions = best-effort",
                 "protocol = raft, leaders = [a, b], reads = stale, max-staleness = 2 s, when-full = refuse",
                 "protocol = raft, together = off, commit = two-phase, size-max = 100000",
                 "protocol = paxos, leaders = [c]");

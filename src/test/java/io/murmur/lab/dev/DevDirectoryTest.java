@@ -1,6 +1,7 @@
 package io.murmur.lab.dev;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -8,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.capacity.SizeLimit;
 import io.murmur.capacity.WhenFull;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.lab.Network;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
@@ -124,6 +126,31 @@ final class DevDirectoryTest {
         assertEquals(
                 "[ACTIVE, RAFT, ACTIVE]",
                 protocols("murmur.storage.lanes = 1", Map.of("MURMUR_NAMESPACES_DEFAULT_READ_QUORUM", "1")));
+    }
+
+    @Test
+    void allowsConditionsOnlyIfTheEnvironmentAsks() throws Exception {
+        Map<String, String> environment = Map.of("MURMUR_NAMESPACES_ACTIVE_CONDITIONS", "best-effort");
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", environment));
+        assertTrue(namespaceOf("active:1", environment).hasBestEffortConditions());
+        assertFalse(namespaceOf("active:1", Map.of()).hasBestEffortConditions());
+    }
+
+    @Test
+    void addsAPassiveNamespaceForItsConditionsAndKeepsIt() throws Exception {
+        Map<String, String> environment = Map.of("MURMUR_NAMESPACES_PASSIVE_CONDITIONS", "best-effort");
+        assertEquals("[RAFT, RAFT, ACTIVE]", protocols("murmur.storage.lanes = 1", environment));
+        assertTrue(namespaceOf("passive:1", environment).hasBestEffortConditions());
+        folder.writeConfigs(nodes(3), null, Map.of(), false);
+        assertEquals(
+                "passive (protocol = passive)",
+                namespaceOf("passive:1", Map.of()).describe());
+    }
+
+    private Namespace namespaceOf(String key, Map<String, String> environment) throws Exception {
+        return NodeSettings.load(nodes(1).getFirst().config(), environment)
+                .namespaces()
+                .of(Key.of(key));
     }
 
     @Test

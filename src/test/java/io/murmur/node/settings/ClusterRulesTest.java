@@ -278,6 +278,13 @@ final class ClusterRulesTest {
     }
 
     @Test
+    void conditionsChangeOnlyWhenThePlanEnds() throws BadSettings {
+        Rules allowed = with("default", "conditions=best-effort");
+        assertFalse(inForce(rules, allowed).defaultNamespace().hasBestEffortConditions());
+        assertTrue(inForce(allowed, rules).defaultNamespace().hasBestEffortConditions());
+    }
+
+    @Test
     void expendableIsStoredOnlyIfSetAndIsNotInherited() throws BadSettings {
         assertFalse(rules.settings().contains("expendable"));
         Rules marked = ClusterRules.withNamespace(rules, "default", List.of("expendable=on"));

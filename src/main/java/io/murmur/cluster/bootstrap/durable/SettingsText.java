@@ -46,6 +46,12 @@ public final class SettingsText {
     /// The key that allows self-repair to give up writes which only a missing node holds.
     public static final String EXPENDABLE = "expendable";
 
+    /// The key that allows a leaderless namespace to serve commands that decide on a value that they have read.
+    public static final String CONDITIONS = "conditions";
+
+    /// The value of [#CONDITIONS] that allows these commands.
+    public static final String BEST_EFFORT = "best-effort";
+
     /// Begins the name of each entry that is not a namespace. The number of a database follows it.
     public static final String DATABASE_PREFIX = ":";
 
@@ -61,6 +67,7 @@ public final class SettingsText {
     private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
         values.put("commit", "off");
+        values.put(CONDITIONS, "off");
         values.put(EXPENDABLE, "off");
         values.put(LEADERS, "[]");
         values.put("max-staleness", "unbounded");

@@ -117,6 +117,7 @@ public record NodeStatus(
     /// @param preferredLeaders the setting `leaders`: zones or node names, best first; null if the cluster chooses
     /// @param reads `stale`; null if reads are not stale by default
     /// @param maxStalenessSeconds the maximum age of a stale read; null if it is unbounded
+    /// @param conditions `best-effort`; null if the setting is off
     public record Namespace(
             String name,
             int writeOwners,
@@ -134,7 +135,10 @@ public record NodeStatus(
             String reads,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            Double maxStalenessSeconds) {}
+            Double maxStalenessSeconds,
+
+            @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
+            String conditions) {}
 
     /// A member, as seen by the node that returned this status.
     ///

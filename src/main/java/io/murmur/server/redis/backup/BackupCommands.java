@@ -141,6 +141,9 @@ public final class BackupCommands {
         if (namespace.maxStalenessMillis() > 0) {
             settings.add("max-staleness=" + namespace.maxStalenessMillis() + "ms");
         }
+        if (namespace.hasBestEffortConditions()) {
+            settings.add("conditions=best-effort");
+        }
         return settings;
     }
 
