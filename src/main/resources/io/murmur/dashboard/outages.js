@@ -48,9 +48,23 @@ function outcomeOf(cut) {
   return cut.agreedSeconds === undefined ? badge("warning", "not confirmed") : `after ${duration(cut.agreedSeconds)}`;
 }
 
+function decisionsCard(cuts) {
+  const total = cuts.reduce((sum, cut) => sum + (cut.conflictingDecisions ?? 0), 0);
+  const rows = cuts.flatMap((cut) => (cut.decidedKeys ?? []).map((key) => [code(key), cut.peer, time(cut.from)]));
+  const unlisted = total > rows.length ? " Only the first keys are listed." : "";
+  return (
+    total > 0 &&
+    card(
+      "Keys decided on both sides",
+      `Two clients may both have won, for example with SET NX or a pop.${unlisted}`,
+      table(["key", "other node", "outage"], rows),
+    )
+  );
+}
+
 function content({ node, at, cuts: all }) {
-  // Every node start is recorded as an outage. Show it only if it has not ended or writes were missed.
-  const cuts = all.filter((cut) => !cut.sinceStart || !cut.until || cut.objects > 0);
+  // Every node start is recorded as an outage. Show it only if it has not ended or had consequences.
+  const cuts = all.filter((cut) => !cut.sinceStart || !cut.until || cut.objects > 0 || cut.conflictingDecisions > 0);
   if (cuts.length === 0) return card("Outages", null, empty(`${node} remembers no outage.`));
   const rows = cuts.map((cut) => [
     cut.peer,
@@ -73,6 +87,7 @@ function content({ node, at, cuts: all }) {
       "Writes, fetched keys and conflicts are those of active and passive namespaces.",
       table(["node", "from", "duration#", "writes here#", "fetched later#", "converged", "conflicts#"], rows),
     ),
+    decisionsCard(cuts),
     conflicts.length > 0 &&
       card("Keys written on both sides", null, table(["key", "other node", "outage", "now"], conflicts)),
   ];

@@ -36,7 +36,8 @@ import picocli.CommandLine.Spec;
         description = {
             "Shows when nodes could not reach each other, as each side saw it. For each outage, it shows"
                     + " what was written during it, what was fetched afterwards, how long the replicas took to"
-                    + " converge, and what happened to keys that both sides wrote.",
+                    + " converge, what happened to keys that both sides wrote, and on which keys two clients may both"
+                    + " have won.",
             "Queries every node. The exit code is 0 if all respond and have converged again, otherwise 1."
         })
 public final class OutagesCommand implements Callable<Integer> {
@@ -160,6 +161,7 @@ public final class OutagesCommand implements Callable<Integer> {
                         .filter(outage -> showsStarts
                                 || !outage.sinceStart()
                                 || outage.objects() > 0
+                                || outage.conflictingDecisions() > 0
                                 || outage.agreedSeconds() == null)
                         .toList());
     }

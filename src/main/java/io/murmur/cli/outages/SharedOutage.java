@@ -86,6 +86,23 @@ record SharedOutage(List<Observation> observations) {
         return outcomes;
     }
 
+    /// Returns the listed keys on which both sides decided, in ascending order.
+    List<String> decidedKeys() {
+        return observations.stream()
+                .flatMap(observation -> observation.peerOutage().decidedKeys().stream())
+                .distinct()
+                .sorted()
+                .toList();
+    }
+
+    /// Returns whether both sides decided on more keys than are listed.
+    boolean hasMoreDecidedKeys() {
+        return observations.stream()
+                .map(Observation::peerOutage)
+                .anyMatch(
+                        seen -> seen.conflictingDecisions() > seen.decidedKeys().size());
+    }
+
     /// Returns whether more keys were written on both sides than are listed.
     boolean hasMoreConflicts() {
         return observations.stream()

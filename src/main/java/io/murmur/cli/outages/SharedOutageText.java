@@ -49,6 +49,7 @@ final class SharedOutageText {
                 "agreed after"));
         outage.observations().forEach(observation -> table.row(toRow(observation)));
         text.append(table.text());
+        writeDecisions(outage);
         writeConflicts(outage);
         line("");
     }
@@ -68,6 +69,17 @@ final class SharedOutageText {
                 convergenceSeconds == null ? "-" : Texts.seconds(convergenceSeconds));
     }
 
+    private void writeDecisions(SharedOutage outage) {
+        List<String> keys = outage.decidedKeys();
+        if (keys.isEmpty() && !outage.hasMoreDecidedKeys()) {
+            return;
+        }
+        // A very long key is counted, but not listed.
+        line("  decided on both sides: " + countOf(Math.max(1, keys.size()), outage.hasMoreDecidedKeys())
+                + "; two clients may both have won");
+        writeKeys(keys.stream().map(key -> "\"" + key + "\"").toList());
+    }
+
     private void writeConflicts(SharedOutage outage) {
         Map<String, String> outcomes = outage.conflicts();
         if (outcomes.isEmpty()) {
@@ -75,15 +87,21 @@ final class SharedOutageText {
         }
         Map<String, Integer> countByOutcome = new TreeMap<>();
         outcomes.values().forEach(outcome -> countByOutcome.merge(outcome, 1, Integer::sum));
-        String qualifier = outage.hasMoreConflicts() ? " at least" : "";
-        line("  written on both sides:" + qualifier + " " + outcomes.size()
-                + (outcomes.size() == 1 ? " key" : " keys"));
+        line("  written on both sides: " + countOf(outcomes.size(), outage.hasMoreConflicts()));
         countByOutcome.forEach((outcome, count) -> line("    " + count + " " + outcome));
-        outcomes.entrySet().stream()
-                .limit(LISTED_KEYS_MAX)
-                .forEach(key -> line("    \"" + key.getKey() + "\": " + key.getValue()));
-        if (outcomes.size() > LISTED_KEYS_MAX) {
-            line("    and " + (outcomes.size() - LISTED_KEYS_MAX) + " more: --json names them");
+        writeKeys(outcomes.entrySet().stream()
+                .map(key -> "\"" + key.getKey() + "\": " + key.getValue())
+                .toList());
+    }
+
+    private static String countOf(int keys, boolean hasMore) {
+        return (hasMore ? "at least " : "") + keys + (keys == 1 ? " key" : " keys");
+    }
+
+    private void writeKeys(List<String> keys) {
+        keys.stream().limit(LISTED_KEYS_MAX).forEach(key -> line("    " + key));
+        if (keys.size() > LISTED_KEYS_MAX) {
+            line("    and " + (keys.size() - LISTED_KEYS_MAX) + " more: --json names them");
         }
     }
 }

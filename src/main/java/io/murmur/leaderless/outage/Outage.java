@@ -19,6 +19,8 @@ import java.util.List;
 ///     caught up once both hold the same data, or once it has fetched all data that it lacked
 /// @param conflictCount the number of keys that were written on both sides
 /// @param conflicts the first of these keys
+/// @param decidedKeyCount the number of keys on which both sides made a decision, so that two clients may have won
+/// @param decidedKeys the first of these keys
 public record Outage(
         NodeId peer,
         boolean sinceStart,
@@ -29,13 +31,43 @@ public record Outage(
         long bytes,
         long agreedMillis,
         long conflictCount,
-        List<ConflictingKey> conflicts) {
+        List<ConflictingKey> conflicts,
+        long decidedKeyCount,
+        List<ConflictingKey> decidedKeys) {
 
     /// The value of a timestamp whose event has not happened yet.
     public static final long NOT_YET = 0;
 
     public Outage {
         conflicts = List.copyOf(conflicts);
+        decidedKeys = List.copyOf(decidedKeys);
+    }
+
+    /// Creates an outage without conflicting decisions.
+    public Outage(
+            NodeId peer,
+            boolean sinceStart,
+            long fromMillis,
+            long untilMillis,
+            long writes,
+            long objects,
+            long bytes,
+            long agreedMillis,
+            long conflictCount,
+            List<ConflictingKey> conflicts) {
+        this(
+                peer,
+                sinceStart,
+                fromMillis,
+                untilMillis,
+                writes,
+                objects,
+                bytes,
+                agreedMillis,
+                conflictCount,
+                conflicts,
+                0,
+                List.of());
     }
 
     /// Returns whether the outage is over and both nodes hold the same data again.

@@ -16,6 +16,9 @@ public record OutageHistory(List<Outage> newestFirst) {
     public static final OutageHistory EMPTY = new OutageHistory(List.of());
 
     private static final int FORMAT = 1;
+    /// Used only if an outage has conflicting decisions, so that a rollback to an earlier release keeps the history.
+    private static final int FORMAT_WITH_DECISIONS = 2;
+
     private static final int ESTIMATED_OUTAGE_BYTES = 256;
 
     public OutageHistory {
@@ -24,12 +27,13 @@ public record OutageHistory(List<Outage> newestFirst) {
 
     public byte[] encode() {
         BytesWriter out = new BytesWriter(ESTIMATED_OUTAGE_BYTES * (1 + newestFirst.size()));
-        out.u8(FORMAT).varint(newestFirst.size());
-        newestFirst.forEach(outage -> write(outage, out));
+        boolean hasDecisions = newestFirst.stream().anyMatch(outage -> outage.decidedKeyCount() > 0);
+        out.u8(hasDecisions ? FORMAT_WITH_DECISIONS : FORMAT).varint(newestFirst.size());
+        newestFirst.forEach(outage -> write(outage, hasDecisions, out));
         return out.toByteArray();
     }
 
-    private static void write(Outage outage, BytesWriter out) {
+    private static void write(Outage outage, boolean hasDecisions, BytesWriter out) {
         out.i64(outage.peer().bits())
                 .u8(outage.sinceStart() ? 1 : 0)
                 .i64(outage.fromMillis())
@@ -38,9 +42,16 @@ public record OutageHistory(List<Outage> newestFirst) {
                 .varint(outage.objects())
                 .varint(outage.bytes())
                 .i64(outage.agreedMillis())
-                .varint(outage.conflictCount())
-                .varint(outage.conflicts().size());
-        for (ConflictingKey conflict : outage.conflicts()) {
+                .varint(outage.conflictCount());
+        writeKeys(outage.conflicts(), out);
+        if (hasDecisions) {
+            writeKeys(outage.decidedKeys(), out.varint(outage.decidedKeyCount()));
+        }
+    }
+
+    private static void writeKeys(List<ConflictingKey> keys, BytesWriter out) {
+        out.varint(keys.size());
+        for (ConflictingKey conflict : keys) {
             out.varint(conflict.partition()).bytes(conflict.key().bytes());
         }
     }
@@ -51,18 +62,18 @@ public record OutageHistory(List<Outage> newestFirst) {
     public static OutageHistory decode(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
         int format = in.u8();
-        if (format != FORMAT) {
+        if (format != FORMAT && format != FORMAT_WITH_DECISIONS) {
             throw new MalformedBytes("cuts of format " + format + " are not known to this version");
         }
         List<Outage> read = new ArrayList<>();
         for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
-            read.add(read(in));
+            read.add(read(in, format == FORMAT_WITH_DECISIONS));
         }
         in.expectEnd();
         return new OutageHistory(read);
     }
 
-    private static Outage read(BytesReader in) {
+    private static Outage read(BytesReader in, boolean hasDecisions) {
         NodeId peer = new NodeId(in.i64());
         boolean sinceStart = in.u8() == 1;
         long fromMillis = in.i64();
@@ -72,10 +83,9 @@ public record OutageHistory(List<Outage> newestFirst) {
         long bytes = in.varint();
         long agreedMillis = in.i64();
         long conflictCount = in.varint();
-        List<ConflictingKey> conflicts = new ArrayList<>();
-        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
-            conflicts.add(new ConflictingKey(in.count(Integer.MAX_VALUE), Key.ofOwned(in.bytes())));
-        }
+        List<ConflictingKey> conflicts = readKeys(in);
+        long decidedKeyCount = hasDecisions ? in.varint() : 0;
+        List<ConflictingKey> decidedKeys = hasDecisions ? readKeys(in) : List.of();
         return new Outage(
                 peer,
                 sinceStart,
@@ -86,6 +96,16 @@ public record OutageHistory(List<Outage> newestFirst) {
                 bytes,
                 agreedMillis,
                 conflictCount,
-                conflicts);
+                conflicts,
+                decidedKeyCount,
+                decidedKeys);
+    }
+
+    private static List<ConflictingKey> readKeys(BytesReader in) {
+        List<ConflictingKey> keys = new ArrayList<>();
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
+            keys.add(new ConflictingKey(in.count(Integer.MAX_VALUE), Key.ofOwned(in.bytes())));
+        }
+        return keys;
     }
 }

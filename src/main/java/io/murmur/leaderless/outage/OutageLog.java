@@ -1,13 +1,13 @@
 package io.murmur.leaderless.outage;
 
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.NodeId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -27,10 +27,8 @@ public final class OutageLog {
 
     /// Maximum number of past outages.
     public static final int HISTORY_SIZE_MAX = 32;
-    /// Maximum number of conflicting keys that are stored for an outage. Further ones are only counted.
+    /// Maximum number of conflicting keys in each of the two lists of an outage. Further ones are only counted.
     public static final int CONFLICTS_MAX = 100;
-
-    private static final int CONFLICT_BYTES_MAX = 16 << 10;
 
     private Map<NodeId, Set<Integer>> sharedPartitions;
     private final TreeMap<NodeId, OngoingOutage> ongoingOutages = new TreeMap<>();
@@ -43,14 +41,13 @@ public final class OutageLog {
         private final long fromMillis;
         private final long writesBefore;
         private final Set<Integer> unsyncedPartitions;
-        private final Set<ConflictingKey> conflicts = new LinkedHashSet<>();
+        private final KeyTally conflicts = new KeyTally();
+        private final KeyTally decisions = new KeyTally();
         private long untilMillis = Outage.NOT_YET;
         private long writes;
         private long objects;
         private long bytes;
         private long agreedMillis = Outage.NOT_YET;
-        private long conflictCount;
-        private int conflictBytes;
 
         OngoingOutage(
                 NodeId peer, boolean sinceStart, long fromMillis, long writesBefore, Set<Integer> unsyncedPartitions) {
@@ -59,20 +56,6 @@ public final class OutageLog {
             this.fromMillis = fromMillis;
             this.writesBefore = writesBefore;
             this.unsyncedPartitions = unsyncedPartitions;
-        }
-
-        /// Records a conflicting key. A key may change several times before its conflict is resolved. It is
-        /// counted once if it fits into the stored list, and otherwise once for each change.
-        void add(ConflictingKey conflict) {
-            if (conflicts.contains(conflict)) {
-                return;
-            }
-            conflictCount++;
-            int keyBytes = conflict.key().bytes().length;
-            if (conflicts.size() < CONFLICTS_MAX && conflictBytes + keyBytes <= CONFLICT_BYTES_MAX) {
-                conflicts.add(conflict);
-                conflictBytes += keyBytes;
-            }
         }
 
         Outage outage(long writesNow) {
@@ -85,8 +68,10 @@ public final class OutageLog {
                     objects,
                     bytes,
                     agreedMillis,
-                    conflictCount,
-                    new ArrayList<>(conflicts));
+                    conflicts.count(),
+                    conflicts.listed(),
+                    decisions.count(),
+                    decisions.listed());
         }
     }
 
@@ -204,16 +189,40 @@ public final class OutageLog {
     ///
     /// Increments and collection elements are merged, so they conflict only with deletes. An element that has a
     /// value, such as a hash field, also conflicts with another write of the same element.
+    ///
+    /// Concurrent decisions are recorded separately, because they conflict even if their events merge, as those of
+    /// two pops do.
     public void checkForConflicts(RowChange row) {
+        List<Dot> addedDots = row.addedDots();
+        checkWrites(row, addedDots);
+        checkDecisions(row, addedDots);
+    }
+
+    private void checkWrites(RowChange row, List<Dot> addedDots) {
         KeptEvents kept = null;
         Set<NodeId> conflictingPeers = new TreeSet<>();
-        for (Dot added : row.addedDots()) {
+        for (Dot added : addedDots) {
             OngoingOutage ongoing = ongoingOutages.get(added.actor().node());
             if (ongoing != null) {
                 kept = kept == null ? new KeptEvents(row) : kept;
                 if (kept.conflictWith(Objects.requireNonNull(row.after().find(added)))
                         && conflictingPeers.add(ongoing.peer)) {
-                    ongoing.add(new ConflictingKey(row.partition(), row.key()));
+                    ongoing.conflicts.add(new ConflictingKey(row.partition(), row.key()));
+                }
+            }
+        }
+    }
+
+    private void checkDecisions(RowChange row, List<Dot> addedDots) {
+        EarlierDecisions earlier = null;
+        Set<NodeId> conflictingPeers = new TreeSet<>();
+        for (Dot dot : addedDots) {
+            OngoingOutage ongoing = ongoingOutages.get(dot.actor().node());
+            Sibling added = Objects.requireNonNull(row.after().find(dot));
+            if (ongoing != null && added.isDecision()) {
+                earlier = earlier == null ? new EarlierDecisions(row) : earlier;
+                if (earlier.areConcurrentWith(added) && conflictingPeers.add(ongoing.peer)) {
+                    ongoing.decisions.add(new ConflictingKey(row.partition(), row.key()));
                 }
             }
         }

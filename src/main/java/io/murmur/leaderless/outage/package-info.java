@@ -1,5 +1,5 @@
 /// Records outages between nodes for operators: how long they lasted, what was written meanwhile, what was fetched
-/// afterwards, which keys were written on both sides, and when both nodes held the same data again.
+/// afterwards, which keys were written or decided on both sides, and when both nodes held the same data again.
 ///
 /// [OutageLog] receives events, and keeps an [Outage] for each interruption. [OutageHistory] is what a data directory
 /// stores of them. [ConflictOutcome] is the current state of a key that both sides had written. No protocol depends on

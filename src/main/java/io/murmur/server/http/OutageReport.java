@@ -23,14 +23,14 @@ final class OutageReport {
                 agreement.cluster().toString(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
                 outages.stream()
-                        .map(seen -> seen(seen.outage(), names, keys(seen)))
+                        .map(seen -> seen(seen.outage(), names, keys(seen), decidedKeys(seen.outage())))
                         .toList());
     }
 
     /// Describes the outages with their counters, but without listing the conflicting keys.
     static List<OutageDocument.PeerOutage> summarize(OutageHistory outages, Names names) {
         return outages.newestFirst().stream()
-                .map(outage -> seen(outage, names, List.of()))
+                .map(outage -> seen(outage, names, List.of(), List.of()))
                 .toList();
     }
 
@@ -44,7 +44,14 @@ final class OutageReport {
         return keys;
     }
 
-    private static OutageDocument.PeerOutage seen(Outage outage, Names names, List<OutageDocument.Conflict> keys) {
+    private static List<String> decidedKeys(Outage outage) {
+        return outage.decidedKeys().stream()
+                .map(decided -> Preview.of(decided.key()))
+                .toList();
+    }
+
+    private static OutageDocument.PeerOutage seen(
+            Outage outage, Names names, List<OutageDocument.Conflict> keys, List<String> decidedKeys) {
         boolean isOngoing = outage.untilMillis() == Outage.NOT_YET;
         long until = isOngoing ? System.currentTimeMillis() : outage.untilMillis();
         return new OutageDocument.PeerOutage(
@@ -59,6 +66,8 @@ final class OutageReport {
                 // The time from the end of the outage until both nodes held the same data again.
                 outage.isHealed() ? (outage.agreedMillis() - until) / MILLIS_PER_SECOND : null,
                 outage.conflictCount(),
-                keys);
+                keys,
+                outage.decidedKeyCount(),
+                decidedKeys);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.cli.outages;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -14,11 +15,13 @@ import io.murmur.load.target.Ports;
 import io.murmur.machine.Key;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.ServerFixture;
+import io.murmur.server.http.status.StatusJson;
 import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -104,6 +107,41 @@ final class OutagesCommandTest {
         assertSays("c     a                  22:13:20.000  22:14:20.000  60.0 s  1234             56 (7.6 KiB)  2.0 s");
         assertSays("written on both sides: 1 key\n    1 several values stand\n    \"cart:7\": several values stand");
         assertSays("All nodes have converged again.");
+    }
+
+    private static OutageHistory startWithDecisions(int peer, long count, String... keys) {
+        List<ConflictingKey> listed =
+                Stream.of(keys).map(key -> new ConflictingKey(3, Key.of(key))).toList();
+        return new OutageHistory(List.of(new Outage(
+                FakeNodeView.id(peer), true, NOON, NOON + 1_000, 0, 0, 0, NOON + 2_000, 0, List.of(), count, listed)));
+    }
+
+    @Test
+    void showsConflictingDecisionsOfBothSides() throws Exception {
+        views.get(0).sawCuts(startWithDecisions(2, 1, "lock"), ConflictOutcome.DELETED);
+        assertEquals(0, run("--address", address), output);
+        assertSays("  decided on both sides: 1 key; two clients may both have won\n    \"lock\"\n");
+
+        views.get(2).sawCuts(startWithDecisions(0, 3, "lock", "jobs"), ConflictOutcome.DELETED);
+        assertEquals(0, run("--address", address), output);
+        assertSays("at least 2 keys; two clients may both have won\n    \"jobs\"\n    \"lock\"\n");
+
+        assertEquals(0, run("--address", address, "--json"), output);
+        var seen = new JsonMapper().readTree(output).at("/nodes/2/cuts/0");
+        assertEquals(3, seen.path("conflictingDecisions").asInt());
+        assertEquals("[\"lock\",\"jobs\"]", seen.path("decidedKeys").toString());
+    }
+
+    @Test
+    void readsTheOutagesOfAnEarlierRelease() throws Exception {
+        String json = """
+            {"format": 1, "node": "a", "cluster": "c1", "at": "2023-11-14T22:13:20Z", "cuts": [{"peer": "b",
+             "sinceStart": false, "from": "2023-11-14T22:13:20Z", "seconds": 1, "writes": 0, "objects": 0, "bytes": 0,
+             "conflicts": 1, "keys": [{"key": "k", "fate": "deleted"}]}]}
+            """;
+        String text =
+                SharedOutageText.text(SharedOutage.groupByTime(List.of(StatusJson.readOutages(json.getBytes(UTF_8)))));
+        assertTrue(text.contains("written on both sides: 1 key") && !text.contains("decided"), text);
     }
 
     /// If writes need a majority of the replicas, clients cannot write on both sides of a network partition.

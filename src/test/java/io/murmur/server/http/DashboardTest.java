@@ -300,11 +300,28 @@ final class DashboardTest {
     void showsAnOutageWithItsConflicts() throws Exception {
         List<ConflictingKey> keys = List.of(new ConflictingKey(3, Key.of(MARKUP)));
         view.sawCuts(
-                new OutageHistory(List.of(
-                        new Outage(FakeNodeView.id(2), false, 1_000, 61_000, 1_234, 56, 7_800, 62_500, 1, keys))),
+                new OutageHistory(List.of(new Outage(
+                        FakeNodeView.id(2),
+                        false,
+                        1_000,
+                        61_000,
+                        1_234,
+                        56,
+                        7_800,
+                        62_500,
+                        1,
+                        keys,
+                        1,
+                        List.of(new ConflictingKey(3, Key.of("lock:7")))))),
                 ConflictOutcome.SEVERAL_VALUES_STAND);
         open("#outages");
 
-        browser().awaitText("1 min 0 s\t1,234\t56 keys, 7.6 KiB\tafter 1.5 s", MARKUP, "several values stand");
+        browser()
+                .awaitText(
+                        "1 min 0 s\t1,234\t56 keys, 7.6 KiB\tafter 1.5 s",
+                        MARKUP,
+                        "several values stand",
+                        "Two clients may both have won",
+                        "lock:7\tc");
     }
 }

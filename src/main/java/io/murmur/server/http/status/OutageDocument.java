@@ -39,6 +39,10 @@ public record OutageDocument(int format, String node, String cluster, String at,
     ///     null if that has not happened yet, or did not happen before the next outage or restart
     /// @param conflicts the number of keys that were written on both sides
     /// @param keys the first of those keys; empty if the document contains only counters
+    /// @param conflictingDecisions the number of keys on which both sides decided, for example with `SET NX` or a
+    ///     pop. Two clients may both have won.
+    /// @param decidedKeys the first of those keys, in the form of [Conflict#key]; empty if the document contains
+    ///     only counters, or comes from an earlier release
     public record PeerOutage(
             String peer,
             boolean sinceStart,
@@ -50,10 +54,13 @@ public record OutageDocument(int format, String node, String cluster, String at,
             long bytes,
             @Nullable Double agreedSeconds,
             long conflicts,
-            List<Conflict> keys) {
+            List<Conflict> keys,
+            long conflictingDecisions,
+            List<String> decidedKeys) {
         public PeerOutage {
             Objects.requireNonNull(peer, "an outage has no peer");
             keys = List.copyOf(keys);
+            decidedKeys = decidedKeys == null ? List.of() : List.copyOf(decidedKeys);
         }
     }
 

@@ -1,0 +1,68 @@
+package io.murmur.leaderless.outage;
+
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import java.util.LinkedHashSet;
+import java.util.Set;
+import java.util.TreeSet;
+
+/// A summary of the decisions ([Sibling#isDecision]) that a key held before a change. It finds out whether a decision
+/// that the change adds is concurrent with one of them, without comparing each pair of events.
+///
+/// The earlier decisions cannot have seen the added one, or this replica would already have known it. Events do not
+/// record what their writer had seen, so the other direction needs one of two proofs:
+///
+/// - The added decision does not have a later timestamp. A writer's hybrid clock is ahead of all that it has seen.
+/// - The added decision would have superseded an earlier one that it had seen, but that one is still there.
+///
+/// Of two concurrent decisions, the first proof works on the side that made the later one. The second also works on
+/// the other side, but not for increments or for different elements.
+final class EarlierDecisions {
+    private final Set<Element> keptElements = new LinkedHashSet<>();
+    private long latestHybridTime;
+    private boolean hasAny;
+    private boolean hasKept;
+    private boolean hasKeptDeleteOrRemoval;
+
+    EarlierDecisions(RowChange row) {
+        // An operation that was executed on both sides belongs to one client, and does not conflict with itself.
+        Set<OperationId> addedOperations = new TreeSet<>();
+        for (Sibling sibling : row.after().siblings()) {
+            if (sibling.isDecision() && !row.before().holds(sibling.dot())) {
+                addedOperations.add(sibling.operation());
+            }
+        }
+        for (Sibling sibling : row.before().siblings()) {
+            if (sibling.isDecision() && !addedOperations.contains(sibling.operation())) {
+                add(sibling, row.after().holds(sibling.dot()));
+            }
+        }
+    }
+
+    private void add(Sibling decision, boolean isKept) {
+        hasAny = true;
+        if (Long.compareUnsigned(decision.hybridTime(), latestHybridTime) > 0) {
+            latestHybridTime = decision.hybridTime();
+        }
+        if (isKept) {
+            hasKept = true;
+            hasKeptDeleteOrRemoval |= decision.isDelete() || decision.isRemoval();
+            if (decision.part() instanceof Element element) {
+                keptElements.add(element);
+            }
+        }
+    }
+
+    /// Returns whether `added`, which must be a decision, was certainly made without knowing an earlier one.
+    boolean areConcurrentWith(Sibling added) {
+        if (hasAny && Long.compareUnsigned(added.hybridTime(), latestHybridTime) <= 0) {
+            return true;
+        }
+        if (added.part() instanceof Element element) {
+            return hasKeptDeleteOrRemoval || keptElements.contains(element);
+        }
+        return hasKept && added.part() == null && !added.isExpiry();
+    }
+}
