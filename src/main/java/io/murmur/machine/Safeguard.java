@@ -81,6 +81,9 @@ public enum Safeguard {
     FORWARD_REFUSED_WRITE,
     /// Writes whose replies depend on their order are executed by the first reachable replica.
     ORDER_AT_FIRST_REPLICA,
+    /// In a `passive` namespace, an operation follows the writes of its key that its node has recently acknowledged.
+    /// Protects: a `DEL` removes the value that the same client has just set.
+    FOLLOW_OWN_WRITES,
     /// After its start, a node's replicas serve only when another member has confirmed that no other process runs
     /// as the same node. Protects: identity.
     CONFIRM_START,

@@ -11,12 +11,14 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.quorum.AckTimes;
 import io.murmur.leaderless.operation.quorum.ForwardedOperations;
 import io.murmur.leaderless.operation.quorum.Level;
+import io.murmur.leaderless.operation.quorum.OwnWrites;
 import io.murmur.leaderless.operation.quorum.ReadRequest;
 import io.murmur.leaderless.operation.quorum.StaleReplicas;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.quorum.Targets;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -64,6 +66,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private final List<RequestTable> tables;
     private final ForwardedOperations forwards;
     private final StaleReplicas staleReplicas = new StaleReplicas();
+    private final OwnWrites ownWrites = new OwnWrites();
     private final AckTimes ackTimes;
     /// Supplies the time in milliseconds after which a write is resent.
     private final LongSupplier resendTimeout;
@@ -98,6 +101,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (cluster != targets.cluster()) {
             targets = new Targets(cluster, namespaces, settings.safeguards());
         }
+        ownWrites.observe(cluster, now);
         if (now.nanos() != turn.beganNanos()) {
             turn = new Turn(now.nanos());
         }
@@ -123,7 +127,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         scanReads.sweep(scanRead -> tick(scanRead, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         requests.sweep(request -> {
-            if (isOutdated(request, now)) {
+            if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
                 outdated.add(request);
             } else {
                 tick(request, now);
@@ -141,6 +145,19 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             beginTraceStep(ticket);
             request.advance(targets.cluster()::isReachable, now, out);
         }
+    }
+
+    /// Returns whether the request has waited too long for an earlier write of this node, and must start again
+    /// without it. A `passive` namespace must not depend on another node.
+    private boolean givesUpOwnWrite(RequestMachine request, Now now) {
+        Ticket ticket = request.ticket();
+        boolean isWaiting =
+                request instanceof ReadMachine || (request instanceof WriteMachine write && write.isCatchingUp());
+        if (ticket == null || !isWaiting || !ticket.isOwnWriteOverdue(now) || !ticket.hasTimeLeft(now)) {
+            return false;
+        }
+        ownWrites.giveUp(((ClientOperation.OfKey) ticket.operation()).key());
+        return !request.isDone();
     }
 
     /// Returns whether the operation must continue in another epoch than the one in which its request started. The
@@ -218,7 +235,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 List<NodeId> preferredNodes =
                         !ticket.isForwarded() ? forwards.preferredNodes(target, keyOperation, targets) : List.of();
                 if (preferredNodes.isEmpty()) {
-                    execute(keyOperation, new Submission(target, ticket, seenBySession(keyOperation)), reachable, now);
+                    execute(keyOperation, submissionOf(keyOperation, target, ticket, now), reachable, now);
                 } else {
                     // If none of the preferred nodes executes the operation, this node does.
                     forward(target, ticket, new ForwardMachine.Route(preferredNodes, true), keyOperation, now);
@@ -237,6 +254,18 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// An operation's replicas, its ticket, and the events that its session has seen.
     private record Submission(Target target, Ticket ticket, VersionVector seen) {}
+
+    /// Returns what this node needs to execute an operation. Without a session, it follows this node's [OwnWrites].
+    private Submission submissionOf(ClientOperation.OfKey operation, Target target, Ticket ticket, Now now) {
+        if (ticket.isForwarded() || operation instanceof ClientOperation.InSession) {
+            return new Submission(target, ticket, seenBySession(operation));
+        }
+        VersionVector awaited = ownWrites.awaitedHere(operation.key(), targets, now);
+        if (!awaited.isEmpty()) {
+            ticket.awaitOwnWrite(now);
+        }
+        return new Submission(target, ticket, awaited);
+    }
 
     /// Returns the events of the partition that the operation's session has seen. The result is empty without a
     /// session.
@@ -274,7 +303,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 Math.min(namespace.writeQuorum(), submission.target().voters().size());
         var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
         boolean allReachable = targets.cluster().countReachable(preferred) == preferred.size();
-        List<NodeId> order = allReachable ? staleReplicas.withStaleLast(preferred, now) : preferred;
+        // A `passive` read of one replica stays on this node, which alone may have its clients' last writes.
+        boolean staysHere = readQuorum == 1 && !namespace.replicatesBeforeReply(1);
+        List<NodeId> order = allReachable && !staysHere ? staleReplicas.withStaleLast(preferred, now) : preferred;
         // Repairing a near replica is no reason to make every read wait for a far one.
         if (submission.target().distances().isFarther(order, readQuorum, preferred, readQuorum)) {
             order = preferred;
@@ -361,8 +392,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
-        var message = forwards.newMessage(
-                target.correlation(), operation, ticket.trace().isDetailed());
+        ClientOperation bound = ownWrites.bind(operation, route.replicas().getFirst(), targets, now);
+        var message =
+                forwards.newMessage(target.correlation(), bound, ticket.trace().isDetailed());
         start(
                 target,
                 new ForwardMachine(
@@ -407,14 +439,18 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
+            if (result.outcome() instanceof Outcome.Written written
+                    && machine.operation() instanceof ClientOperation.OfKey write) {
+                ownWrites.recordForwarded(write.key(), from, written.past().context(), targets, now);
+            }
             // If the epoch has changed, this node may no longer be a replica, so select the replicas again.
             if (machine.shouldExecuteLocally()
                     && targets.isOutdated(machine.ticket().target())) {
-                submit(machine.ticket(), machine.operation(), now);
+                submit(machine.ticket(), machine.ticket().operation(), now);
             } else if (machine.shouldExecuteLocally()
-                    && machine.operation() instanceof ClientOperation.OfKey operation) {
+                    && machine.ticket().operation() instanceof ClientOperation.OfKey operation) {
                 Target target = targets.of(operation, requests.nextCorrelation());
-                Submission submission = new Submission(target, machine.ticket(), seenBySession(operation));
+                Submission submission = submissionOf(operation, target, machine.ticket(), now);
                 execute(operation, submission, targets.inPreferenceOrder(target), now);
             }
         }
@@ -468,8 +504,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             readUncertainKeys(scanMachine, now);
         } else if (machine instanceof ReadMachine read && read.isDone()) {
             staleReplicas.observe(read.replies(), now);
-        } else if (machine instanceof WriteMachine && ticket != null && machine.isDone()) {
+        } else if (machine instanceof WriteMachine write && ticket != null && machine.isDone()) {
             ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
+            recordOwnWrite(write, now);
         }
         removeIfDone(table, correlation, machine);
         if (machine instanceof WriteMachine write && write.localRefusal() != null) {
@@ -480,6 +517,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             removeIfDone(requests, scanMachine.correlation(), scanMachine);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
             continueInCurrentEpoch(machine, now);
+        }
+    }
+
+    private void recordOwnWrite(WriteMachine write, Now now) {
+        Dot event = write.storedEvent();
+        if (event != null && !write.ticket().isForwarded()) {
+            ownWrites.recordLocal(write.key(), event, targets, now);
         }
     }
 

@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 final class Ticket {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
+    private static final int OWN_WRITE_MILLIS_MAX = 1_000;
 
     /// The read of a key on which the replicas of a scan disagree.
     record ScanRead(ScanMachine scanMachine, Key key) {}
@@ -31,6 +32,8 @@ final class Ticket {
     private boolean isAnswered;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
+    /// When the request stops waiting for an earlier write of this node, or null if it waits for none.
+    private @Nullable Long ownWriteDeadlineNanos;
 
     /// Creates the ticket of a client's operation.
     ///
@@ -59,6 +62,7 @@ final class Ticket {
     /// Stores the operation, so that it can be submitted again.
     void setOperation(ClientOperation current) {
         operation = current;
+        ownWriteDeadlineNanos = null;
     }
 
     ClientOperation operation() {
@@ -72,6 +76,19 @@ final class Ticket {
 
     Target target() {
         return Objects.requireNonNull(target);
+    }
+
+    /// Notes that the request may wait for an earlier write of this node, for a second or half of its time.
+    void awaitOwnWrite(Now now) {
+        ownWriteDeadlineNanos = now.nanosAfterMillis(Math.min(OWN_WRITE_MILLIS_MAX, remainingMillis(now) / 2));
+    }
+
+    boolean awaitsOwnWrite() {
+        return ownWriteDeadlineNanos != null;
+    }
+
+    boolean isOwnWriteOverdue(Now now) {
+        return ownWriteDeadlineNanos != null && now.hasReached(ownWriteDeadlineNanos);
     }
 
     /// Returns whether another node has forwarded the operation to this node.

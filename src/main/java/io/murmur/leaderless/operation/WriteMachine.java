@@ -27,6 +27,7 @@ import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.TypeChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -206,6 +207,18 @@ final class WriteMachine implements RequestMachine {
         return replication.isCreated() || replication.number() != Replication.FIRST;
     }
 
+    /// Returns whether this write still waits for the events of its session, and so has changed nothing.
+    boolean isCatchingUp() {
+        return phase instanceof CatchUp;
+    }
+
+    /// Returns the event that this write has created and made durable, or null if there is none.
+    @Nullable
+    Dot storedEvent() {
+        List<Dot> applied = replication.applied();
+        return replication.isStored() && !applied.isEmpty() ? applied.getFirst() : null;
+    }
+
     /// Continues the write in another epoch. Call this only if [#hasEvent] is true.
     void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
         target = next;
@@ -241,7 +254,7 @@ final class WriteMachine implements RequestMachine {
                 switch (catchUp.onReply(from, reply, ticket.remainingMillis(now), out)) {
                     case CAUGHT_UP -> execute(now, out);
                     case NEXT_ROUND -> send(now, out);
-                    case REFUSED -> ticket.fail(failureOf(refusal), out);
+                    case REFUSED -> onCatchUpRefused(failureOf(refusal), now, out);
                     case WAITING -> {}
                 }
             }
@@ -257,6 +270,16 @@ final class WriteMachine implements RequestMachine {
             case RefusalCheck check -> onRefusalCheckReply(check, from, reply, now, out);
             case Correction correction when isRefused -> ticket.fail(correction.refusal(), out);
             case Correction _ -> createFirstEvent(now, out);
+        }
+    }
+
+    /// Fails a session's write. Any other write does without catching up, so that it can still be forwarded.
+    private void onCatchUpRefused(Failure failure, Now now, Outputs<Outcome> out) {
+        if (ticket.awaitsOwnWrite()) {
+            seenBySession = VersionVector.EMPTY;
+            execute(now, out);
+        } else {
+            ticket.fail(failure, out);
         }
     }
 
@@ -506,6 +529,10 @@ final class WriteMachine implements RequestMachine {
     void configure(VersionVector session, LongSupplier resendTimeout) {
         seenBySession = session;
         resendTimeoutSource = resendTimeout;
+    }
+
+    Key key() {
+        return put.key();
     }
 
     /// Returns the operation to forward, including its session if it has one.
