@@ -8,6 +8,7 @@ import io.murmur.engine.keys.KeyCommands;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.list.ListCommands;
@@ -30,7 +31,9 @@ import java.util.NoSuchElementException;
 /// Executes Redis commands on a [Workspace]. This class is the entry point of the package.
 ///
 /// A Raft leader, a Paxos proposer or a transaction coordinator calls it, and then replicates the changes that the
-/// workspace has collected. The engine is thread-safe if its [Extension] is.
+/// workspace has collected. A leaderless replica replicates their effects instead.
+///
+/// The engine is thread-safe if its [Extension] is.
 public final class Engine {
 
     private static final int COMMAND_TABLE_CAPACITY = 256;
@@ -98,7 +101,8 @@ public final class Engine {
             // The client's node checks this too, but it cannot see the commands of a script.
             return ConditionalCommands.UPGRADE_REQUIRED;
         }
-        return run(command, request, workspace, client);
+        Reply refusal = workspace.environment().refusalOf(request);
+        return refusal == null ? run(command, request, workspace, client) : refusal;
     }
 
     private Reply run(Command command, Request request, Workspace workspace, Client client) {
@@ -145,7 +149,9 @@ public final class Engine {
         }
         Reply reply = run(known, command, workspace, client);
         // In a namespace that commits across groups, a single script is a transaction too.
-        if (workspace.environment().commitsAcrossGroups() && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
+        CommandEnvironment environment = workspace.environment();
+        if ((environment.commitsAcrossGroups() || environment.hasOnlyDeclaredKeys())
+                && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
             workspace.checkTransaction();
         }
         return reply;

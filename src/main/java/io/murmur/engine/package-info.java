@@ -1,7 +1,9 @@
 /// Implements the Redis commands as pure functions: `(keys, command, time, random) -> (changes, reply)`.
 ///
-/// The engine serves namespaces whose protocol orders all commands (`raft` and `paxos`), so a reply may depend on
-/// which command came first. [Engine] executes a command on a [io.murmur.engine.keyspace.Workspace], which overlays
+/// The engine serves all namespaces. `raft` and `paxos` replicate the rows that it changes, and the leaderless
+/// protocols the [effects][io.murmur.engine.keyspace.EffectLog] that it reports.
+///
+/// [Engine] executes a command on a [io.murmur.engine.keyspace.Workspace], which overlays
 /// the stored keys with the changes made so far. No code in these packages reads a clock, does I/O or waits.
 ///
 /// Two invariants hold:

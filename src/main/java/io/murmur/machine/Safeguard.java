@@ -613,5 +613,23 @@ public enum Safeguard {
     INVALIDATE_AFTER_REPLY,
     /// A client that might store a reply after its invalidation gets the invalidation twice. Protects: bounded
     /// staleness.
-    REPEAT_INVALIDATION
+    REPEAT_INVALIDATION,
+    /// The first replica merges the keys of a read quorum before it executes a command. Protects: a command sees all
+    /// acknowledged writes.
+    READ_BEFORE_EXECUTING,
+    /// The effects of a command are replicated as increments and changes of elements, not as the key's new value.
+    /// Protects: no lost increments or elements.
+    RECORD_EFFECTS,
+    /// A key that a command has only read is replicated before the reply, unless a read quorum already holds it.
+    /// Protects: monotonic reads.
+    REPLICATE_WHAT_WAS_READ,
+    /// A command that was executed continues in a new epoch with its effects, and is not executed again. Protects: no
+    /// doubled increments.
+    EXECUTE_ONCE,
+
+    /// A command that creates a key first deletes the expiry events of the key's earlier life. Protects: a new key does
+    /// not expire.
+    DELETE_BEFORE_CREATING,
+    /// An increment of a hash field stores the field's expiry time. Protects: expired fields do not come back.
+    COUNT_INHERITS_FIELD_EXPIRY
 }

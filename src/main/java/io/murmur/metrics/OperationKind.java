@@ -22,6 +22,7 @@ public enum OperationKind {
         return switch (operation) {
             case ClientOperation.Get _ -> GET;
             case ClientOperation.Put put -> put.mutation().isRemoval() ? DELETE : PUT;
+            case ClientOperation.Execute _ -> PUT;
             case ClientOperation.InSession(var inner, _) -> of(inner);
             case ClientOperation.List _ -> LIST;
             case ClientOperation.Count _, ClientOperation.Confirm _ -> COUNT;

@@ -440,6 +440,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 dataDirectory.identity().actor(),
                 dataDirectory,
                 decider,
+                new LaneRunners(
+                        users.users().commands(), broker, monitors, functions::get, tracker::hasDatabases, settings),
                 cluster,
                 settings.replica(),
                 gate,

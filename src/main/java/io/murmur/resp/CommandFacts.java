@@ -70,7 +70,7 @@ public record CommandFacts(
         flags = List.copyOf(flags);
         categories = List.copyOf(categories);
         boolean isDocumented = switch (state) {
-            case SERVED -> summary.endsWith(".");
+            case SERVED, CONDITIONAL -> summary.endsWith(".");
             case RAFT -> summary.endsWith(".") && !meaning.isEmpty();
             case PLANNED, NEVER, PROBED -> !meaning.isEmpty();
         };
@@ -112,7 +112,7 @@ public record CommandFacts(
 
     /// Returns whether the command is supported in at least some namespaces.
     public boolean isServed() {
-        return state == CommandState.SERVED || state == CommandState.RAFT;
+        return state == CommandState.SERVED || state == CommandState.CONDITIONAL || state == CommandState.RAFT;
     }
 
     /// Returns whether any client may send the command, even before logging in and regardless of its permissions.
@@ -159,7 +159,7 @@ public record CommandFacts(
     /// the error for using it on keys of other namespaces.
     public Reply refusal() {
         return switch (state) {
-            case SERVED -> throw new IllegalStateException(name + " is served");
+            case SERVED, CONDITIONAL -> throw new IllegalStateException(name + " is served");
             case RAFT -> notSupported(" needs keys of a namespace with protocol = raft: ");
             case PLANNED -> notSupported(" is not supported yet: ");
             case NEVER -> notSupported(" is not supported: ");

@@ -6,6 +6,8 @@ import java.util.Locale;
 public enum CommandState {
     /// The command is supported.
     SERVED,
+    /// The command decides on a value that it has read. For leaderless keys it needs `conditions = best-effort`.
+    CONDITIONAL,
     /// The command is not supported for leaderless keys, because it needs a protocol that puts all commands on a key
     /// in one order.
     RAFT,

@@ -42,6 +42,7 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
+import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -307,6 +308,7 @@ final class ThreeNodes {
                 data.identity().actor(),
                 data,
                 new LaneDecider(namespaces, ReplicaLimits.DEFAULT, Safeguards.ALL),
+                () -> TestRunners.create(Safeguards.ALL),
                 cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> !full.contains(self), () -> true, () -> false),

@@ -60,6 +60,10 @@ final class BatchGatherer {
             batch.add(Loaded.ofBatch(from, keys, key -> load(keys.routing().partition(), key)));
             return;
         }
+        if (request instanceof ReplicaRequest.Execute execute) {
+            addProgram(from, execute);
+            return;
+        }
         batchBytes += weightOf(request);
         StoredObject object = request instanceof ReplicaRequest.KeyChange keyChange
                 ? load(request.routing().partition(), keyChange.key())
@@ -93,6 +97,17 @@ final class BatchGatherer {
     /// Returns whether further requests should wait for the next batch.
     boolean isFull() {
         return batchBytes - Math.min(largestObjectBytes, UNCOUNTED_BYTES_MAX) >= BYTES_MAX;
+    }
+
+    private void addProgram(NodeId from, ReplicaRequest.Execute request) {
+        batchBytes += 2L * request.program().length();
+        Loaded program =
+                Loaded.ofProgram(from, request, key -> load(request.routing().partition(), key));
+        if (program == null) {
+            refuse(from, request);
+        } else {
+            batch.add(program);
+        }
     }
 
     private void addRestore(NodeId from, ReplicaRequest.Restore request) {

@@ -13,6 +13,7 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -146,6 +147,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final JournalTrim trim;
     /// The batch after which [JournalTrim] wants a snapshot.
     private @Nullable LaneBatch snapshotBatch;
+
+    /// Created for the first program, because it has its own Lua interpreter.
+    private @Nullable CommandRunner runner;
 
     private boolean isStarted;
     private boolean ticksSlowly;
@@ -330,11 +334,22 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 batch,
                 dependencies.gate().changeRefusals(),
                 corrections,
-                dependencies.gate().acceptsOnlyRemovals());
+                dependencies.gate().acceptsOnlyRemovals(),
+                runnerFor(batch));
         corrections.clear();
         return execute(dependencies
                 .decider()
                 .decide(state, laneCommand, dependencies.clock().now()));
+    }
+
+    private @Nullable CommandRunner runnerFor(List<Loaded> batch) {
+        if (runner == null && batch.stream().anyMatch(loaded -> loaded.request() instanceof ReplicaRequest.Execute)) {
+            runner = dependencies.runners().get();
+        }
+        if (runner != null) {
+            runner.beginBatch();
+        }
+        return runner;
     }
 
     private EffectBuilder<LaneBatch, LaneState> execute(Decision<Recorded, ReplicaReply> decision) {

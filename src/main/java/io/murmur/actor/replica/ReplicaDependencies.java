@@ -7,6 +7,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.storage.DataDirectory;
 import io.murmur.wire.FrameLimits;
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 
 /// The dependencies that all lanes and readers of a node share.
 ///
+/// @param runners creates the runner of a lane
 /// @param cluster returns the current state of the cluster
 /// @param gate decides which requests the replicas may serve at the moment
 /// @param capacities receives the sizes of the replicas, and says when keys must be evicted
@@ -24,6 +26,7 @@ public record ReplicaDependencies(
         ActorId self,
         DataDirectory dataDirectory,
         LaneDecider decider,
+        Supplier<CommandRunner> runners,
         Supplier<ClusterState> cluster,
         ReplicaLimits limits,
         ReplicaGate gate,

@@ -30,7 +30,7 @@ final class FieldChanges {
         if (isPast) {
             hash.remove(name);
         } else if (expiresAt != Item.NEVER || field.expires()) {
-            hash.put(name, field.value().bytes(), expiresAt);
+            hash.setExpiry(name, field, expiresAt);
         } else {
             return false;
         }

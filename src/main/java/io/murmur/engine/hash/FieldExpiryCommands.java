@@ -46,8 +46,8 @@ final class FieldExpiryCommands {
         commands.put("HEXPIREAT", call -> expire(call, Expiry.EXAT));
         commands.put("HPEXPIREAT", call -> expire(call, Expiry.PXAT));
         commands.put("HPERSIST", FieldExpiryCommands::persist);
-        commands.put("HTTL", call -> replyWithExpiry(call, call.workspace().wallMillis(), MILLIS_PER_SECOND));
-        commands.put("HPTTL", call -> replyWithExpiry(call, call.workspace().wallMillis(), 1));
+        commands.put("HTTL", call -> replyWithExpiry(call, call.workspace().relativeBaseMillis(), MILLIS_PER_SECOND));
+        commands.put("HPTTL", call -> replyWithExpiry(call, call.workspace().relativeBaseMillis(), 1));
         commands.put("HEXPIRETIME", call -> replyWithExpiry(call, 0, MILLIS_PER_SECOND));
         commands.put("HPEXPIRETIME", call -> replyWithExpiry(call, 0, 1));
         commands.put("HGETEX", ExpiringValueCommand::get);
@@ -107,7 +107,7 @@ final class FieldExpiryCommands {
                 return ABSENT;
             }
             return field.expires()
-                    ? Reply.number(Math.ceilDiv(field.expiresAt() - originMillis, unitMillis))
+                    ? Reply.number(Math.ceilDiv(Math.max(0, field.expiresAt() - originMillis), unitMillis))
                     : NO_EXPIRY;
         });
     }

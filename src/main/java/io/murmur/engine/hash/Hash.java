@@ -2,6 +2,7 @@ package io.murmur.engine.hash;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.Varints;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.RandomElements;
 import io.murmur.engine.keyspace.CollectionType;
@@ -90,6 +91,15 @@ public final class Hash {
     /// @return whether the field is new
     /// @throws CommandError if an upgrade is in progress and some nodes do not support field expiry yet
     public boolean put(byte[] name, byte[] value, long expiresAt) {
+        boolean isNew = store(name, value, expiresAt);
+        elements.effects().putField(elements.key(), name, value);
+        if (expiresAt != Item.NEVER) {
+            elements.effects().expireField(elements.key(), name, expiresAt);
+        }
+        return isNew;
+    }
+
+    private boolean store(byte[] name, byte[] value, long expiresAt) {
         byte[] elementName = HashedNames.of(name);
         Field oldField = stored(elementName);
         long previousExpiry = oldField == null ? Item.NEVER : oldField.expiresAt();
@@ -109,8 +119,30 @@ public final class Hash {
 
     /// Sets a field, and keeps its expiry time.
     void putKeepingExpiry(byte[] name, byte[] value) {
-        Field oldField = find(name);
-        put(name, value, oldField == null ? Item.NEVER : oldField.expiresAt());
+        put(name, value, expiryOf(name));
+    }
+
+    private long expiryOf(byte[] name) {
+        Field field = find(name);
+        return field == null ? Item.NEVER : field.expiresAt();
+    }
+
+    /// Stores the result of an increment. The field keeps its expiry time.
+    void add(byte[] name, long amount, long sum) {
+        store(name, Value.of(Long.toString(sum)).bytes(), expiryOf(name));
+        elements.effects().addToField(elements.key(), name, amount);
+    }
+
+    /// Like [#add], for a fractional increment.
+    void addFraction(byte[] name, byte[] sum) {
+        store(name, sum, expiryOf(name));
+        elements.effects().addFractionToField(elements.key(), name, sum);
+    }
+
+    /// Changes the expiry time of an existing field.
+    void setExpiry(byte[] name, Field field, long expiresAt) {
+        store(name, field.value().bytes(), expiresAt);
+        elements.effects().expireField(elements.key(), name, expiresAt);
     }
 
     private long nextFieldNumber() {
@@ -129,6 +161,7 @@ public final class Hash {
             byte[] elementName = HashedNames.of(name);
             elements.remove(elementName);
             expiryIndex.update(elementName, field.expiresAt(), Item.NEVER);
+            elements.effects().remove(elements.key(), KeyType.HASH, name);
         }
         return field != null;
     }

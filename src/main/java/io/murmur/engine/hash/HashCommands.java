@@ -9,7 +9,6 @@ import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.text.ExtendedReal;
 import io.murmur.engine.text.NumberCommands;
-import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
@@ -130,8 +129,7 @@ public final class HashCommands {
         byte[] oldValue = hash.get(call.request().bytesAt(2));
         long sum = NumberCommands.sumOf(
                 oldValue == null ? 0 : Request.ofBytes(oldValue).number(0, "hash value is not an integer"), amount);
-        hash.putKeepingExpiry(
-                call.request().bytesAt(2), Value.of(Long.toString(sum)).bytes());
+        hash.add(call.request().bytesAt(2), amount, sum);
         hash.save("hincrby");
         return Reply.number(sum);
     }
@@ -146,7 +144,7 @@ public final class HashCommands {
         byte[] sum = NumberCommands.sumOf(
                 oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue, "hash value is not a float"),
                 amount);
-        hash.putKeepingExpiry(call.request().bytesAt(2), sum);
+        hash.addFraction(call.request().bytesAt(2), sum);
         hash.save("hincrbyfloat");
         return Reply.bulk(sum);
     }

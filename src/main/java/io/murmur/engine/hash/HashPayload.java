@@ -1,11 +1,16 @@
 package io.murmur.engine.hash;
 
+import io.murmur.bytes.Varints;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
+import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.ExpiryIndex;
+import io.murmur.engine.keyspace.FieldExpiry;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.SinglePage;
 import io.murmur.machine.Value;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -50,5 +55,26 @@ public final class HashPayload {
             }
         });
         return hash::save;
+    }
+
+    /// Returns the row of a hash in a [SinglePage]. The fields keep their order.
+    ///
+    /// @param expiresAt the expiry times of the fields that have one. They must be in the future
+    public static Item itemOf(SequencedMap<Value, Value> values, Map<Value, Long> expiresAt, long keyExpiresAt) {
+        SinglePage page = new SinglePage();
+        long number = 0;
+        for (Map.Entry<Value, Value> entry : values.entrySet()) {
+            byte[] name = HashedNames.of(entry.getKey().bytes());
+            Field field = new Field(++number, expiresAt.getOrDefault(entry.getKey(), Item.NEVER), entry.getValue());
+            page.add(name, field.encode());
+            if (field.expires()) {
+                ExpiryIndex.addTo(page, name, field.expiresAt());
+            }
+        }
+        FieldExpiry summary = expiresAt.isEmpty()
+                ? FieldExpiry.NONE
+                : new FieldExpiry(
+                        Collections.min(expiresAt.values()), lastExpiryOf(new Content.ExpiringHash(values, expiresAt)));
+        return new Item(page.toHead(CollectionType.HASH, Varints.encode(number)), keyExpiresAt, summary);
     }
 }

@@ -101,7 +101,8 @@ final class ExpiryCommands {
         } else if (!item.expires()) {
             return NO_EXPIRY;
         }
-        long millis = item.expiresAt() - (isRelative ? call.workspace().wallMillis() : 0);
+        long millis =
+                Math.max(0, item.expiresAt() - (isRelative ? call.workspace().relativeBaseMillis() : 0));
         // Round to the nearest unit.
         return Reply.number((millis + unitMillis / 2) / unitMillis);
     }

@@ -6,11 +6,8 @@ import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.StreamContent;
-import io.murmur.engine.collection.Ranks;
-import io.murmur.engine.hash.Hash;
 import io.murmur.engine.hash.HashPayload;
 import io.murmur.engine.keyspace.CollectionType;
-import io.murmur.engine.keyspace.Content.Head;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.Item;
@@ -27,8 +24,6 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.Collections;
-import java.util.LinkedHashMap;
-import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
 
@@ -37,38 +32,8 @@ final class PayloadCommands {
     private PayloadCommands() {}
 
     static Reply dump(Invocation call, Function<Content, byte[]> writer) {
-        Item item = call.workspace().find(call.key(1));
-        if (item == null) {
-            return Replies.NULL;
-        }
-        return Reply.bulk(writer.apply(
-                item.content() instanceof Head(var type, _)
-                        ? contentOf(call, type)
-                        : new Content.Text(item.content().value())));
-    }
-
-    private static Content contentOf(Invocation call, CollectionType type) {
-        Elements elements = Elements.of(call.workspace(), call.key(1), type);
-        SequencedMap<Value, Value> entries = new LinkedHashMap<>();
-        return switch (type) {
-            case STRING -> new Content.Text(Objects.requireNonNull(call.text(call.key(1))));
-            case STREAM -> StreamPayload.contentOf(call.workspace(), elements);
-            case LIST ->
-                new Content.Items(elements.slice(0, elements.size()).stream()
-                        .map(element -> Value.ofOwned(element.value()))
-                        .toList());
-            case HASH -> HashPayload.contentOf(new Hash(call.workspace(), elements));
-            case SET -> {
-                new Members(elements).all().forEach(element -> entries.put(Value.ofOwned(element), Value.EMPTY));
-                yield new Content.Elements(KeyType.SET, entries);
-            }
-            case SORTED_SET -> {
-                Ranking ranking = new Ranking(elements);
-                ranking.slice(new Ranks(0, ranking.size()))
-                        .forEach(element -> entries.put(element.member(), DumpReader.score(element.score())));
-                yield new Content.Elements(KeyType.SORTED_SET, entries);
-            }
-        };
+        Content content = Contents.of(call.workspace(), call.key(1), call.valueBytesMax());
+        return content == null ? Replies.NULL : Reply.bulk(writer.apply(content));
     }
 
     static Reply restore(Invocation call) {

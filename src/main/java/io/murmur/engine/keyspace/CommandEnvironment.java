@@ -3,7 +3,9 @@ package io.murmur.engine.keyspace;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Room;
 import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import org.jspecify.annotations.Nullable;
 
 /// Gives commands information about their partition and the cluster, such as which keys belong to the partition and
 /// which features all nodes support.
@@ -26,6 +28,21 @@ public interface CommandEnvironment {
     /// transactions. Used for error messages.
     default boolean canCommitAcrossGroupsWith(Key key) {
         return false;
+    }
+
+    /// Returns whether commands can use only the keys that the client has named. Any other key aborts a script.
+    default boolean hasOnlyDeclaredKeys() {
+        return false;
+    }
+
+    /// Returns the error for a command of a script that this namespace cannot execute, or else null.
+    default @Nullable Reply refusalOf(Request command) {
+        return null;
+    }
+
+    /// Returns by how much a relative expiry is extended, because the nodes' clocks differ.
+    default long clockLeadMillis() {
+        return 0;
     }
 
     /// Returns whether a key is temporarily unavailable, because its namespace is being added or is changing its

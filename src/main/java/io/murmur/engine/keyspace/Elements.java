@@ -110,7 +110,7 @@ public final class Elements {
     /// Opens the collection of a key whose item has already been looked up.
     static Elements of(Workspace workspace, Key key, CollectionType type, @Nullable Item item) {
         if (item == null) {
-            return replacing(workspace, key, type);
+            return new Elements(workspace, key, type, new Page(0));
         }
         if (!(item.content() instanceof Content.Head(var found, var head)) || found != type) {
             throw CommandError.wrongType();
@@ -146,6 +146,7 @@ public final class Elements {
 
     /// Creates an empty collection. When it is saved, it replaces the current value of the key.
     public static Elements replacing(Workspace workspace, Key key, CollectionType type) {
+        workspace.effects().onReplacing(key);
         return new Elements(workspace, key, type, new Page(0));
     }
 
@@ -165,6 +166,11 @@ public final class Elements {
 
     public Key key() {
         return key;
+    }
+
+    /// Returns the log to which changes of this collection are reported.
+    public EffectLog effects() {
+        return workspace.effects();
     }
 
     /// Returns whether the key held this collection when it was last read or saved.

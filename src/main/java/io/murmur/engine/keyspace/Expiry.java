@@ -46,7 +46,7 @@ public enum Expiry {
     /// the past.
     public long parseTime(Invocation call, int index) {
         long number = call.request().number(index);
-        long baseMillis = isFromNow ? call.workspace().wallMillis() : 0;
+        long baseMillis = isFromNow ? call.workspace().relativeBaseMillis() : 0;
         // Reject a number for which the multiplication or the addition would overflow.
         if (number > Long.MAX_VALUE / unitMillis
                 || number < Long.MIN_VALUE / unitMillis

@@ -30,6 +30,11 @@ public final class ExpiryIndex {
         this.mayHaveEntries = elements.fieldExpiry().hasAny();
     }
 
+    /// Adds the entry of an element to a hash that is being built.
+    public static void addTo(SinglePage page, byte[] name, long expiresAt) {
+        page.add(entry(expiresAt, name), EMPTY_BYTES);
+    }
+
     private static byte[] entry(long millis, byte[] name) {
         return new BytesWriter(NAME_OFFSET + name.length)
                 .u8(0)

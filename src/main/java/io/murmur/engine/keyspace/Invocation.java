@@ -63,7 +63,8 @@ public record Invocation(Request request, Workspace workspace, Client client, in
 
     private String describeForeignKey(Key key) {
         String namespace = workspace.environment().namespaceOf(key);
-        if (!workspace.environment().canCommitAcrossGroupsWith(key)) {
+        if (!workspace.environment().canCommitAcrossGroupsWith(key)
+                && !workspace.environment().hasOnlyDeclaredKeys()) {
             return "is in another namespace or slot than the command runs in; its namespace is " + namespace
                     + ". Keys with the same {tag} share a slot. " + ONE_NAMESPACE_ADVICE;
         } else if (name().startsWith("sort")) {
@@ -147,6 +148,7 @@ public record Invocation(Request request, Workspace workspace, Client client, in
         } else {
             StoredString.splitIfLarge(workspace, key);
             workspace.setExpiry(key, expiresAt);
+            workspace.effects().expire(key, expiresAt);
             workspace.emitEvent(Notice.GENERIC, expiresAt == Item.NEVER ? "persist" : "expire", key);
         }
     }

@@ -75,4 +75,9 @@ public interface StoredKeys {
     default Key inGroupOf(Key owner, Key hidden) {
         return hidden;
     }
+
+    /// Returns the log to which commands report their effects.
+    default EffectLog effects() {
+        return EffectLog.NONE;
+    }
 }

@@ -51,6 +51,7 @@ public final class Workspace {
     private final NavigableMap<Key, @Nullable Item> changes = new TreeMap<>();
     private final List<Notice> notices = new ArrayList<>();
     private final Lookups lookups;
+    private final EffectLog effects;
     private long changedBytes;
     private long reservedBytes;
     private long fieldRemovalBytes;
@@ -88,6 +89,7 @@ public final class Workspace {
         this.random = random;
         this.bytesMax = bytesMax;
         this.lookups = new Lookups(environment);
+        this.effects = stored.effects();
     }
 
     /// Returns a new workspace on the same stored keys, in which nothing has expired.
@@ -100,6 +102,11 @@ public final class Workspace {
     public long wallMillis() {
         validUntilMillis = Long.MIN_VALUE;
         return wallMillis;
+    }
+
+    /// Like [#wallMillis], but returns the time to which a relative expiry is added.
+    public long relativeBaseMillis() {
+        return wallMillis() + environment.clockLeadMillis();
     }
 
     /// Returns the current time without affecting [#validUntilMillis]. Use it for housekeeping, and for comparisons
@@ -132,6 +139,10 @@ public final class Workspace {
 
     public Lookups lookups() {
         return lookups;
+    }
+
+    public EffectLog effects() {
+        return effects;
     }
 
     /// Returns the item of `key`, or null if the key does not exist. An expired key is deleted.
@@ -335,6 +346,7 @@ public final class Workspace {
     /// Records the end of a command, even of a failed one. Its [Elements] must not be used afterwards.
     public void endCommand() {
         lookups.end();
+        effects.onCommandEnd(this);
         if (reusable != null) {
             OpenTrees trees = stored.openTrees();
             if (trees != null) {
@@ -356,6 +368,7 @@ public final class Workspace {
         if (unwatchedChanges != null) {
             unwatchedChanges.remove(key);
         }
+        effects.onWrite(key);
         int count = changes.size();
         Item oldItem = changes.put(key, item);
         // The key is counted only for the first change of a row.

@@ -1,15 +1,19 @@
 package io.murmur.engine.set;
 
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.SinglePage;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import java.nio.charset.StandardCharsets;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 
@@ -24,6 +28,13 @@ public record Members(Elements elements) {
         return new Members(Elements.of(keys, key, CollectionType.SET));
     }
 
+    /// Returns the row of a set in a [SinglePage].
+    public static Item itemOf(Collection<Value> members, long expiresAt) {
+        SinglePage page = new SinglePage();
+        members.forEach(member -> page.add(HashedNames.of(member.bytes()), Value.EMPTY.bytes()));
+        return new Item(page.toHead(CollectionType.SET, Value.EMPTY.bytes()), expiresAt);
+    }
+
     public boolean contains(byte[] member) {
         return elements.get(HashedNames.of(member)) != null;
     }
@@ -36,11 +47,16 @@ public record Members(Elements elements) {
         if (isNew) {
             elements.put(HashedNames.of(member), Value.EMPTY.bytes());
         }
+        elements.effects().addMember(elements.key(), member);
         return isNew;
     }
 
     boolean remove(byte[] member) {
-        return elements.remove(HashedNames.of(member));
+        boolean existed = elements.remove(HashedNames.of(member));
+        if (existed) {
+            elements.effects().remove(elements.key(), KeyType.SET, member);
+        }
+        return existed;
     }
 
     public List<byte[]> all() {

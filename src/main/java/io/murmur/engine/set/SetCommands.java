@@ -63,9 +63,9 @@ public final class SetCommands {
         }
         Members target = Members.of(call.workspace(), call.key(2));
         byte[] member = call.request().bytesAt(3);
-        boolean wasMember = source.remove(member);
-        // If source and target are the same key, nothing is saved, so the removal above has no effect.
+        boolean wasMember = source.contains(member);
         if (wasMember && !call.key(1).equals(call.key(2))) {
+            source.remove(member);
             source.elements().save("srem");
             if (target.add(member)) {
                 target.elements().save("sadd");

@@ -1,5 +1,6 @@
 package io.murmur.engine.sortedset;
 
+import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
@@ -83,6 +84,7 @@ public final class AddCommand {
             double score = oldScore != null && has(Option.INCR) ? oldScore + entry.score() : entry.score();
             if (allows(oldScore, score)) {
                 lastScoreReply = new Reply.Real(score);
+                reportEffect(set.elements(), entry.member().bytes(), score);
                 if (oldScore == null || oldScore != score) {
                     set.put(entry.member().bytes(), oldScore, score);
                     changedCount++;
@@ -95,6 +97,15 @@ public final class AddCommand {
         return has(Option.INCR)
                 ? lastScoreReply
                 : Reply.number(has(Option.CH) ? changedCount : set.size() - sizeBefore);
+    }
+
+    /// An increment to infinity counts as a new score, because no finite amount leads there.
+    private void reportEffect(Elements set, byte[] member, double score) {
+        if (has(Option.INCR) && Double.isFinite(score)) {
+            set.effects().addToScore(set.key(), member, score);
+        } else {
+            set.effects().putScore(set.key(), member, score);
+        }
     }
 
     /// Returns whether the options allow this score to be written.

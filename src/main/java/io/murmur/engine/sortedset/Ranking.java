@@ -1,11 +1,14 @@
 package io.murmur.engine.sortedset;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.SinglePage;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -13,6 +16,7 @@ import io.murmur.resp.Reply;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// A view of the members of one sorted set. Each member is stored as two [Elements]:
@@ -35,6 +39,21 @@ public record Ranking(Elements elements) {
         members.forEach(entry -> target.put(entry.member().bytes(), entry.score()));
         target.elements().save(event);
         return Reply.number(target.size());
+    }
+
+    /// Returns the row of a sorted set in a [SinglePage].
+    ///
+    /// @param scores the score of each member, as a big-endian IEEE 754 double
+    public static Item itemOf(Map<Value, Value> scores, long expiresAt) {
+        SinglePage page = new SinglePage();
+        scores.forEach((member, score) -> {
+            long bits = toSortableBits(ByteBuffer.wrap(score.bytes()).getDouble());
+            page.add(
+                    HashedNames.of(member.bytes()),
+                    ByteBuffer.allocate(Long.BYTES).putLong(bits).array());
+            page.add(nameOf(bits, member.bytes()), EMPTY_BYTES);
+        });
+        return new Item(page.toHead(CollectionType.SORTED_SET, EMPTY_BYTES), expiresAt);
     }
 
     public long size() {
@@ -66,12 +85,23 @@ public record Ranking(Elements elements) {
 
     boolean remove(byte[] member) {
         Double score = scoreOf(member);
-        return score != null
-                && elements.remove(HashedNames.of(member))
-                && elements.remove(nameOf(toSortableBits(score), member));
+        if (score != null) {
+            elements.remove(HashedNames.of(member));
+            elements.remove(nameOf(toSortableBits(score), member));
+            elements.effects().remove(elements.key(), KeyType.SORTED_SET, member);
+        }
+        return score != null;
     }
 
     void remove(Ranks ranks) {
+        if (elements.effects().isRecording()) {
+            slice(ranks)
+                    .forEach(entry -> elements.effects()
+                            .remove(
+                                    elements.key(),
+                                    KeyType.SORTED_SET,
+                                    entry.member().bytes()));
+        }
         if (ranks.count() == size()) {
             elements.remove(0, elements.size());
         } else if (isInMostLeaves(ranks)) {

@@ -25,7 +25,7 @@ public final class HyperLogLogCommands {
 
     public static void addTo(NameTable<Command> commands) {
         commands.put("PFADD", HyperLogLogCommands::add);
-        commands.put("PFCOUNT", call -> Reply.number(union(call).estimate()));
+        commands.put("PFCOUNT", call -> Reply.number(union(call, 1).estimate()));
         commands.put("PFMERGE", HyperLogLogCommands::merge);
     }
 
@@ -36,6 +36,7 @@ public final class HyperLogLogCommands {
                 .mapToObj(call.request()::bytesAt)
                 .toList();
         byte[] newEncoding = requireIntact(RedisForm.add(oldEncoding, elements));
+        call.workspace().effects().addToHyperLogLog(key, () -> HyperLogLog.ofElements(elements));
         // A missing key is created even if no element was added.
         if (Arrays.equals(oldEncoding, newEncoding) && call.workspace().has(key)) {
             return Replies.ZERO;
@@ -45,15 +46,17 @@ public final class HyperLogLogCommands {
     }
 
     private static Reply merge(Invocation call) {
-        call.replaceKeepingExpiry(call.key(1), RedisForm.writeCompact(union(call)), "pfadd");
+        HyperLogLog union = union(call, 1);
+        call.replaceKeepingExpiry(call.key(1), RedisForm.writeCompact(union), "pfadd");
+        call.workspace().effects().addToHyperLogLog(call.key(1), () -> union(call, 2));
         return Replies.OK;
     }
 
-    private static HyperLogLog union(Invocation call) {
-        return call.keysAt(1, call.request().size()).stream()
+    private static HyperLogLog union(Invocation call, int firstIndex) {
+        return call.keysAt(firstIndex, call.request().size()).stream()
                 .map(key -> requireIntact(RedisForm.read(readEncoding(call, key))))
                 .reduce((left, right) -> HyperLogLog.union(List.of(left, right)))
-                .orElseThrow();
+                .orElse(HyperLogLog.EMPTY);
     }
 
     private static byte[] readEncoding(Invocation call, Key key) {

@@ -42,6 +42,7 @@ public final class NumberCommands {
                 : Request.ofBytes(call.text(key, oldItem).bytes()).number(0);
         long sum = sumOf(number, amount);
         call.replaceKeepingExpiry(key, oldItem, Long.toString(sum).getBytes(StandardCharsets.US_ASCII), "incrby");
+        call.workspace().effects().add(key, amount);
         return Reply.number(sum);
     }
 
@@ -51,6 +52,7 @@ public final class NumberCommands {
         ExtendedReal number = oldValue == null ? ExtendedReal.ZERO : ExtendedReal.parse(oldValue.bytes());
         byte[] text = sumOf(number, ExtendedReal.parse(call.request().bytesAt(2)));
         call.replaceKeepingExpiry(key, text, "incrbyfloat");
+        call.workspace().effects().addFraction(key, text);
         return Reply.bulk(text);
     }
 

@@ -9,6 +9,7 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.quorum.AckTimes;
+import io.murmur.leaderless.operation.quorum.ExecutionQuorums;
 import io.murmur.leaderless.operation.quorum.ForwardedOperations;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.OwnWrites;
@@ -63,6 +64,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// The reads of single keys that scans have started. They have their own table, because a scan that was admitted
     /// must not fail when [#requests] is full.
     private final RequestTable scanReads;
+    /// The reads and replications of single keys that programs have started.
+    private final RequestTable programKeys;
+
+    private final KeyRequests keyRequests;
     private final List<RequestTable> tables;
     private final ForwardedOperations forwards;
     private final StaleReplicas staleReplicas = new StaleReplicas();
@@ -91,7 +96,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         // stay the same, because they identify the coordinator.
         this.gapNotices = new RequestTable(GAP_NOTICES_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 1));
         this.scanReads = new RequestTable(SCAN_READS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 2));
-        this.tables = List.of(requests, gapNotices, scanReads);
+        this.programKeys = new RequestTable(limits.inFlightMax(), bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 3));
+        this.keyRequests = new KeyRequests(programKeys, settings, () -> targets, resendTimeout);
+        this.tables = List.of(requests, gapNotices, scanReads, programKeys);
         this.forwards = new ForwardedOperations(settings.safeguards(), bootId);
     }
 
@@ -123,8 +130,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     }
 
     private void tick(Now now) {
-        // The reads of scans come first. A scan that ends with its last read is then removed in the same tick.
+        // The requests for single keys come first. A parent that ends with one of them is then removed in the same
+        // tick.
         scanReads.sweep(scanRead -> tick(scanRead, now));
+        programKeys.sweep(request -> tick(request, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         requests.sweep(request -> {
             if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
@@ -151,8 +160,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// without it. A `passive` namespace must not depend on another node.
     private boolean givesUpOwnWrite(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
-        boolean isWaiting =
-                request instanceof ReadMachine || (request instanceof WriteMachine write && write.isCatchingUp());
+        boolean isWaiting = request instanceof ReadMachine
+                || (request instanceof WriteMachine write && write.isCatchingUp())
+                || (request instanceof ExecuteMachine program && program.isReading());
         if (ticket == null || !isWaiting || !ticket.isOwnWriteOverdue(now) || !ticket.hasTimeLeft(now)) {
             return false;
         }
@@ -176,13 +186,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void continueInCurrentEpoch(RequestMachine request, Now now) {
         Ticket ticket = Objects.requireNonNull(request.ticket());
         requests.remove(ticket.target().correlation());
-        if (request instanceof WriteMachine write && write.hasEvent()) {
+        if (request instanceof EventCreator write && write.hasEvent()) {
             beginTraceStep(ticket);
             ClientOperation.OfKey put = write.operation();
             Target target = targets.of(put, requests.nextCorrelation());
             ticket.setTarget(target);
-            requests.add(write);
-            write.resume(target, levelOf(put, target), now, out);
+            EventCreator resumed = write.inEpoch(target, levelOf(put, target));
+            requests.add(resumed);
+            resumed.resume(now, out);
+            removeIfDone(requests, target.correlation(), resumed);
         } else {
             request.abandon();
             submit(ticket, ticket.operation(), now);
@@ -204,10 +216,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Returns whether any request is in flight, so that the coordinator needs timer ticks. Without ticks, a request
     /// whose replies are lost would never end.
     public boolean hasWork() {
-        return requests.size() + scanReads.size() + gapNotices.size() > 0;
+        return requests.size() + scanReads.size() + gapNotices.size() + programKeys.size() > 0;
     }
 
-    /// Returns the number of operations in flight. Reads of single keys for scans do not count.
+    /// Returns the number of operations in flight. Their requests for single keys do not count.
     public int inFlight() {
         return requests.size();
     }
@@ -282,6 +294,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         switch (operation) {
             case ClientOperation.Get get -> read(submission, get, preferred, now);
             case ClientOperation.Put put -> write(submission, put, now);
+            case ClientOperation.Execute program -> executeProgram(submission, program, now);
             case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
     }
@@ -363,6 +376,24 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         start(target, machine, now);
     }
 
+    private void executeProgram(Submission submission, ClientOperation.Execute program, Now now) {
+        Target target = submission.target();
+        Ticket ticket = submission.ticket();
+
+        var quorums = ExecutionQuorums.of(
+                program.key(),
+                target,
+                levelOf(program, target),
+                !submission.seen().isEmpty(),
+                targets);
+        if (quorums.areReachable(targets)) {
+            var task = new ExecuteMachine.Task(program, submission.seen(), ticket, keyRequests, settings.safeguards());
+            start(target, new ExecuteMachine(task, target, quorums), now);
+        } else {
+            ticket.fail(Failure.TOO_FEW_OWNERS, out);
+        }
+    }
+
     /// Returns the consistency level of a write. A replica that is leaving the partition is not a quorum by itself.
     /// So it sends the write to the other replicas even in a namespace in which they normally fetch writes.
     private Level levelOf(ClientOperation.OfKey put, Target target) {
@@ -405,7 +436,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Forwards a write that the local replica refused for a reason specific to this node, such as a full disk. If
     /// too few other replicas are reachable, the write fails here. Forwarding it would turn "not executed" into
     /// "outcome unknown".
-    private void forward(WriteMachine write, Failure refusal, Now now) {
+    private void forward(EventCreator write, Failure refusal, Now now) {
         ClientOperation.OfKey put = write.operation();
         Target target = targets.of(put, requests.nextCorrelation());
         int writeQuorum = targets.writeQuorum(put, target);
@@ -439,9 +470,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
-            if (result.outcome() instanceof Outcome.Written written
-                    && machine.operation() instanceof ClientOperation.OfKey write) {
-                ownWrites.recordForwarded(write.key(), from, written.past().context(), targets, now);
+            VersionVector written = result.outcome().writtenContext();
+            if (written != null && machine.operation() instanceof ClientOperation.OfKey write) {
+                ownWrites.recordForwarded(write.key(), from, written, targets, now);
             }
             // If the epoch has changed, this node may no longer be a replica, so select the replicas again.
             if (machine.shouldExecuteLocally()
@@ -507,23 +538,34 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         } else if (machine instanceof WriteMachine write && ticket != null && machine.isDone()) {
             ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
             recordOwnWrite(write, now);
+        } else if (machine instanceof ExecuteMachine program) {
+            recordOwnWrite(program, now);
         }
         removeIfDone(table, correlation, machine);
-        if (machine instanceof WriteMachine write && write.localRefusal() != null) {
+        if (machine instanceof EventCreator write && write.localRefusal() != null) {
             forward(write, write.localRefusal(), now);
-        } else if (ticket != null && ticket.scanRead() != null) {
-            // This read belongs to a scan, and may have been the last one that the scan was waiting for.
-            ScanMachine scanMachine = ticket.scanRead().scanMachine();
-            removeIfDone(requests, scanMachine.correlation(), scanMachine);
+        } else if (ticket != null && ticket.parent() != null) {
+            continueParent(ticket.parent().request(), now);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
             continueInCurrentEpoch(machine, now);
         }
     }
 
-    private void recordOwnWrite(WriteMachine write, Now now) {
+    private void recordOwnWrite(EventCreator write, Now now) {
         Dot event = write.storedEvent();
         if (event != null && !write.ticket().isForwarded()) {
-            ownWrites.recordLocal(write.key(), event, targets, now);
+            ownWrites.recordLocal(write.operation().key(), event, targets, now);
+        }
+    }
+
+    /// Continues a request after a reply for one of its keys, which may have been the last one that it was waiting for.
+    private void continueParent(ParentRequest parent, Now now) {
+        if (parent instanceof ExecuteMachine program) {
+            program.proceed(now, out);
+        }
+        removeIfDone(requests, parent.correlation(), parent);
+        if (parent instanceof ExecuteMachine program && program.localRefusal() != null) {
+            forward(program, program.localRefusal(), now);
         }
     }
 

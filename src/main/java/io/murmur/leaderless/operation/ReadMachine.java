@@ -152,7 +152,7 @@ final class ReadMachine implements RequestMachine {
             }
             case ReplicaReply.Refused(_, var reason)
             when reason == Refusal.DISK_FULL
-                    && ticket.scanRead() != null
+                    && ticket.parent() != null
                     && repairRound != null
                     && !repairRound.awaitsRequiredReplica() -> finish(out);
             case ReplicaReply.Refused(_, var reason) -> {

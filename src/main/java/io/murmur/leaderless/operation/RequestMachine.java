@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// The state machine of one request in flight. [CoordinatorMachine] passes replies and timer ticks to it. A request
 /// delivers its outcome exactly once, through its [Ticket], and is then done.
 sealed interface RequestMachine
-        permits WriteMachine, ReadMachine, ScanMachine, GapMachine, ForwardMachine, WaitMachine {
+        permits EventCreator, ParentRequest, ReadMachine, PushMachine, GapMachine, ForwardMachine, WaitMachine {
 
     /// Sends the first messages of the request.
     void begin(Now now, Outputs<Outcome> out);

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// ([#takeUncertainKeys]) and starts an ordinary read for each of them, with a ticket from [#ticketOf]. Keys that turn
 /// out to have no value are left out of the page. The scan fails if one of these reads fails, or if the deadline
 /// passes.
-final class ScanMachine implements RequestMachine {
+final class ScanMachine implements ParentRequest {
 
     /// The maximum number of keys that are read for one page. They are read at the same time, and their values may be
     /// large.
@@ -142,17 +142,19 @@ final class ScanMachine implements RequestMachine {
         return parameters.quorum();
     }
 
-    long correlation() {
+    @Override
+    public long correlation() {
         return target.correlation();
     }
 
     /// Returns a ticket for the read of `key`, which delivers the outcome of that read to this scan.
     Ticket ticketOf(Key key) {
-        return new Ticket(new Ticket.ScanRead(this, key), ticket);
+        return new Ticket(new Ticket.KeyOfParent(this, key), ticket);
     }
 
     /// Handles the outcome of the read of one key.
-    void onKeyRead(Key key, Outcome outcome, Outputs<Outcome> out) {
+    @Override
+    public void onKeyDone(Key key, Outcome outcome, Outputs<Outcome> out) {
         MergedPage page = mergedPage;
         if (isDone() || page == null) {
             return;

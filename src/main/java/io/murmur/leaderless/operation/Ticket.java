@@ -14,21 +14,21 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The return address and the deadline of a request. The outcome goes to a client of this node, to the node that
-/// forwarded the operation, or to the scan that needs the read. A request is done once its ticket has delivered an
+/// forwarded the operation, or to a [ParentRequest]. A request is done once its ticket has delivered an
 /// outcome. A ticket is mutable and belongs to its request.
 final class Ticket {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int OWN_WRITE_MILLIS_MAX = 1_000;
 
-    /// The read of a key on which the replicas of a scan disagree.
-    record ScanRead(ScanMachine scanMachine, Key key) {}
+    /// The request that needs a read or a replication of one key.
+    record KeyOfParent(ParentRequest request, Key key) {}
 
     private final @Nullable NodeId forwarder;
     private final long requestId;
     private final long deadlineNanos;
     private final OperationTrace trace;
-    private final @Nullable ScanRead scanRead;
+    private final @Nullable KeyOfParent parent;
     private boolean isAnswered;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
@@ -47,16 +47,16 @@ final class Ticket {
         this.requestId = requestId;
         this.deadlineNanos = deadlineNanos;
         this.trace = trace;
-        this.scanRead = null;
+        this.parent = null;
     }
 
-    /// Creates the ticket for a read that belongs to a scan. The read shares the deadline and the trace of the scan.
-    Ticket(ScanRead scanRead, Ticket scanTicket) {
+    /// Creates the ticket of a request for one key. It shares the deadline and the trace of its parent.
+    Ticket(KeyOfParent parent, Ticket parentTicket) {
         this.forwarder = null;
         this.requestId = 0;
-        this.deadlineNanos = scanTicket.deadlineNanos;
-        this.trace = scanTicket.trace;
-        this.scanRead = scanRead;
+        this.deadlineNanos = parentTicket.deadlineNanos;
+        this.trace = parentTicket.trace;
+        this.parent = parent;
     }
 
     /// Stores the operation, so that it can be submitted again.
@@ -104,15 +104,15 @@ final class Ticket {
         return trace;
     }
 
-    /// Returns the scan and the key for which this request reads, or null if the request does not belong to a scan.
+    /// Returns the request that needs this one, or null if there is none.
     @Nullable
-    ScanRead scanRead() {
-        return scanRead;
+    KeyOfParent parent() {
+        return parent;
     }
 
-    /// Returns whether the outcome has been delivered, or the scan that needed it has ended.
+    /// Returns whether the outcome has been delivered, or the request that needed it has ended.
     boolean isOver() {
-        return isAnswered || (scanRead != null && scanRead.scanMachine().isDone());
+        return isAnswered || (parent != null && parent.request().isDone());
     }
 
     /// Returns whether there is time left to ask another node. A node that is asked after the deadline could execute
@@ -126,11 +126,11 @@ final class Ticket {
         return Math.clamp((deadlineNanos - now.nanos()) / NANOS_PER_MILLI, 0, Integer.MAX_VALUE);
     }
 
-    /// Delivers the outcome to the scan, the client or the forwarding node.
+    /// Delivers the outcome to the parent, the client or the forwarding node.
     void answer(Outcome outcome, Outputs<Outcome> out) {
         isAnswered = true;
-        if (scanRead != null) {
-            scanRead.scanMachine().onKeyRead(scanRead.key(), outcome, out);
+        if (parent != null) {
+            parent.request().onKeyDone(parent.key(), outcome, out);
             return;
         }
         trace.conclude();

@@ -27,7 +27,6 @@ import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.TypeChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
-import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -83,7 +82,7 @@ import org.jspecify.annotations.Nullable;
 ///   are dropped, and later retries ask the new process.
 /// - Forwarded messages are numbered, and duplicates are dropped. A coordinator that has forgotten some of these
 ///   numbers looks up every forwarded write.
-final class WriteMachine implements RequestMachine {
+final class WriteMachine implements EventCreator {
 
     private final Ticket ticket;
     private final ClientOperation.Put put;
@@ -202,8 +201,8 @@ final class WriteMachine implements RequestMachine {
         return pendingCreate == null;
     }
 
-    /// Returns whether this write has created an event, or has found the event of an earlier attempt.
-    boolean hasEvent() {
+    @Override
+    public boolean hasEvent() {
         return replication.isCreated() || replication.number() != Replication.FIRST;
     }
 
@@ -212,24 +211,28 @@ final class WriteMachine implements RequestMachine {
         return phase instanceof CatchUp;
     }
 
-    /// Returns the event that this write has created and made durable, or null if there is none.
-    @Nullable
-    Dot storedEvent() {
+    @Override
+    public @Nullable Dot storedEvent() {
         List<Dot> applied = replication.applied();
         return replication.isStored() && !applied.isEmpty() ? applied.getFirst() : null;
     }
 
-    /// Continues the write in another epoch. Call this only if [#hasEvent] is true.
-    void resume(Target next, Level nextLevel, Now now, Outputs<Outcome> out) {
+    @Override
+    public EventCreator inEpoch(Target next, Level nextLevel) {
         target = next;
         level = nextLevel;
         replication = replication.inNewEpoch(next, requiredAcks());
+        return this;
+    }
+
+    @Override
+    public void resume(Now now, Outputs<Outcome> out) {
         ReplicaRequest.CreateEvent refused = staleEpochCreate;
         staleEpochCreate = null;
         if (refused != null) {
             requestEvent(replication, refused.mutation(), refused.past(), now, out);
         } else {
-            startPhase(phase instanceof Learning ? new Learning(next, put.key(), extraState) : replication, now, out);
+            startPhase(phase instanceof Learning ? new Learning(target, put.key(), extraState) : replication, now, out);
         }
     }
 
@@ -514,11 +517,8 @@ final class WriteMachine implements RequestMachine {
         }
     }
 
-    /// Returns why the local replica refused to create the event, if another replica may succeed. Otherwise returns
-    /// null. After such a refusal, this machine is done but has not replied to the client, so the coordinator can
-    /// forward the write.
-    @Nullable
-    Failure localRefusal() {
+    @Override
+    public @Nullable Failure localRefusal() {
         return localRefusal;
     }
 
@@ -531,12 +531,8 @@ final class WriteMachine implements RequestMachine {
         resendTimeoutSource = resendTimeout;
     }
 
-    Key key() {
-        return put.key();
-    }
-
-    /// Returns the operation to forward, including its session if it has one.
-    ClientOperation.OfKey operation() {
+    @Override
+    public ClientOperation.OfKey operation() {
         return seenBySession.isEmpty() ? put : new ClientOperation.InSession(put, seenBySession);
     }
 

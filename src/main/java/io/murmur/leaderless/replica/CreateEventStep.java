@@ -71,7 +71,7 @@ final class CreateEventStep {
     /// Returns the causal history of a write that came without one: all that this replica knows of the key. The
     /// totals of counters are included only for a write of the whole key, because only such a write replaces
     /// increments.
-    private static CausalPast localPast(StoredObject current, Mutation mutation) {
+    static CausalPast localPast(StoredObject current, Mutation mutation) {
         return mutation.isOfWholeKey() ? current.past() : CausalPast.of(current.context());
     }
 

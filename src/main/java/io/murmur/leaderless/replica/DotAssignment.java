@@ -7,6 +7,7 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Changed;
@@ -17,8 +18,9 @@ import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Does the part of a write that is the same for all data types, on behalf of [CreateEventStep]. It assigns dots
-/// (unique ids) to the new events, records the new object, and replies to the coordinator.
+/// Does the part of a write that is the same for all data types, on behalf of [CreateEventStep] and
+/// [ExecuteStep]. It assigns dots (unique ids) to the new events, records the new object, and replies to the
+/// coordinator.
 final class DotAssignment {
 
     /// The number of siblings from which a key is reported to the operator.
@@ -46,17 +48,8 @@ final class DotAssignment {
 
     /// Adds the changed object to the batch, and replies to the coordinator.
     void record(Loaded loaded, ReplicaRequest.CreateEvent request, Changed changed, NewEvents events, Now now) {
-        RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after())
-                .withProvenance(Provenance.Source.WRITTEN, now);
-        List<Dot> applied = new ArrayList<>(events.dots());
-        applied.addAll(row.removedDots());
-        Namespace namespace = namespaces.of(request.key());
-        draft.recordChange(row, applied, events.hybridTime(), List.of(request.operation()), namespace.synced());
-        draft.notifyIfPurgeable(row);
-        // The namespace does not push a write with W = 1, so the other replicas must be told to fetch it.
-        if (!namespace.replicatesBeforeReply(1)) {
-            draft.markUnpushed(row.partition());
-        }
+        RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after());
+        List<Dot> applied = recordRow(row, events, request.operation(), now);
         boolean existed = row.before().isAliveAt(now.wallMillis());
         reply(
                 loaded,
@@ -67,7 +60,22 @@ final class DotAssignment {
                         existed,
                         changed.existingElements(),
                         row.before().context()));
+    }
+
+    /// Adds the changed object to the batch, and returns its new dots and those that they have superseded.
+    List<Dot> recordRow(RowChange change, NewEvents events, OperationId operation, Now now) {
+        RowChange row = change.withProvenance(Provenance.Source.WRITTEN, now);
+        List<Dot> applied = new ArrayList<>(events.dots());
+        applied.addAll(row.removedDots());
+        Namespace namespace = namespaces.of(row.key());
+        draft.recordChange(row, applied, events.hybridTime(), List.of(operation), namespace.synced());
+        draft.notifyIfPurgeable(row);
+        // The namespace does not push a write with W = 1, so the other replicas must be told to fetch it.
+        if (!namespace.replicatesBeforeReply(1)) {
+            draft.markUnpushed(row.partition());
+        }
         warnIfManySiblings(row);
+        return applied;
     }
 
     private void reply(Loaded loaded, ReplicaReply.EventCreated reply) {

@@ -2,6 +2,7 @@ package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import java.util.Collections;
@@ -22,16 +23,27 @@ public sealed interface LaneCommand {
     /// @param corrections corrections of the Merkle trees, computed from the table and from the state before this
     ///     batch
     /// @param acceptsRemovals whether a full disk still has enough space for changes that delete keys or elements
+    /// @param runner executes the programs of the batch, or null if it has none
     record Handle(
             ClusterState cluster,
             List<Loaded> batch,
             Set<Refusal> refusals,
             List<ReplicaEvent.TreeCorrected> corrections,
-            boolean acceptsRemovals)
+            boolean acceptsRemovals,
+            @Nullable CommandRunner runner)
             implements LaneCommand {
 
         public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> refusals) {
             this(cluster, batch, refusals, List.of(), false);
+        }
+
+        public Handle(
+                ClusterState cluster,
+                List<Loaded> batch,
+                Set<Refusal> refusals,
+                List<ReplicaEvent.TreeCorrected> corrections,
+                boolean acceptsRemovals) {
+            this(cluster, batch, refusals, corrections, acceptsRemovals, null);
         }
 
         public Handle {
@@ -55,13 +67,17 @@ public sealed interface LaneCommand {
         /// prevent a removal while [#acceptsRemovals] is true.
         @Nullable
         Refusal refusalFor(Mutation write) {
-            if (acceptsRemovals && write.isRemoval() && !(write instanceof Mutation.Expire)) {
-                return refusals.stream()
-                        .filter(reason -> reason != Refusal.DISK_FULL)
-                        .findFirst()
-                        .orElse(null);
-            }
-            return refusalToCreate();
+            boolean fitsOnFullDisk = acceptsRemovals && write.isRemoval() && !(write instanceof Mutation.Expire);
+            return fitsOnFullDisk ? refusalBesidesDisk() : refusalToCreate();
+        }
+
+        /// Returns the first reason other than a full disk for which the replica may not create events, or null.
+        @Nullable
+        Refusal refusalBesidesDisk() {
+            return refusals.stream()
+                    .filter(reason -> reason != Refusal.DISK_FULL)
+                    .findFirst()
+                    .orElse(null);
         }
     }
 

@@ -23,6 +23,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Decides the requests to the replicas of one lane. A lane is a group of partitions on one node that share a
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 /// the earlier ones ([BatchDraft]), and the whole batch becomes durable at once.
 ///
 /// For a `SET`, [CreateEventStep] creates the event on the coordinator's node, and [MergeStep] stores it on the other
-/// replicas. [EvictStep] deletes keys because of a size limit. [PurgeStep] removes deleted keys from the disk.
+/// replicas. [ExecuteStep] runs a command, transaction or script. [EvictStep] deletes keys because of a size limit.
+/// [PurgeStep] removes deleted keys from the disk.
 public final class LaneDecider implements Decider<LaneState, LaneCommand, Recorded, ReplicaReply> {
 
     private final NamespaceSource namespaces;
@@ -138,6 +140,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle);
         PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
         EvictStep evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
+        var execution = new ExecuteStep.Context(namespaces, rules, handle, now);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
             ClusterState cluster = handle.cluster();
@@ -157,6 +160,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             } else {
                 switch (loaded.request()) {
                     case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
+                    case ReplicaRequest.Execute request ->
+                        new ExecuteStep(draft, replica, loaded, request, execution)
+                                .decide(Objects.requireNonNull(handle.runner()));
                     case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
                     case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                     case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
@@ -180,11 +186,16 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     }
 
     private boolean writesReservedKey(ReplicaRequest.Change request) {
+        boolean isReserved = request instanceof ReplicaRequest.CreateEvent create
+                ? isReserved(create.key())
+                : request instanceof ReplicaRequest.Execute execute
+                        && execute.keys().stream().anyMatch(this::isReserved);
+        return isReserved && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
+    }
+
+    private boolean isReserved(Key key) {
         Namespaces current = namespaces.current();
-        return request instanceof ReplicaRequest.CreateEvent create
-                && (current.isReserved(create.key())
-                        || !current.of(create.key()).isLeaderless())
-                && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
+        return current.isReserved(key) || !current.of(key).isLeaderless();
     }
 
     /// Returns whether this node's role in the partition allows the request.
@@ -201,6 +212,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         boolean isJoining = cluster.isJoining(partition);
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> mayBeFallback(create.key(), partition, cluster);
+            case ReplicaRequest.Execute execute -> mayBeFallback(execute.keys().getFirst(), partition, cluster);
             case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
@@ -221,6 +233,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> handle.refusalFor(create.mutation());
+            // Only its effects show whether a program needs space.
+            case ReplicaRequest.Execute _ -> handle.refusalBesidesDisk();
             case ReplicaRequest.Evict _ -> handle.refusalFor(new Mutation.Delete());
             case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
             case ReplicaRequest.FillVoid _,

@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param object the stored object of the key, or [StoredObject#ABSENT] if there is none or the request has no key
 /// @param damage describes the key's rows if they are damaged. For a [ReplicaRequest.VoidVote], it names a stored
 ///     event in the range that is to be declared void. Null if no problem is known
-/// @param objects the stored objects of a [ReplicaRequest.BatchChange]. If they are large, the list covers only its
-///     first keys
+/// @param objects the stored objects of a [ReplicaRequest.BatchChange] or a [ReplicaRequest.Execute]. If they are
+///     large, the list covers only the first keys
 public record Loaded(
         NodeId from,
         ReplicaRequest.Change request,
@@ -27,6 +27,9 @@ public record Loaded(
 
     /// The size of the objects at which the loading for one request ends. Expired keys still have their values.
     private static final long OBJECT_BYTES_MAX = 2 << 20;
+
+    /// The same limit for a program, which fails if it needs a key that was not loaded.
+    private static final long PROGRAM_OBJECT_BYTES_MAX = 64 << 20;
 
     /// Creates a request with at most one key.
     public Loaded(NodeId from, ReplicaRequest.Change request, StoredObject object, @Nullable Damage damage) {
@@ -50,6 +53,23 @@ public record Loaded(
                     loader.apply(request.keys().get(objects.size()).key());
             objects.add(object == null ? StoredObject.ABSENT : object);
             bytes += objects.getLast().memoryBytes();
+        }
+        return new Loaded(from, request, StoredObject.ABSENT, null, objects);
+    }
+
+    /// Loads the objects of a program. Returns null if one of them is damaged.
+    ///
+    /// @param loader returns the stored object of a key, or null if it is damaged
+    public static @Nullable Loaded ofProgram(
+            NodeId from, ReplicaRequest.Execute request, Function<Key, @Nullable StoredObject> loader) {
+        List<StoredObject> objects = new ArrayList<>(request.keys().size());
+        for (long bytes = 0; objects.size() < request.keys().size() && bytes < PROGRAM_OBJECT_BYTES_MAX; ) {
+            StoredObject object = loader.apply(request.keys().get(objects.size()));
+            if (object == null) {
+                return null;
+            }
+            objects.add(object);
+            bytes += object.memoryBytes();
         }
         return new Loaded(from, request, StoredObject.ABSENT, null, objects);
     }

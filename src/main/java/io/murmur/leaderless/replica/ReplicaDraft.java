@@ -50,6 +50,12 @@ final class ReplicaDraft {
         return new Dot(state.self(), ++lastCounter);
     }
 
+    /// Records that this replica has created events with all counters up to `counter`.
+    void useCountersUpTo(long counter) {
+        hasCreatedEvent = true;
+        lastCounter = counter;
+    }
+
     long lastCounter() {
         return lastCounter;
     }

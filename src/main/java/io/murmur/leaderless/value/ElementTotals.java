@@ -8,6 +8,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -36,7 +37,21 @@ public record ElementTotals(List<Entry> entries) {
     /// The running total that the writer of `event` had added to `element` up to that event.
     ///
     /// @param by the event that superseded the increment, or the increment itself if it has not been superseded
-    public record Entry(Element element, Dot event, long total, Dot by) {}
+    public record Entry(
+            Element element,
+            Dot event,
+            long total,
+            Dot by,
+            @Nullable BigDecimal fraction) {
+
+        public Entry(Element element, Dot event, long total, Dot by) {
+            this(element, event, total, by, null);
+        }
+
+        Entry(Element element, Dot event, RunningTotal sum, Dot by) {
+            this(element, event, sum.total(), by, sum.fraction());
+        }
+    }
 
     private static final Comparator<Entry> BY_ELEMENT_AND_WRITER = Comparator.comparing(
                     (Entry entry) -> entry.element().type())
@@ -59,12 +74,16 @@ public record ElementTotals(List<Entry> entries) {
         return entries.isEmpty();
     }
 
-    /// Returns the superseded part of one writer's count, or 0 if no part of it was superseded.
+    boolean hasFractions() {
+        return entries.stream().anyMatch(entry -> entry.fraction != null);
+    }
+
+    /// Returns the superseded part of one writer's count, or null if no part of it was superseded.
     ///
     /// @param since the counter of the event that began the count
-    public long supersededTotal(Element element, ActorId actor, long since) {
+    public @Nullable Entry supersededPart(Element element, ActorId actor, long since) {
         Entry latest = latestOf(element, actor);
-        return latest == null || latest.event.counter() < since ? 0 : latest.total;
+        return latest == null || latest.event.counter() < since ? null : latest;
     }
 
     /// Returns whether the increment `event` of the element has been superseded.
@@ -137,7 +156,7 @@ public record ElementTotals(List<Entry> entries) {
             latest.merge(entry, entry, ElementTotals::later);
         }
         for (Entry entry : supersededIncrements) {
-            Entry superseded = new Entry(entry.element, entry.event, entry.total, by);
+            Entry superseded = new Entry(entry.element, entry.event, entry.total, by, entry.fraction);
             latest.merge(superseded, superseded, ElementTotals::later);
         }
         LookupTable<Element, Long> countStarts = countStartsOf(by.actor(), remainingSiblings);
@@ -167,7 +186,7 @@ public record ElementTotals(List<Entry> entries) {
         return other.event.counter() > first.event.counter() ? other : first;
     }
 
-    void writeTo(BytesWriter out) {
+    void writeTo(BytesWriter out, boolean withFractions) {
         out.varint(entries.size());
         for (Entry entry : entries) {
             out.u8(Element.codeOf(entry.element.type()));
@@ -175,15 +194,19 @@ public record ElementTotals(List<Entry> entries) {
             entry.event.writeTo(out);
             out.i64(entry.total);
             entry.by.writeTo(out);
+            if (withFractions) {
+                Decimals.write(entry.fraction, out);
+            }
         }
     }
 
-    static ElementTotals readFrom(BytesReader in) {
+    static ElementTotals readFrom(BytesReader in, boolean withFractions) {
         int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Element element = new Element(Element.typeOf(in.u8()), Value.ofOwned(in.bytes()));
-            Entry entry = new Entry(element, Dot.readFrom(in), in.i64(), Dot.readFrom(in));
+            Entry entry = new Entry(
+                    element, Dot.readFrom(in), in.i64(), Dot.readFrom(in), withFractions ? Decimals.read(in) : null);
             if (i > 0 && ORDER.compare(entries.get(i - 1), entry) >= 0) {
                 throw new MalformedBytes("the totals of elements are not in order");
             }

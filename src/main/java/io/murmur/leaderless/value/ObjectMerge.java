@@ -181,7 +181,7 @@ public final class ObjectMerge {
             RunningTotal added = sibling.elementTotal();
             Element element = sibling.element();
             if (added != null && element != null && !sibling.isWrittenBy(supersedingDot.actor())) {
-                otherWritersEntries.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), supersedingDot));
+                otherWritersEntries.add(new ElementTotals.Entry(element, sibling.dot(), added, supersedingDot));
             }
         }
         return before.with(before.ofElements().afterSuperseding(supersedingDot, otherWritersEntries, kept));
@@ -217,9 +217,9 @@ public final class ObjectMerge {
             if (sibling.part() instanceof RunningTotal added) {
                 Element element = added.element();
                 if (element == null) {
-                    superseded = superseded.with(new Totals.Entry(sibling.dot(), added.total()));
+                    superseded = superseded.with(new Totals.Entry(sibling.dot(), added));
                 } else {
-                    ofElements.add(new ElementTotals.Entry(element, sibling.dot(), added.total(), supersedingDot));
+                    ofElements.add(new ElementTotals.Entry(element, sibling.dot(), added, supersedingDot));
                 }
             }
         }

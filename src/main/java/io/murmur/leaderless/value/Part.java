@@ -35,6 +35,16 @@ public interface Part {
         return false;
     }
 
+    /// Returns whether this part makes its key exist.
+    default boolean isValue() {
+        return !isRemoval();
+    }
+
+    /// Returns the expiry time that a hash field had when this part was added to it, or [Expiry#NEVER].
+    default long inheritedFieldExpiry() {
+        return Expiry.NEVER;
+    }
+
     /// Returns whether a key normally holds many parts of this kind. Such parts do not count as conflicting siblings.
     default boolean isOneOfMany() {
         return true;

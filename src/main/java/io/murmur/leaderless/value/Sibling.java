@@ -57,9 +57,9 @@ public record Sibling(
         return part instanceof RunningTotal total && total.element() != null ? total : null;
     }
 
-    /// Returns whether this sibling makes the key exist. That is true of a value, and of any part except a removal.
+    /// Returns whether this sibling makes the key exist. That is true of a value, and of most parts ([Part#isValue]).
     public boolean isValue() {
-        return value != null || (part != null && !isRemoval());
+        return value != null || (part != null && part.isValue());
     }
 
     /// Returns whether this is a delete of the whole key.

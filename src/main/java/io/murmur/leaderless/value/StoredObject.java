@@ -13,6 +13,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The whole state of one key on one replica, called its *object*. It consists of a causal context and the siblings,
@@ -36,6 +37,7 @@ public final class StoredObject {
     private final List<Sibling> siblings;
     private final Totals superseded;
     private final List<Sibling> expiries;
+    private final @Nullable FieldLifetimes lifetimes;
     private final long expiresAt;
     private final int valueBytes;
     private volatile byte @Nullable [] encoded;
@@ -45,6 +47,7 @@ public final class StoredObject {
         this.context = context;
         this.siblings = siblings;
         this.expiries = expiriesOf(siblings);
+        this.lifetimes = FieldLifetimes.among(siblings);
         // Each write asks for these several times, and a collection has thousands of siblings.
         long latest = Long.MIN_VALUE;
         int bytes = 0;
@@ -134,10 +137,9 @@ public final class StoredObject {
             if (sibling.part() instanceof RunningTotal runningTotal) {
                 Element element = runningTotal.element();
                 if (element == null) {
-                    totals = totals.with(new Totals.Entry(sibling.dot(), runningTotal.total()));
+                    totals = totals.with(new Totals.Entry(sibling.dot(), runningTotal));
                 } else {
-                    liveIncrements.add(
-                            new ElementTotals.Entry(element, sibling.dot(), runningTotal.total(), sibling.dot()));
+                    liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), runningTotal, sibling.dot()));
                 }
             }
         }
@@ -173,14 +175,49 @@ public final class StoredObject {
         return expiresAt;
     }
 
-    /// Returns the wall-clock time in milliseconds at which `value` expires.
+    /// Returns the wall-clock time in milliseconds at which `value` expires, with its key or as a field.
+    public long expiryTimeOf(Sibling value) {
+        return Math.min(keyExpiryTimeOf(value), fieldExpiryTimeOf(value));
+    }
+
+    /// Returns the expiry time that `value` has as the field of a hash, or [Expiry#NEVER].
+    public long fieldExpiryTimeOf(Sibling value) {
+        Part part = value.part();
+        long inherited = part == null ? Expiry.NEVER : part.inheritedFieldExpiry();
+        return lifetimes == null ? inherited : lifetimes.expiryTimeOf(value, inherited);
+    }
+
+    /// Returns whether one of the siblings is a [FieldLifetime].
+    public boolean hasFieldLifetimes() {
+        return lifetimes != null;
+    }
+
+    /// Returns the latest expiry time that one of the selected values has with its key, or [Long#MIN_VALUE] if readers
+    /// see none of them.
+    public long keyExpiryTime(Predicate<Sibling> selector, long wallMillis) {
+        long latest = Long.MIN_VALUE;
+        for (int i = 0; i < siblings.size() && latest != Expiry.NEVER; i++) {
+            Sibling sibling = siblings.get(i);
+            if (sibling.isValue() && selector.test(sibling) && expiryTimeOf(sibling) > wallMillis) {
+                latest = Math.max(latest, keyExpiryTimeOf(sibling));
+            }
+        }
+        return latest;
+    }
+
+    /// Returns whether an expiry event would apply to a part that is added at the given time.
+    public boolean hasPendingExpiry(long millis) {
+        return expiries.stream().anyMatch(event -> Math.max(atMillis(event), issuedAt(event)) > millis);
+    }
+
+    /// Returns the wall-clock time in milliseconds at which `value` expires with its key.
     ///
     /// - An expiry event that applies to the value overrides the value's own expiry, unless a later expiry event
     ///   overrides that event.
     /// - Among concurrent expiry events, the latest expiry time wins.
     /// - An expiry that had passed before the next one was issued stays in force, so expired values never come
     ///   back.
-    public long expiryTimeOf(Sibling value) {
+    private long keyExpiryTimeOf(Sibling value) {
         Expiry valueExpiry = value.expiry();
         long valueExpiryMillis = valueExpiry == null ? Expiry.NEVER : valueExpiry.atMillis();
         if (expiries.isEmpty()) {
@@ -296,7 +333,7 @@ public final class StoredObject {
         for (Sibling sibling : siblings) {
             if (sibling.element() == null) {
                 hasNonElements = true;
-            } else if (!sibling.isRemoval() && expiryTimeOf(sibling) > wallMillis) {
+            } else if (sibling.isValue() && expiryTimeOf(sibling) > wallMillis) {
                 last = last == null ? sibling : Sibling.lastWriter(last, sibling);
             }
         }

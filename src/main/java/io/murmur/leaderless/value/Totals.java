@@ -6,6 +6,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +28,16 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
     private static final int ENTRY_BYTES_MIN = ActorId.BYTES + 1 + Long.BYTES;
 
     /// The running total of a writer at its event `dot`.
-    public record Entry(Dot dot, long total) {}
+    public record Entry(Dot dot, long total, @Nullable BigDecimal fraction) {
+
+        public Entry(Dot dot, long total) {
+            this(dot, total, null);
+        }
+
+        Entry(Dot dot, RunningTotal sum) {
+            this(dot, sum.total(), sum.fraction());
+        }
+    }
 
     public Totals {
         entries = List.copyOf(entries);
@@ -86,16 +96,22 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return new Totals(merged, ofElements);
     }
 
-    /// Writes the binary form. The totals of elements are preceded by a 0, which is otherwise never written in that
-    /// position. So a version that does not support them refuses the bytes.
+    /// Writes the binary form. The totals of elements are preceded by a 0, and totals with fractions by two. A 0 is
+    /// otherwise never written in these positions.
     public void writeTo(BytesWriter out) {
-        if (!ofElements.isEmpty()) {
-            ofElements.writeTo(out.u8(0));
+        boolean hasFractions = ofElements.hasFractions() || entries.stream().anyMatch(entry -> entry.fraction != null);
+        if (hasFractions) {
+            ofElements.writeTo(out.u8(0).u8(0), true);
+        } else if (!ofElements.isEmpty()) {
+            ofElements.writeTo(out.u8(0), false);
         }
         out.varint(entries.size());
         for (Entry entry : entries) {
             entry.dot.writeTo(out);
             out.i64(entry.total);
+            if (hasFractions) {
+                Decimals.write(entry.fraction, out);
+            }
         }
     }
 
@@ -105,14 +121,15 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
     public static Totals readFrom(BytesReader in) {
         int count = in.count(in.remaining() / ENTRY_BYTES_MIN);
         ElementTotals ofElements = ElementTotals.NONE;
+        boolean hasFractions = count == 0 && in.peek() == 0;
         // A leading 0 announces the totals of elements. The real number of entries follows them.
         if (count == 0) {
-            ofElements = ElementTotals.readFrom(in);
+            ofElements = ElementTotals.readFrom(hasFractions ? in.skip(1) : in, hasFractions);
             count = in.count(in.remaining() / ENTRY_BYTES_MIN);
         }
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
-            Entry entry = new Entry(Dot.readFrom(in), in.i64());
+            Entry entry = new Entry(Dot.readFrom(in), in.i64(), hasFractions ? Decimals.read(in) : null);
             if (i > 0 && entries.get(i - 1).dot.actor().compareTo(entry.dot.actor()) >= 0) {
                 throw new MalformedBytes("the totals of a counter are not in the order of their actors");
             }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis;
 
 import io.murmur.capacity.Capacities;
+import io.murmur.engine.Engine;
 import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.MonitorCommand;
@@ -25,13 +26,15 @@ import io.murmur.server.redis.group.TransactionCommands;
 import io.murmur.server.redis.keyspace.IdleTimeCommand;
 import io.murmur.server.redis.keyspace.KeyspaceCommands;
 import io.murmur.server.redis.keyspace.KeyspaceLines;
-import io.murmur.server.redis.leaderless.collection.CollectionCommands;
 import io.murmur.server.redis.leaderless.copy.CopyCommands;
 import io.murmur.server.redis.leaderless.data.DataCommands;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
 import io.murmur.server.redis.leaderless.data.OperationIds;
-import io.murmur.server.redis.leaderless.sortedset.SortedSetCommands;
+import io.murmur.server.redis.leaderless.execution.EngineCommands;
+import io.murmur.server.redis.leaderless.execution.ExecutionDependencies;
+import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
+import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.pubsub.PubSubCommands;
 import io.murmur.server.redis.sentinel.Roles;
 import io.murmur.server.redis.sentinel.Sentinel;
@@ -84,8 +87,17 @@ final class ServerCommands {
             registry.restrict(SentinelPort::refusalOf);
         }
         Roles roles = new Roles(sentinel, mode);
-        new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents()).registerIn(registry);
         RedisServer.RaftServices groupServices = services.raft();
+        var engineCommands = new EngineCommands(
+                new ExecutionDependencies(
+                        dataDependencies,
+                        new Engine(settings.valueBytesMax()),
+                        new KeyEvents(services.broker()),
+                        groupServices == null ? () -> 0 : groupServices.functions()::version,
+                        settings.valueBytesMax()),
+                registry);
+        new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents())
+                .registerIn(registry, engineCommands::execute);
         new KeyspaceCommands(
                         dataDependencies,
                         cluster,
@@ -103,8 +115,7 @@ final class ServerCommands {
                         capacities,
                         services.statistics().idleTimes())
                 .register();
-        new CollectionCommands(dataDependencies).registerIn(registry);
-        new SortedSetCommands(dataDependencies).registerIn(registry);
+
         ServerFacts serverFacts = new ServerFacts(
                 settings.serverName(),
                 version(),
@@ -149,12 +160,13 @@ final class ServerCommands {
         FunctionCommands.register(functions, registry);
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments())
                 .register();
-        new TransactionCommands(transactions).registerIn(registry);
+        new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands)).registerIn(registry);
         GroupQueries queries = raft == null
                 ? null
                 : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
         new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.onBackupComplete())
                 .registerIn(registry);
+        engineCommands.registerRemaining(table);
         // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
         return registry.finishRegistration((facts, call) -> NamespaceErrors.needsLeader(facts, call, dataDependencies));
     }

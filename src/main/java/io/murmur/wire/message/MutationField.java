@@ -13,6 +13,7 @@ import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
@@ -46,6 +47,7 @@ final class MutationField {
             case CounterAdd(_, var firstRoundDot) ->
                 flags | (firstRoundDot == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_FIRST_ROUND_DOT);
             case TypeChange _, WriteContent _ -> flags | HAS_EXPIRY | HAS_AMOUNT;
+            case Mutation.Recorded _ -> throw new InvariantViolation("the effects of commands are not sent");
             case Mutation.OfWholeKey write ->
                 flags | (write.value() == null ? 0 : HAS_VALUE) | (write.end() == Lifetime.PLAIN ? 0 : HAS_EXPIRY);
         };
@@ -62,7 +64,7 @@ final class MutationField {
             case WriteContent write -> write.writeTo(out);
             case TypeChange change -> change.writeTo(out);
             case Mutation.OfWholeKey write when write.end() != Lifetime.PLAIN -> out.i64(write.end());
-            case Mutation.OfWholeKey _ -> {}
+            case Mutation.OfWholeKey _, Mutation.Recorded _ -> {}
         }
         if (past != null && !past.totals().isEmpty()) {
             past.totals().writeTo(out);

@@ -9,6 +9,7 @@ import io.murmur.leaderless.operation.message.ClientOperation.Put;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import java.util.List;
 
 /// Encodes a client operation at the end of a message: a tag, then its fields.
 final class OperationField {
@@ -26,6 +27,7 @@ final class OperationField {
     private static final int IN_SESSION = 6;
 
     private static final int CONFIRM = 7;
+    private static final int EXECUTE = 8;
 
     /// The flags of a write. They use the two bits that [MutationField] leaves free.
     private static final int FLAG_RETRY = 4;
@@ -41,6 +43,11 @@ final class OperationField {
                 Fields.writeAmount(readQuorum, out);
             }
             case Put put -> writePut(put, out.u8(PUT));
+            case ClientOperation.Execute(var keys, var program, var id) -> {
+                Fields.writeKeys(keys, out.u8(EXECUTE));
+                Fields.writeValue(program, out);
+                id.writeTo(out);
+            }
             case ClientOperation.InSession(var inner, var sessionEvents) -> {
                 sessionEvents.writeTo(out.u8(IN_SESSION));
                 write(inner, out);
@@ -69,6 +76,7 @@ final class OperationField {
         return switch (tag) {
             case GET -> new ClientOperation.Get(Fields.readKey(in), Fields.readAmount(in));
             case PUT -> readPut(in);
+            case EXECUTE -> readExecute(in);
             case LIST ->
                 new ClientOperation.List(
                         Fields.readPartition(in), in.i64(), Fields.readAmount(in), Fields.readDatabase(in));
@@ -90,6 +98,15 @@ final class OperationField {
             return new ClientOperation.InSession(operation, sessionEvents);
         }
         throw new MalformedBytes("only reads and writes of keys are in a session");
+    }
+
+    private static ClientOperation.Execute readExecute(BytesReader in) {
+        List<Key> keys = Fields.readKeys(in);
+        if (keys.isEmpty()
+                || keys.stream().anyMatch(key -> key.slot() != keys.getFirst().slot())) {
+            throw new MalformedBytes("a program has no key, or keys of several slots");
+        }
+        return new ClientOperation.Execute(keys, Fields.readValue(in), OperationId.readFrom(in));
     }
 
     private static void writePut(Put put, BytesWriter out) {

@@ -18,6 +18,7 @@ final class OutcomeField {
     private static final int LISTED = 3;
     private static final int COUNTED = 4;
     private static final int FAILED = 5;
+    private static final int EXECUTED = 7;
 
     private static final int FLAG_EXISTED = 1;
     private static final int FLAG_HAS_NUMBER = 2;
@@ -32,6 +33,11 @@ final class OutcomeField {
         switch (outcome) {
             case Outcome.Read(var object) -> Fields.writeObject(object, out.u8(READ));
             case Outcome.Written written -> writeWritten(written, out.u8(WRITTEN));
+            case Outcome.Executed(var result, var context, var hasWritten) -> {
+                Fields.writeValue(result, out.u8(EXECUTED));
+                context.writeTo(out);
+                Fields.writeFlag(hasWritten, out);
+            }
             case Outcome.Listed(var keys, var nextHash, var isLastPage) -> {
                 Fields.writeKeys(keys, out.u8(LISTED));
                 Fields.writeFlag(isLastPage, out.i64(nextHash));
@@ -70,6 +76,8 @@ final class OutcomeField {
         return switch (tag) {
             case READ -> new Outcome.Read(Fields.readObject(in));
             case WRITTEN -> readWritten(in);
+            case EXECUTED ->
+                new Outcome.Executed(Fields.readValue(in), VersionVector.readFrom(in), Fields.readFlag(in));
             case LISTED -> new Outcome.Listed(Fields.readKeys(in), in.i64(), Fields.readFlag(in));
             case COUNTED -> new Outcome.Counted(KeyCounts.readFrom(in));
             case FAILED -> new Outcome.Failed(Codes.FAILURE.read(in));

@@ -15,6 +15,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.replica.ReplicaLimits;
@@ -170,6 +171,7 @@ final class ReaderActorTest {
                         new Namespaces(TestNamespace.active("default", 1, 1), List.of()),
                         ReplicaLimits.DEFAULT,
                         Safeguards.ALL),
+                () -> TestRunners.create(Safeguards.ALL),
                 () -> cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> true, () -> true, () -> false),

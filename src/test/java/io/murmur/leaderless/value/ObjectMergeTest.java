@@ -99,8 +99,8 @@ class ObjectMergeTest {
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.elementTotal();
             if (amount != null && element.equals(sibling.element())) {
-                sum += amount.total()
-                        - superseded.supersededTotal(element, sibling.dot().actor(), amount.since());
+                var part = superseded.supersededPart(element, sibling.dot().actor(), amount.since());
+                sum += amount.total() - (part == null ? 0 : part.total());
             }
         }
         return sum;

@@ -59,6 +59,7 @@ final class Modules {
         leaderless("leaderless.audit", "leaderless.antientropy");
         leaderless("leaderless.outage");
         leaderless("leaderless.eviction");
+        leaderless("leaderless.execution", "resp", "engine");
 
         module("tls", "bytes");
         module("storage", ANY_CORE, "engine", "consensus");

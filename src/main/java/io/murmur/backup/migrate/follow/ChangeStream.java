@@ -5,7 +5,6 @@ import io.murmur.backup.migrate.source.SourceKeys;
 import io.murmur.encoding.rdb.RdbEntry;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -74,9 +73,7 @@ final class ChangeStream {
             // The command has subcommands, as in `XGROUP CREATE`.
             facts = commandTable.findSubcommand(request);
         }
-        boolean isSupported = facts != null
-                && (facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
-                && facts.acceptsArgumentCount(request.size());
+        boolean isSupported = facts != null && facts.isServed() && facts.acceptsArgumentCount(request.size());
         List<byte[]> keyNames = facts != null && isSupported
                 ? facts.keys().positionsIn(request).stream()
                         .map(request::bytesAt)

@@ -8,6 +8,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
+import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
 /// An operation that a client submits to a coordinator.
@@ -91,6 +92,33 @@ public sealed interface ClientOperation extends Message {
         public Put afterForwarding() {
             AttemptCount adjustedTries = tries == AttemptCount.ONLY ? AttemptCount.ONLY : AttemptCount.AGAIN;
             return new Put(key, mutation, past, operation, adjustedTries, writeQuorum);
+        }
+    }
+
+    /// Executes a command, transaction or script at the first reachable replica of its keys. It is sent only once.
+    ///
+    /// @param keys one or more keys of one slot and one namespace, without duplicates
+    /// @param program the encoded commands, which only the replica's runner interprets
+    record Execute(java.util.List<Key> keys, Value program, OperationId operation) implements OfKey {
+
+        public Execute {
+            keys = java.util.List.copyOf(keys);
+            Invariant.check(!keys.isEmpty(), "a program needs a key");
+        }
+
+        @Override
+        public Key key() {
+            return keys.getFirst();
+        }
+
+        @Override
+        public boolean isWrite() {
+            return true;
+        }
+
+        @Override
+        public boolean replyDependsOnOrder() {
+            return true;
         }
     }
 

@@ -3,13 +3,22 @@ package io.murmur.leaderless.operation.message;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
+import io.murmur.machine.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The result of a [ClientOperation].
 public sealed interface Outcome extends Message {
+
+    /// Returns the context of the keys after a write, or null if nothing was written.
+    default @Nullable VersionVector writtenContext() {
+        return this instanceof Written written
+                ? written.past().context()
+                : this instanceof Executed executed && executed.hasWritten() ? executed.context() : null;
+    }
 
     /// The result of a read: the merged object of R replicas, or [StoredObject#ABSENT] if the key does not exist.
     record Read(StoredObject object) implements Outcome {}
@@ -28,6 +37,13 @@ public sealed interface Outcome extends Message {
             this(past, existed, 0);
         }
     }
+
+    /// The result of a program whose effects are durable on W replicas.
+    ///
+    /// @param result the encoded reply
+    /// @param context the events that the program has seen or created
+    /// @param hasWritten whether the program had an effect
+    record Executed(Value result, VersionVector context, boolean hasWritten) implements Outcome {}
 
     /// The result of a read of a `raft` or `paxos` key. It contains only the facts that commands need when they
     /// iterate over all keys. It is never sent to another node.

@@ -60,4 +60,15 @@ public record Target(
     public boolean belongsToPhase(long replyCorrelation, int phase) {
         return replyCorrelation == (correlation | phase);
     }
+
+    /// Returns the same nodes for another request.
+    public Target withCorrelation(long other) {
+        return new Target(self, partition, epoch, voters, fallbacks, awaitsHandoff, other, distances);
+    }
+
+    /// Returns a target of only these replicas.
+    public Target only(List<NodeId> replicas) {
+        return new Target(
+                self, partition, epoch, Voters.of(replicas), List.of(), awaitsHandoff, correlation, distances);
+    }
 }

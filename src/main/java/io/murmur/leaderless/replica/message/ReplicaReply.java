@@ -61,6 +61,21 @@ public sealed interface ReplicaReply extends Message {
         }
     }
 
+    /// The replica has executed a [ReplicaRequest.Execute], and all its events are durable.
+    ///
+    /// @param result the encoded result for the client's node
+    /// @param keys the state of each key of the request
+    record Executed(long correlation, Value result, List<ExecutedKey> keys) implements OfWrite {
+
+        public Executed {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /// The replica has not started a [ReplicaRequest.Execute], because earlier ones have kept other requests waiting.
+    /// The coordinator sends it again.
+    record Postponed(long correlation) implements OfWrite {}
+
     /// The reply to a [ReplicaRequest.Recall]: whether the replica remembers the operation, and the key's object.
     /// Both are durable.
     record Recalled(long correlation, Memory memory, StoredObject object) implements OfWrite {}

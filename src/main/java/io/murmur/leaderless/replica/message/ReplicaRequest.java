@@ -10,6 +10,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
+import io.murmur.machine.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -47,6 +48,17 @@ public sealed interface ReplicaRequest extends Message {
             OperationId operation,
             Attempt attempt)
             implements KeyChange {}
+
+    /// Asks the replica to execute a command, transaction or script, and to create the events of its effects. Only a
+    /// coordinator on the same node sends this request.
+    ///
+    /// @param keys the keys that the program may use, without duplicates
+    record Execute(Routing routing, List<Key> keys, Value program, OperationId operation) implements Change {
+
+        public Execute {
+            keys = List.copyOf(keys);
+        }
+    }
 
     /// Asks whether the replica has executed an operation, and for the key's object. The lane handles this request
     /// like a change, in order with the other changes, so that the reply contains only durable data.

@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// The change that a write makes to its key. Implementations are immutable.
 ///
 /// The replica that creates the write's events calls [#refusalOf], [#events] and [#applyTo], in this order.
-public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange, WriteContent {
+public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded, TypeChange, WriteContent {
 
     /// Returns why the replica must refuse the write, given its own state of the key, or null if it may execute the
     /// write.
@@ -45,6 +45,9 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange, WriteC
             return new Changed(current, WholeKey.applyTo(this, current, events, terms));
         }
     }
+
+    /// A change that exists only as the effect of a command at the replica that executes it. It is never sent.
+    non-sealed interface Recorded extends Mutation {}
 
     /// Replaces all contents of the key with a value.
     ///
@@ -85,6 +88,12 @@ public sealed interface Mutation permits Mutation.OfWholeKey, TypeChange, WriteC
     /// first round, so that the amount is not added twice.
     default Mutation forSecondRound(Dot event) {
         return this;
+    }
+
+    /// Returns how this write is applied to a replica that has just merged the state of a read quorum. That replica
+    /// knows as much as in a second round.
+    default Attempt attemptAfterRead(StoredObject current) {
+        return Attempt.SUPERSEDE;
     }
 
     /// Returns an estimate of the bytes that this write adds to an object, or 0 if they are few.

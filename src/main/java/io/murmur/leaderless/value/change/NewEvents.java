@@ -1,9 +1,14 @@
 package io.murmur.leaderless.value.change;
 
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 
 /// The dots that a replica has assigned to the events of a change, in order, and the hybrid timestamp that these
@@ -27,5 +32,25 @@ public record NewEvents(List<Dot> dots, long hybridTime) {
             }
         }
         return new NewEvents(dots, timestamp);
+    }
+
+    /// Returns a [FieldLifetime] for each of these fields, with the last dots. A lifetime that follows one that has not
+    /// passed inherits its issue time, because the field has not expired in between.
+    public List<Sibling> asLifetimes(Map<Value, Long> expiresAt, StoredObject current, Terms terms) {
+        Map<Value, Long> issuedAt = new TreeMap<>();
+        for (Sibling sibling : current.siblings()) {
+            if (sibling.part() instanceof FieldLifetime earlier && earlier.atMillis() > terms.wallMillis()) {
+                issuedAt.merge(earlier.field(), earlier.issuedMillis(), Math::min);
+            }
+        }
+        List<Sibling> lifetimes = new ArrayList<>(expiresAt.size());
+        int first = dots.size() - expiresAt.size();
+        expiresAt.forEach((field, atMillis) -> {
+            var lifetime = new FieldLifetime(
+                    field, atMillis, issuedAt.getOrDefault(field, terms.wallMillis()), current.context());
+            lifetimes.add(new Sibling(
+                    dots.get(first + lifetimes.size()), hybridTime, terms.operation(), null, null, lifetime));
+        });
+        return lifetimes;
     }
 }

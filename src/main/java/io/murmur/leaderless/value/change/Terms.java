@@ -5,10 +5,12 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The parameters with which a replica executes a [Mutation].
@@ -45,7 +47,12 @@ public record Terms(
 
     /// Returns the current expiry of the key, which a new sibling inherits, or null if the key does not expire.
     public @Nullable Expiry expiryOf(StoredObject current) {
-        long expiresAtMillis = current.isAliveAt(wallMillis) ? current.expiresAt() : Expiry.NEVER;
-        return expiresAtMillis == Expiry.NEVER ? null : Expiry.at(expiresAtMillis);
+        return expiryOf(current, _ -> true);
+    }
+
+    /// Like [#expiryOf(StoredObject)], but only the selected values count.
+    public @Nullable Expiry expiryOf(StoredObject current, Predicate<Sibling> selector) {
+        long expiresAtMillis = current.keyExpiryTime(selector, wallMillis);
+        return expiresAtMillis == Expiry.NEVER || expiresAtMillis <= wallMillis ? null : Expiry.at(expiresAtMillis);
     }
 }

@@ -12,9 +12,12 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,15 +29,31 @@ import org.jspecify.annotations.Nullable;
 /// @param content a string or the elements of a collection
 /// @param end the expiry time or a [Lifetime] constant, but never [Lifetime#ENDLESS]
 public record WriteContent(Content content, long end) implements Mutation {
+
     /// The first byte of the encoded write. The changes of data types begin with lower ones.
     public static final int KIND = 64;
 
     private static final int TYPE_STRING = 0;
+    private static final int TYPE_EXPIRING_HASH = 4;
 
     public WriteContent {
-        Invariant.check(
-                content instanceof Content.Text || content instanceof Content.Elements,
-                "a leaderless key cannot hold this content");
+        Invariant.check(supports(content), "a leaderless key cannot hold this content");
+    }
+
+    /// Returns whether a leaderless key can hold this content.
+    public static boolean supports(Content content) {
+        return content instanceof Content.Text || elementsOf(content) != null;
+    }
+
+    /// Returns the elements of a set, hash or sorted set, and null for any other content.
+    public static Content.@Nullable Elements elementsOf(Content content) {
+        return content instanceof Content.ExpiringHash(var entries, _)
+                ? new Content.Elements(KeyType.HASH, entries)
+                : content instanceof Content.Elements elements ? elements : null;
+    }
+
+    private Map<Value, Long> fieldExpiries() {
+        return content instanceof Content.ExpiringHash hash ? hash.expiresAt() : Collections.emptyMap();
     }
 
     @Override
@@ -49,20 +68,22 @@ public record WriteContent(Content content, long end) implements Mutation {
 
     @Override
     public int events(Attempt attempt) {
-        return content instanceof Content.Elements elements
-                ? 1 + elements.entries().size()
-                : 1;
+        Content.Elements elements = elementsOf(content);
+        return elements == null
+                ? 1
+                : 1 + elements.entries().size() + fieldExpiries().size();
     }
 
     @Override
     public long addedBytes() {
-        return content instanceof Content.Elements(_, var entries)
-                ? entries.entrySet().stream()
+        Content.Elements elements = elementsOf(content);
+        return elements == null
+                ? text().length()
+                : elements.entries().entrySet().stream()
                         .mapToLong(entry -> Element.OVERHEAD_BYTES
                                 + entry.getKey().length()
                                 + entry.getValue().length())
-                        .sum()
-                : text().length();
+                        .sum();
     }
 
     private Value text() {
@@ -73,7 +94,7 @@ public record WriteContent(Content content, long end) implements Mutation {
     /// replicas report all that it has not superseded ([UnseenBySender]).
     @Override
     public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-        if (!(content instanceof Content.Elements(var type, var entries))) {
+        if (!(elementsOf(content) instanceof Content.Elements(var type, var entries))) {
             return new Mutation.Set(text(), end).applyTo(current, events, terms);
         }
         StoredObject deleted =
@@ -93,18 +114,29 @@ public record WriteContent(Content content, long end) implements Mutation {
                     ? sibling.isDelete() && !sibling.dot().equals(events.first())
                     : element.isIn(type) && entries.containsKey(element.name());
         };
-        return new Changed(current, terms.merge().applyElementChange(deleted, isSuperseded, written));
+        StoredObject after = terms.merge().applyElementChange(deleted, isSuperseded, written);
+        if (!fieldExpiries().isEmpty()) {
+            after = terms.merge()
+                    .applyElementChange(after, _ -> false, events.asLifetimes(fieldExpiries(), after, terms));
+        }
+        return new Changed(current, after);
     }
 
     /// Writes [#KIND] and then the rest of the write.
     public void writeTo(BytesWriter out) {
         out.u8(KIND).i64(end);
-        if (content instanceof Content.Elements(var type, var entries)) {
-            out.u8(Element.codeOf(type)).varint(entries.size());
-            entries.forEach((name, value) -> out.bytes(name.bytes()).shared(value.bytes()));
-        } else {
+        if (!(elementsOf(content) instanceof Content.Elements(var type, var entries))) {
             out.u8(TYPE_STRING).shared(text().bytes());
+            return;
         }
+        Map<Value, Long> expiresAt = fieldExpiries();
+        out.u8(expiresAt.isEmpty() ? Element.codeOf(type) : TYPE_EXPIRING_HASH).varint(entries.size());
+        entries.forEach((name, value) -> {
+            out.bytes(name.bytes()).shared(value.bytes());
+            if (!expiresAt.isEmpty()) {
+                out.i64(expiresAt.getOrDefault(name, Expiry.NEVER));
+            }
+        });
     }
 
     /// Reads the bytes that follow [#KIND].
@@ -121,12 +153,22 @@ public record WriteContent(Content content, long end) implements Mutation {
         }
         int count = in.count(in.remaining());
         SequencedMap<Value, Value> entries = new LinkedHashMap<>();
+        Map<Value, Long> expiresAt = new TreeMap<>();
         for (int i = 0; i < count; i++) {
-            entries.put(Value.ofOwned(in.bytes()), Value.ofOwned(in.bytes()));
+            Value name = Value.ofOwned(in.bytes());
+            entries.put(name, Value.ofOwned(in.bytes()));
+            long atMillis = type == TYPE_EXPIRING_HASH ? in.i64() : Expiry.NEVER;
+            if (atMillis != Expiry.NEVER) {
+                expiresAt.put(name, atMillis);
+            }
         }
         if (count == 0 || entries.size() < count) {
             throw new MalformedBytes("a collection has no element, or has an element twice");
         }
-        return new WriteContent(new Content.Elements(Element.typeOf(type), entries), end);
+        return new WriteContent(
+                expiresAt.isEmpty()
+                        ? new Content.Elements(Element.typeOf(type), entries)
+                        : new Content.ExpiringHash(entries, expiresAt),
+                end);
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.leaderless.value.type;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectCodec;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -31,10 +32,11 @@ public final class DataTypes {
     /// Reads a part that [io.murmur.leaderless.value.Part#writeTo] has written.
     private static Sibling readPart(int kind, Sibling event, BytesReader in) {
         return switch (kind) {
-            case Amount.KIND, Amount.KIND_WITH_EXPIRY -> Amount.read(kind, event, in);
+            case Amount.KIND, Amount.KIND_WITH_EXPIRY, Amount.KIND_WITH_FRACTION -> Amount.read(kind, event, in);
             case Element.KIND -> Element.readContent(event, in);
             case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
-            case CountedElement.KIND -> CountedElement.read(event, in);
+            case FieldLifetime.KIND -> FieldLifetime.read(event, in);
+            case CountedElement.KIND, CountedElement.KIND_EXTENDED -> CountedElement.read(kind, event, in);
             default -> throw new MalformedBytes("siblings of kind " + kind + " are not known to this version");
         };
     }

@@ -57,6 +57,7 @@ public final class CausalSession {
             VersionVector observed = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
                 case Outcome.Written written -> written.past().context();
+                case Outcome.Executed executed -> executed.context();
                 case Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;
             };
             observe(partitions.of(keyOperation.key()), observed);

@@ -29,10 +29,10 @@ public final class WrittenEvents {
 
     /// Records the event of a successful write, here and in the connection's own record. Ignores all other outcomes.
     public void recordWrite(ConnectionWrites connectionWrites, ClientOperation operation, Outcome outcome) {
-        if (outcome instanceof Outcome.Written writeOutcome
-                && operation instanceof ClientOperation.OfKey keyOperation) {
+        VersionVector events = outcome.writtenContext();
+        if (events != null && operation instanceof ClientOperation.OfKey keyOperation) {
             int partition = partitions.of(keyOperation.key());
-            eventsByPartition.accumulateAndGet(partition, writeOutcome.past().context(), VersionVector::merge);
+            eventsByPartition.accumulateAndGet(partition, events, VersionVector::merge);
             connectionWrites.recordWrite(
                     partition, namespaces.current().of(keyOperation.key()).synced());
         }

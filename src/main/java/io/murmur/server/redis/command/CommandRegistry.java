@@ -18,8 +18,10 @@ import io.murmur.server.redis.session.UserUsage;
 import io.murmur.server.redis.session.WatchedKeys;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -83,6 +85,10 @@ public final class CommandRegistry {
             boolean waitsForEarlier,
             boolean isQueued) {
 
+        private Entry alone() {
+            return new Entry(facts, shownName, handler, true, isQueued);
+        }
+
         /// Returns the entry to use for this request between `MULTI` and `EXEC`.
         public Entry asQueued() {
             return isQueued ? new Entry(facts, shownName, this::queue, false, true) : this;
@@ -93,10 +99,11 @@ public final class CommandRegistry {
             // HELP is the only queued command without facts.
             if (transaction != null && (facts == null || isNodeLocal(facts.name()))) {
                 transaction.addNodeCommand(call.request());
-                call.answer(Replies.QUEUED);
-            } else {
-                call.answer(call.session().queue(facts));
+            } else if (transaction != null && facts != null) {
+                transaction.addLeaderless(
+                        new Transaction.Queued(facts, call.request()), CommandKeys.positionsOf(facts, call.request()));
             }
+            call.answer(Replies.QUEUED);
         }
     }
 
@@ -105,7 +112,17 @@ public final class CommandRegistry {
     /// A registered command.
     ///
     /// @param isContainer whether the command has subcommands, like `CLIENT`
-    private record Registration(CommandFacts facts, Entry entry, boolean isContainer) {}
+    /// @param runsAlone selects the requests that must run alone, or null if that does not depend on the request
+    private record Registration(
+            CommandFacts facts,
+            Entry entry,
+            boolean isContainer,
+            @Nullable Predicate<Request> runsAlone) {
+
+        Entry entryFor(Request request) {
+            return runsAlone != null && runsAlone.test(request) ? entry.alone() : entry;
+        }
+    }
 
     private final CommandTable table;
     private final AccessLog accessLog;
@@ -137,6 +154,23 @@ public final class CommandRegistry {
         return serve(name, handler, false, true);
     }
 
+    /// Registers a command whose request decides whether it runs alone; see [#serveExclusively].
+    public CommandRegistry serve(String name, CommandHandler handler, Predicate<Request> runsAlone) {
+        Registration plain =
+                Objects.requireNonNull(serve(name, handler).registrations.get(name));
+        registrations.put(name, new Registration(plain.facts(), plain.entry(), plain.isContainer(), runsAlone));
+        return this;
+    }
+
+    public boolean hasHandler(String name) {
+        return registrations.get(name) != null;
+    }
+
+    /// Registers a command like [#serveUnqueued] that also runs alone.
+    public CommandRegistry serveUnqueuedExclusively(String name, CommandHandler handler) {
+        return serve(name, handler, true, false);
+    }
+
     /// Registers a command that is executed at once even between `MULTI` and `EXEC`, instead of being queued.
     public CommandRegistry serveUnqueued(String name, CommandHandler handler) {
         return serve(name, handler, false, false);
@@ -159,7 +193,7 @@ public final class CommandRegistry {
                 : refusal(facts.displayName(), error);
         registrations.put(
                 name,
-                new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty()));
+                new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty(), null));
         return this;
     }
 
@@ -199,11 +233,14 @@ public final class CommandRegistry {
         if (transaction != null
                 && (transaction.database() != session.database()
                         || !transaction.nodeCommands().isEmpty()
-                        || transaction.mayFlush())
+                        || transaction.mayFlush()
+                        || transaction.hasSeveralSteps()
+                        || !session.watched().leaderless().isEmpty())
                 && (isOnceExecOrDiscard || request.is(0, "EXEC"))) {
             // This EXEC must run alone. Later commands depend on how it changes the connection, for example by
-            // selecting a database. Also, a transaction with a flush may be sent to its leader twice.
-            entry = new Entry(entry.facts(), entry.shownName(), entry.handler(), true, false);
+            // selecting a database. Also, a transaction with a flush may be sent to its leader twice, and the
+            // connection orders a leaderless operation only by its first key.
+            entry = entry.alone();
         }
         // `restrictedUser` is null if the user may do everything, so that the checks can be skipped.
         User user = session.restrictedUser();
@@ -342,7 +379,7 @@ public final class CommandRegistry {
         // A command with subcommands uses its own handler only if it comes without arguments, like `COMMAND`.
         if (registration != null && !(registration.isContainer() && request.size() > 1)) {
             return registration.facts().acceptsArgumentCount(request.size())
-                    ? registration.entry()
+                    ? registration.entryFor(request)
                     : arityErrorEntry(registration.facts());
         }
         CommandFacts facts = table.find(request.bytesAt(0));

@@ -410,6 +410,8 @@ final class Connection implements Subscriber.Outlet {
         Reader reader = session.reader();
         if (reader != null && operation instanceof ClientOperation.Put put) {
             reader.beginWrite(LeaderlessChanges.writerOf(put.operation()));
+        } else if (reader != null && operation instanceof ClientOperation.Execute program) {
+            reader.beginWrite(LeaderlessChanges.writerOf(program.operation()));
         }
         PendingOperation pending = new PendingOperation(command, operation, onDone, completions);
         hasHadOperations = true;

@@ -27,6 +27,7 @@ final class OutcomeWeight {
                 }
                 yield weight;
             }
+            case Outcome.Executed executed -> executed.result().length();
             case Outcome.Written _, Outcome.Described _, Outcome.Counted _, Outcome.Failed _ -> 0;
         };
     }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.execution.ProgramResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -300,6 +301,11 @@ final class PendingCommand implements Call {
     /// Publishes the keyspace events for one write of this command. May be called from any thread.
     void publishKeyEvents(ClientOperation.Put put, Outcome.Written outcome) {
         connection.keyEvents().onWritten(request, put, outcome);
+    }
+
+    /// Publishes the keyspace events and messages of a program. May be called from any thread.
+    void publishNotices(Outcome.Executed outcome) {
+        connection.keyEvents().publish(ProgramResult.noticesOf(outcome.result()));
     }
 
     @Override

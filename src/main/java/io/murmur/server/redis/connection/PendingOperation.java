@@ -79,7 +79,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
 
     @Override
     public boolean isWrite() {
-        return operation instanceof ClientOperation.Put;
+        return operation.isWrite();
     }
 
     /// Receives the outcome and queues it for the event loop. May be called from any thread.
@@ -88,6 +88,8 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
             command.publishKeyEvents(put, written);
+        } else if (result instanceof Outcome.Executed executed) {
+            command.publishNotices(executed);
         }
         outcomeBytes = OutcomeWeight.of(result);
         outcome = completions.admit(result);

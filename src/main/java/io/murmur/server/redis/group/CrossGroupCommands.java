@@ -11,6 +11,7 @@ import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;

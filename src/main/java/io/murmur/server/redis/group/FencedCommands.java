@@ -10,6 +10,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.session.Session;

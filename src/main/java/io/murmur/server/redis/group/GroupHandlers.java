@@ -13,6 +13,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.command.InnerCall;

@@ -14,6 +14,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Arguments;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
@@ -241,8 +242,7 @@ public final class GroupRouter implements CommandRoute {
         if (isInTransaction) {
             return group == null ? null : GroupHandlers.queue(facts, null);
         }
-        // The state RAFT marks commands that only groups can execute.
-        if (facts.state() != CommandState.RAFT) {
+        if (facts.state() != CommandState.RAFT && !facts.group().equals("scripting")) {
             return null;
         }
         // These are the subcommands of SCRIPT.
@@ -353,7 +353,10 @@ public final class GroupRouter implements CommandRoute {
     }
 
     private boolean groupsSupport(CommandFacts facts, Request request) {
-        return facts.state() == CommandState.RAFT || (facts.isServed() && engine.hasCommand(request.bytesAt(0)));
+        boolean isScript = facts.group().equals("scripting") && facts.keys().hasKeys();
+        return facts.state() == CommandState.RAFT
+                || isScript
+                || (facts.isServed() && engine.hasCommand(request.bytesAt(0)));
     }
 
     private boolean databaseExists(long database) {

@@ -34,8 +34,9 @@ public final class GroupTransactions {
     static final Reply WATCH_INSIDE_MULTI = Reply.error("WATCH inside MULTI is not allowed");
 
     private static final String UNWATCHABLE =
-            "Transaction discarded, not executed: a watched key is in a namespace without"
-                    + " protocol = raft, where changes to a key cannot be detected.";
+            "Transaction discarded, not executed: a watched key is in a namespace without protocol = raft, where"
+                + " changes to a key cannot be detected. With conditions = best-effort, active and passive keys can be"
+                + " watched for a transaction in their own slot.";
     private static final Reply PROTOCOL_CHANGED = new Reply.Failure(
             "EXECABORT", "Transaction discarded, not executed: the protocol of its namespace has changed.");
     private static final Reply WITHOUT_KEYS = new Reply.Failure(
@@ -52,11 +53,6 @@ public final class GroupTransactions {
     public GroupTransactions(GroupSender sender, Arguments arguments) {
         this.crossGroup = new CrossGroupCommands(arguments);
         this.sender = sender;
-    }
-
-    /// Returns whether the cluster has at least one group.
-    boolean isInUse() {
-        return !sender.plan().isEmpty();
     }
 
     /// Returns whether all members support `KV.ONCE` with a sequence number.

@@ -7,6 +7,7 @@ import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;

@@ -1,35 +1,22 @@
 package io.murmur.server.redis.group;
 
-import io.murmur.bytes.MalformedBytes;
-import io.murmur.leaderless.operation.message.ClientOperation;
-import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.machine.trace.Span;
-import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.command.StepCall;
 import io.murmur.server.redis.session.Transaction;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.List;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.RejectedExecutionException;
-import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Builds the reply to `EXEC` for a transaction that also has commands about the server or the connection, such as
 /// `INFO`. The client's node executes those commands itself, one at a time, and only after the leader has executed
 /// the other commands. This class inserts their replies among the leader's replies.
 ///
-/// The handlers of those commands receive this object as their [Call]. If such a command fails, the error becomes its
-/// element of the reply. `EXEC` itself must not fail, because the transaction has already taken effect.
-///
 /// Used only on the connection's event loop.
-final class NodeReplies implements Call {
+final class NodeReplies {
 
     private static final long BYTES_MAX = 16L << 20;
     private static final Reply TOO_LARGE = new Reply.Failure(
@@ -78,8 +65,10 @@ final class NodeReplies implements Call {
             if (replyBytes > BYTES_MAX) {
                 answer(TOO_LARGE);
             } else {
-                runCatchingErrors(() ->
-                        registry.entryOf(command.request(), session()).handler().handle(this));
+                var step = new StepCall(execCall, command.request(), replyBytes, this::answer);
+                step.run(() -> registry.entryOf(command.request(), execCall.session())
+                        .handler()
+                        .handle(step));
             }
         }
         isAdvancing = false;
@@ -89,80 +78,12 @@ final class NodeReplies implements Call {
         }
     }
 
-    private void runCatchingErrors(Runnable step) {
-        try {
-            step.run();
-        } catch (CommandError error) {
-            answer(error.reply());
-        } catch (MalformedBytes malformed) {
-            answer(Reply.error(String.valueOf(malformed.getMessage())));
-        } catch (RejectedExecutionException overloaded) {
-            answer(new Reply.Failure("OVERLOADED", String.valueOf(overloaded.getMessage())));
-        }
-    }
-
-    @Override
-    public void answer(Reply reply) {
+    private void answer(Reply reply) {
         replies.add(reply);
         replyBytes += Replies.estimateBytes(reply);
         answeredCount++;
         if (!isAdvancing) {
             advance();
         }
-    }
-
-    @Override
-    public Request request() {
-        return commands.get(startedCount - 1).request();
-    }
-
-    @Override
-    public Session session() {
-        return execCall.session();
-    }
-
-    @Override
-    public void answerAndClose(Reply reply) {
-        throw new IllegalStateException(request().text(0) + " closes the connection, so it cannot be in a transaction");
-    }
-
-    @Override
-    public void closeWithoutReply() {
-        execCall.closeWithoutReply();
-    }
-
-    @Override
-    public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
-        execCall.submit(operation, outcome -> runCatchingErrors(() -> onDone.accept(outcome)));
-    }
-
-    @Override
-    public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
-        execCall.await(work, result -> runCatchingErrors(() -> onDone.accept(result)));
-    }
-
-    @Override
-    public void recordLatency(long readNanos, long dispatchedNanos, List<Span> path) {
-        execCall.recordLatency(readNanos, dispatchedNanos, path);
-    }
-
-    @Override
-    public void setRetainedBytes(long retainedBytes) {
-        execCall.setRetainedBytes(replyBytes + retainedBytes);
-    }
-
-    @Override
-    public boolean renewTimeout() {
-        return execCall.renewTimeout();
-    }
-
-    @Override
-    public void enableLatencyRecording() {
-        execCall.enableLatencyRecording();
-    }
-
-    @Override
-    public List<OperationDelays> delays() {
-        return execCall.delays();
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
@@ -13,19 +14,30 @@ import org.jspecify.annotations.Nullable;
 
 /// Handles `MULTI`, `EXEC`, `DISCARD`, `WATCH` and `UNWATCH`.
 ///
-/// A transaction on keys of `raft` namespaces is executed at `EXEC` by [GroupTransactions]. It may also contain
-/// commands about the server ([NodeReplies]). Any other transaction is queued as usual, and `EXEC` then rejects it as
-/// a whole.
+/// A transaction on keys of `raft` namespaces is executed at `EXEC` by [GroupTransactions]. [LeaderlessTransactions]
+/// executes one on leaderless keys. Both may also contain commands about the server ([NodeReplies]). Any other
+/// transaction is queued as usual, and `EXEC` then rejects it as a whole.
 ///
 /// `MULTI` itself is accepted even if the transaction cannot succeed, because clients send a transaction without
 /// waiting for replies. If `MULTI` were rejected, the following commands would be executed one by one, and again with
 /// each retry of the transaction.
 public final class TransactionCommands {
 
+    private static final Reply ONCE_NEEDS_RAFT = new Reply.Failure(
+            "EXECABORT",
+            "Transaction discarded, not executed: with KV.ONCE, a transaction needs keys of a namespace with protocol"
+                    + " = raft.");
+    private static final Reply WATCHED_ELSEWHERE = new Reply.Failure(
+            "EXECABORT",
+            "Transaction discarded, not executed: a watched key is in a namespace with protocol = raft, but a command"
+                    + " is not.");
+
     private final @Nullable GroupTransactions groupTransactions;
+    private final LeaderlessTransactions leaderless;
 
     /// @param groupTransactions executes transactions on Raft groups; null if there are no `raft` namespaces
-    public TransactionCommands(@Nullable GroupTransactions groupTransactions) {
+    public TransactionCommands(@Nullable GroupTransactions groupTransactions, LeaderlessTransactions leaderless) {
+        this.leaderless = leaderless;
         this.groupTransactions = groupTransactions;
     }
 
@@ -36,7 +48,7 @@ public final class TransactionCommands {
         registry.serveUnqueued("MULTI", this::begin)
                 .serveUnqueued("EXEC", call -> execute(call, registry, onceCommands))
                 .serveUnqueued("DISCARD", TransactionCommands::discard)
-                .serveUnqueued("WATCH", TransactionCommands::watch)
+                .serveUnqueuedExclusively("WATCH", this::watch)
                 .serve(OnceCommands.NAME, onceCommands::handle)
                 .serve("UNWATCH", call -> {
                     call.session().watch(WatchedKeys.NONE);
@@ -71,10 +83,12 @@ public final class TransactionCommands {
         boolean isDiscard = GroupTransactions.isDiscard(call.request());
         WatchedKeys watched = isDiscard ? WatchedKeys.NONE : session.watched();
         session.watch(WatchedKeys.NONE);
-        boolean isEmpty = groupTransactions != null && groupTransactions.isInUse() && transaction.isEmpty();
+        boolean isLeaderless = transaction.group() == null
+                && (transaction.isLeaderless() || !watched.leaderless().isEmpty());
         Reply onceError = isOnce ? onceCommands.validateTransactionEnd(call.request(), session) : null;
-        // An error of KV.ONCE takes precedence. An empty transaction is not rejected if the cluster has groups.
-        Reply refusal = onceError != null || isEmpty ? onceError : transaction.refusal();
+        // An error of KV.ONCE takes precedence.
+        Reply refusal = onceError != null ? onceError : transaction.refusal();
+        refusal = refusal == null && isLeaderless ? leaderlessRefusal(session, transaction, watched, isOnce) : refusal;
         session.endTransaction(refusal != null);
         if (refusal != null) {
             call.answer(session.database() == 0 || isOnce ? refusal : errorPerCommand(transaction, refusal));
@@ -84,11 +98,25 @@ public final class TransactionCommands {
         // With no command for a group and no watched key, no leader needs to be asked.
         if (transaction.commands().isEmpty() && watched.equals(WatchedKeys.NONE)) {
             replies.completeWith(isDiscard ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY);
+        } else if (isLeaderless) {
+            leaderless.execute(call, transaction, watched.leaderless(), replies::completeWith);
         } else if (groupTransactions != null) {
             groupTransactions.execute(call, transaction, watched, replies::completeWith);
         } else {
             call.answer(GroupTransactions.unwatchableError(session));
         }
+    }
+
+    private @Nullable Reply leaderlessRefusal(
+            Session session, Transaction transaction, WatchedKeys watched, boolean isOnce) {
+        if (isOnce) {
+            return ONCE_NEEDS_RAFT;
+        } else if (watched.group() != null) {
+            return WATCHED_ELSEWHERE;
+        }
+        return watched.equals(WatchedKeys.UNWATCHABLE)
+                ? GroupTransactions.unwatchableError(session)
+                : leaderless.refusalOf(session, transaction, watched.leaderless());
     }
 
     /// Returns the reply to a rejected `EXEC` in a database other than 0: an array with an error for each command.
@@ -114,13 +142,12 @@ public final class TransactionCommands {
         call.answer(isDiscarded ? Replies.OK : Reply.error("DISCARD without MULTI"));
     }
 
-    /// Handles a `WATCH` that [GroupRouter] did not take, because its keys cannot be in a transaction. The reply is
-    /// `OK`, but the next `EXEC` fails.
-    private static void watch(Call call) {
-        boolean isInTransaction = call.session().transaction() != null;
-        if (!isInTransaction) {
-            call.session().watch(WatchedKeys.UNWATCHABLE);
+    /// Handles a `WATCH` that [GroupRouter] did not take.
+    private void watch(Call call) {
+        if (call.session().transaction() == null) {
+            leaderless.watch(call);
+        } else {
+            call.answer(GroupTransactions.WATCH_INSIDE_MULTI);
         }
-        call.answer(isInTransaction ? GroupTransactions.WATCH_INSIDE_MULTI : Replies.OK);
     }
 }

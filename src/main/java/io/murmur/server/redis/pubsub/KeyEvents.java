@@ -1,5 +1,6 @@
 package io.murmur.server.redis.pubsub;
 
+import io.murmur.engine.keyspace.Notice;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.change.Lifetime;
@@ -9,9 +10,11 @@ import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.machine.Key;
 import io.murmur.pubsub.Broker;
+import io.murmur.pubsub.Topic;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.List;
 import java.util.Locale;
 
 /// Publishes the keyspace events of commands in leaderless (`active` and `passive`) namespaces. The node that
@@ -62,7 +65,7 @@ public final class KeyEvents {
             case Mutation.Delete() -> publishIf(existed, 'g', "del", key);
             case Mutation.Expire(long expiry) ->
                 publishIf(existed, 'g', expiry == Lifetime.ENDLESS ? "persist" : "expire", key);
-            case TypeChange _, WriteContent _ -> {}
+            case TypeChange _, WriteContent _, Mutation.Recorded _ -> {}
         }
     }
 
@@ -86,6 +89,24 @@ public final class KeyEvents {
             case "copy" -> broker.publishKeyEvent('g', "copy_to", firstKey);
             case "restore", "restore-asking" -> broker.publishKeyEvent('g', "restore", firstKey);
             default -> {}
+        }
+    }
+
+    public boolean wantsEvents(char eventClass) {
+        return broker.wantsEvents(eventClass);
+    }
+
+    /// Publishes the keyspace events and messages of a command that the engine has executed.
+    public void publish(List<Notice> notices) {
+        for (Notice notice : notices) {
+            switch (notice) {
+                case Notice.KeyEvent(var kind, var event, var key) -> broker.publishKeyEvent(kind, event, key);
+                case Notice.Published(var channel, var payload, var isSharded) -> {
+                    var _ = broker.publish(
+                            new Topic(isSharded ? Topic.Kind.SHARD_CHANNEL : Topic.Kind.CHANNEL, channel),
+                            payload.bytes());
+                }
+            }
         }
     }
 

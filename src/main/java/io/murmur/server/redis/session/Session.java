@@ -8,7 +8,6 @@ import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
 import io.murmur.pubsub.Subscriber;
 import io.murmur.pubsub.Topic;
-import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
@@ -354,18 +353,6 @@ public final class Session {
     /// Returns whether the last transaction was rejected by `EXEC`.
     public boolean wasRefusedAtExec() {
         return isRefusedAtExec;
-    }
-
-    /// Counts a command that cannot be part of a transaction, and returns `QUEUED`. `EXEC` will reject the open
-    /// transaction because of this command.
-    public Reply queue(@Nullable CommandFacts facts) {
-        Transaction openTransaction = transaction;
-        if (openTransaction != null && facts != null && !facts.keys().hasKeys()) {
-            openTransaction.addUnsupported(facts.name());
-        } else if (openTransaction != null) {
-            openTransaction.add();
-        }
-        return Replies.QUEUED;
     }
 
     /// Adds a command to the open transaction, to be executed at `EXEC`, and returns `QUEUED`.

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.session;
 
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -15,8 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The commands that a connection has queued since `MULTI`. Only the connection's event loop modifies it.
 ///
-/// Commands on keys of `raft` namespaces and commands about the server are stored for `EXEC`. If the transaction
-/// contains any other command, `EXEC` rejects it.
+/// The keys are either all in `raft` namespaces, or all leaderless. Otherwise `EXEC` rejects the transaction.
 ///
 /// Most rejected commands still get the reply `QUEUED`, and `EXEC` reports the reason. This is because clients such
 /// as phpredis send neither `EXEC` nor `DISCARD` after an error for a queued command. All their later commands would
@@ -51,10 +51,13 @@ public final class Transaction {
     private final AtomicInteger queuedCount = new AtomicInteger();
     /// The first error of a queued command; null if there was none.
     private Reply.@Nullable Failure firstError;
-    /// The name of the first keyless command that a transaction cannot contain.
-    private String firstUnsupported = "";
-    /// The number of keyless commands that a transaction cannot contain.
-    private int unsupportedCount;
+    /// The name of the first command without keys that no group has taken; empty if there is none.
+    private String firstUnrouted = "";
+
+    /// The name of the first leaderless key, or null if there is none.
+    private @Nullable Value firstLeaderlessKey;
+
+    private boolean hasSeveralSteps;
     private boolean mayFlush;
     private @Nullable GroupPlan planAtMulti;
     /// The text that names the namespace of a key without a leader, for the error of `EXEC`; empty if there is no
@@ -127,15 +130,40 @@ public final class Transaction {
         return bytes;
     }
 
-    /// Counts a command without storing it. If the command is not stored afterwards, `EXEC` rejects the transaction.
-    void add() {
+    private void add() {
         queuedCount.incrementAndGet();
     }
 
-    /// Counts a keyless command that a transaction cannot contain. The error of `EXEC` names the first such command.
-    void addUnsupported(String name) {
+    /// Stores a command that no group has taken, because its keys are leaderless or it has none.
+    ///
+    /// @param keyPositions the indexes of the command's keys
+    public void addLeaderless(Queued command, List<Integer> keyPositions) {
         add();
-        firstUnsupported = unsupportedCount++ == 0 ? name : firstUnsupported;
+        bytes += command.request().weight();
+        if (bytes > BYTES_MAX) {
+            fail(TOO_LARGE);
+            return;
+        }
+        commands.add(command);
+        firstUnrouted = firstUnrouted.isEmpty() && keyPositions.isEmpty()
+                ? command.facts().name()
+                : firstUnrouted;
+        for (int position : keyPositions) {
+            Value name = Value.ofOwned(command.request().bytesAt(position));
+            firstLeaderlessKey = firstLeaderlessKey == null ? name : firstLeaderlessKey;
+            hasSeveralSteps |= !name.equals(firstLeaderlessKey);
+        }
+        hasSeveralSteps |= keyPositions.isEmpty() || command.facts().name().startsWith("SORT");
+    }
+
+    /// Returns whether no group can execute the transaction.
+    public boolean isLeaderless() {
+        return firstLeaderlessKey != null || !firstUnrouted.isEmpty();
+    }
+
+    /// Returns whether a leaderless transaction is more than one operation on one key.
+    public boolean hasSeveralSteps() {
+        return hasSeveralSteps;
     }
 
     /// Stores a command for `EXEC`.
@@ -201,23 +229,18 @@ public final class Transaction {
     /// code `EXECABORT` tells clients that nothing was executed. No client retries it automatically.
     public @Nullable Reply refusal() {
         Reply.Failure error = firstError;
-        int storedCount = commands.size() + nodeCommands.size();
         if (error != null) {
             String reason = isReportedImmediately(error) ? "." : ": " + error.code() + " " + error.message();
             return abortError(" because of previous errors" + reason);
-        } else if (storedCount > 0 && storedCount == queuedCount()) {
-            // Every queued command was stored, so the transaction can be executed.
+        } else if (group == null || !isLeaderless()) {
             return null;
-        } else if (unsupportedCount > 0 && storedCount + unsupportedCount == queuedCount()) {
-            return abortError(
-                    ", not executed: " + firstUnsupported + " cannot be in a transaction. Send it without MULTI.");
         }
-        return abortError((group == null
-                        ? ", not executed: a transaction needs keys of a namespace with protocol = raft."
-                                + " Without MULTI, the commands are executed one by one."
+        return abortError(
+                firstLeaderlessKey == null
+                        ? ", not executed: " + firstUnrouted + " cannot be in a transaction. Send it without MULTI."
                         : ", not executed: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server.")
-                + leaderlessHint);
+                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server."
+                                + leaderlessHint);
     }
 
     private static Reply abortError(String reason) {

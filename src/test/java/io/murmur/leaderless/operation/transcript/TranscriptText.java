@@ -110,6 +110,7 @@ final class TranscriptText {
 
     private static String mutation(Mutation mutation) {
         return switch (mutation) {
+            case Mutation.Recorded recorded -> recorded.toString();
             case Mutation.Set(var value, _) -> "=" + value;
             case Mutation.Delete _ -> " deleted";
             case Mutation.Expire(var end) -> end(end);
@@ -145,6 +146,7 @@ final class TranscriptText {
 
     private static String request(ReplicaRequest request) {
         return switch (request) {
+            case ReplicaRequest.Execute execute -> "execute on " + execute.keys();
             case ReplicaRequest.CreateEvent create ->
                 (create.attempt().isFirst() ? "mint " : "mint second ")
                         + create.key()
@@ -182,6 +184,8 @@ final class TranscriptText {
 
     private static String reply(ReplicaReply reply) {
         return switch (reply) {
+            case ReplicaReply.Executed _ -> "executed";
+            case ReplicaReply.Postponed _ -> "postponed";
             case ReplicaReply.EventCreated created ->
                 "minted " + object(created.object()) + applying(created.applied());
             case ReplicaReply.Recalled recalled ->
@@ -207,6 +211,7 @@ final class TranscriptText {
 
     private static String operation(ClientOperation operation) {
         return switch (operation) {
+            case ClientOperation.Execute execute -> "execute on " + execute.keys();
             case ClientOperation.Get get -> "get " + get.key();
             case ClientOperation.Put put -> verb(put.mutation()) + " " + put.key();
             case ClientOperation.InSession(var inner, var seen) -> operation(inner) + " after " + context(seen);
@@ -218,6 +223,7 @@ final class TranscriptText {
 
     private static String verb(Mutation mutation) {
         return switch (mutation) {
+            case Mutation.Recorded recorded -> recorded.toString();
             case Mutation.Set _ -> "set";
             case Mutation.Delete _ -> "del";
             case Mutation.Expire _ -> "expire";
@@ -232,6 +238,7 @@ final class TranscriptText {
 
     static String outcome(Outcome outcome) {
         return switch (outcome) {
+            case Outcome.Executed _ -> "executed";
             case Outcome.Described described -> described.toString();
             case Outcome.Read(var object) -> "read " + object(object);
             case Outcome.Written(var past, _, var number) ->

@@ -27,7 +27,7 @@ record ElementAsKey(@Nullable Element element) {
             if (sibling.isExpiry()) {
                 siblings.add(sibling);
             } else if (element.equals(sibling.element())) {
-                Amount amount = sibling.part() instanceof CountedElement(_, var added) ? added : null;
+                Amount amount = sibling.part() instanceof CountedElement(_, var added, _) ? added : null;
                 siblings.add(new Sibling(
                         sibling.dot(),
                         sibling.hybridTime(),

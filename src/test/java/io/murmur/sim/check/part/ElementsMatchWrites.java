@@ -183,7 +183,7 @@ public final class ElementsMatchWrites implements Checker {
             boolean removes = switch (change.mutation()) {
                 case RemoveElements removal -> removal.names().contains(name);
                 case Mutation.Set _, Mutation.Delete _ -> true;
-                case Mutation.Expire _, TypeChange _, WriteContent _ -> false;
+                case Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> false;
             };
             return removes
                     && change.mayHaveHappened()
@@ -224,7 +224,7 @@ public final class ElementsMatchWrites implements Checker {
             boolean removes = switch (removal.mutation()) {
                 case RemoveElements elements -> elements.names().contains(name);
                 case Mutation.Set _, Mutation.Delete _ -> removal.operation().isPlain();
-                case Mutation.Expire _, TypeChange _, WriteContent _ -> false;
+                case Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> false;
             };
             return removes
                     && removal.isAcknowledged()

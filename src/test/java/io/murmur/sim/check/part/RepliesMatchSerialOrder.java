@@ -84,7 +84,7 @@ public final class RepliesMatchSerialOrder implements Checker {
         return switch (told.put().mutation()) {
             case CounterAdd add -> add.amount();
             case AddToElement add -> add.amount();
-            case Mutation.OfWholeKey _, TypeChange _, WriteContent _ -> 0;
+            case Mutation.OfWholeKey _, TypeChange _, WriteContent _, Mutation.Recorded _ -> 0;
         };
     }
 
@@ -93,7 +93,7 @@ public final class RepliesMatchSerialOrder implements Checker {
         return switch (mutation) {
             case AddToElement add -> add.element();
             case CounterAdd _ -> "the key";
-            case Mutation.OfWholeKey _, TypeChange _, WriteContent _ -> "nothing";
+            case Mutation.OfWholeKey _, TypeChange _, WriteContent _, Mutation.Recorded _ -> "nothing";
         };
     }
 
@@ -110,7 +110,7 @@ public final class RepliesMatchSerialOrder implements Checker {
             case PutElements _ -> other instanceof PutElements && isSameElement(one, other);
             case RemoveElements _ -> other instanceof RemoveElements && isSameElement(one, other);
             case HyperLogLogAdd _ -> one.equals(other);
-            case Mutation.Set _, Mutation.Expire _, TypeChange _, WriteContent _ -> false;
+            case Mutation.Set _, Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> false;
         };
     }
 
@@ -161,7 +161,7 @@ public final class RepliesMatchSerialOrder implements Checker {
             case PutElements _ -> by -> !(by instanceof PutElements);
             case RemoveElements _ -> by -> !(by instanceof RemoveElements);
             case HyperLogLogAdd _ -> by -> !(by instanceof HyperLogLogAdd);
-            case Mutation.Set _, Mutation.Expire _, TypeChange _, WriteContent _ -> _ -> true;
+            case Mutation.Set _, Mutation.Expire _, TypeChange _, WriteContent _, Mutation.Recorded _ -> _ -> true;
         };
         return undoes.test(write.put().mutation());
     }

@@ -87,13 +87,7 @@ public record AddToElement(
                 ElementSum.isCounted(current, element(), currentTotal, before) && terms.isEnabled(Safeguard.ADD_ONCE);
         Amount newTotal =
                 Amount.afterIncrement(currentTotal, isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
-        return List.of(new Sibling(
-                events.first(),
-                events.hybridTime(),
-                terms.operation(),
-                null,
-                CollectionStep.expiryOfElements(type, current, terms),
-                new CountedElement(element(), newTotal)));
+        return List.of(CollectionStep.newCount(element(), newTotal, current, events, terms));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -11,6 +12,7 @@ import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.Collection;
@@ -24,13 +26,13 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a change of elements on the replica that creates its events. [ElementChange] describes the rules.
-record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
+record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
 
     Changed applyTo(NewEvents events) {
         Set<Value> names = namesOf(change);
         boolean isRevert = terms.attempt() == Attempt.REVERT;
         boolean removesExpired = !terms.attempt().isFirst() || !terms.isEnabled(Safeguard.REDO_STALE_ELEMENT_CHANGE);
-        ElementChange effectiveChange = isRevert ? new RemoveElements(change.type(), change.names()) : change;
+        ElementRule effectiveChange = isRevert ? new RemoveElements(change.type(), change.names()) : change;
         // A revert supersedes the elements that the first round wrote. Any other change supersedes deletes, the
         // events of the same elements and, in the second round, expired values.
         Predicate<Sibling> superseded = isRevert
@@ -40,15 +42,41 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
                                 ? removesExpired
                                 : nameIn(names, change.type(), sibling) != null && change.replaces(sibling, terms));
         Predicate<Sibling> isHiddenByLastWriter = lostToLastWriter();
+        Predicate<Sibling> endsWithLifetime =
+                isRevert || !current.hasFieldLifetimes() ? _ -> false : endedLifetimes(names, removesExpired);
         NewEvents adjustedEvents =
                 events.laterThan(current, sibling -> sibling.isValue() && !isElementOf(change.type(), sibling));
         StoredObject after = terms.merge()
                 .applyElementChange(
                         current,
-                        sibling ->
-                                sibling.isRemoval() || superseded.test(sibling) || isHiddenByLastWriter.test(sibling),
+                        sibling -> sibling.isRemoval()
+                                || superseded.test(sibling)
+                                || isHiddenByLastWriter.test(sibling)
+                                || endsWithLifetime.test(sibling),
                         effectiveChange.createSiblings(current, adjustedEvents, terms));
         return new Changed(current, after, List.copyOf(existingElements(names)));
+    }
+
+    /// Selects the lifetimes that the change replaces, and those whose field has no value any more. It also selects the
+    /// expired values of those fields, which would come back without their lifetime.
+    private Predicate<Sibling> endedLifetimes(Set<Value> names, boolean removesExpired) {
+        Set<Value> remainingFields = new TreeSet<>();
+        Set<Value> replacedFields = new TreeSet<>();
+        for (Sibling sibling : current.siblings()) {
+            Element element = sibling.element();
+            Value name = element == null || element.type() != KeyType.HASH ? null : element.name();
+            if (name != null && !(removesExpired && hasExpired(sibling))) {
+                remainingFields.add(name);
+            } else if (sibling.part() instanceof FieldLifetime lifetime
+                    && change.type() == KeyType.HASH
+                    && names.contains(lifetime.field())
+                    && change.replaces(sibling, terms)) {
+                replacedFields.add(lifetime.field());
+            }
+        }
+        return sibling -> sibling.part() instanceof FieldLifetime lifetime
+                ? replacedFields.contains(lifetime.field()) || !remainingFields.contains(lifetime.field())
+                : nameIn(replacedFields, KeyType.HASH, sibling) != null && hasExpired(sibling);
     }
 
     private SortedSet<Value> existingElements(Set<Value> names) {
@@ -63,7 +91,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
     }
 
     /// Returns the names of a change as a set, in which every element of the collection is looked up.
-    static Set<Value> namesOf(ElementChange change) {
+    static Set<Value> namesOf(ElementRule change) {
         List<Value> names = change.names();
         return names.size() == 1 ? Collections.singleton(names.getFirst()) : new TreeSet<>(names);
     }
@@ -100,7 +128,7 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
         return sibling.part() == null && !sibling.isExpiry();
     }
 
-    private static boolean isElementOf(KeyType type, Sibling sibling) {
+    static boolean isElementOf(KeyType type, Sibling sibling) {
         Element element = sibling.element();
         return element != null && element.type() == type;
     }
@@ -109,15 +137,21 @@ record CollectionStep(ElementChange change, StoredObject current, Terms terms) {
     /// elements share one expiry, which is independent of any value of another type. An expiry event applies to the
     /// whole key.
     static @Nullable Expiry expiryOfElements(KeyType type, StoredObject current, Terms terms) {
-        for (Sibling sibling : current.siblings()) {
-            if (isElementOf(type, sibling) && sibling.isValue() && current.expiryTimeOf(sibling) == Expiry.NEVER) {
-                return null;
-            }
-        }
-        List<Sibling> elements = current.siblings().stream()
-                .filter(sibling -> sibling.isExpiry() || isElementOf(type, sibling))
-                .toList();
-        return terms.expiryOf(elements.size() == current.siblings().size() ? current : current.withSiblings(elements));
+        return terms.expiryOf(current, sibling -> isElementOf(type, sibling));
+    }
+
+    /// Returns the sibling with a writer's new running total of an element. It inherits the element's expiry times.
+    static Sibling newCount(Element element, Amount total, StoredObject current, NewEvents events, Terms terms) {
+        boolean inherits = current.hasFieldLifetimes() && terms.isEnabled(Safeguard.COUNT_INHERITS_FIELD_EXPIRY);
+        Sibling visible = inherits ? CollectionView.find(current, element, terms.wallMillis()) : null;
+        return new Sibling(
+                events.first(),
+                events.hybridTime(),
+                terms.operation(),
+                null,
+                expiryOfElements(element.type(), current, terms),
+                new CountedElement(
+                        element, total, visible == null ? Expiry.NEVER : current.fieldExpiryTimeOf(visible)));
     }
 
     /// Returns a refusal if adding these elements would exceed the size limit of the collection, and otherwise null.

@@ -5,8 +5,10 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the elements of a collection as readers see them.
@@ -19,12 +21,22 @@ public final class CollectionView {
     ///
     /// @param wallMillis the time that decides whether an element has expired
     public static SortedMap<Value, Sibling> of(StoredObject object, KeyType type, long wallMillis) {
+        return of(object, type, wallMillis, _ -> true);
+    }
+
+    /// Like [#of(StoredObject, KeyType, long)], but returns only the elements with the selected names.
+    public static SortedMap<Value, Sibling> of(
+            StoredObject object, KeyType type, long wallMillis, Predicate<Value> isSelected) {
         TreeMap<Value, Sibling> elements = new TreeMap<>();
         TreeMap<Value, ElementSum> sums = new TreeMap<>();
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
             Value name = element == null ? null : element.name();
-            if (element == null || name == null || !element.isIn(type) || object.expiryTimeOf(sibling) <= wallMillis) {
+            if (element == null
+                    || name == null
+                    || !element.isIn(type)
+                    || !isSelected.test(name)
+                    || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
             }
             if (sibling.elementTotal() == null) {
@@ -42,8 +54,21 @@ public final class CollectionView {
     ///
     /// @param wallMillis the time that decides whether an element has expired
     public static @Nullable Sibling find(StoredObject object, Element target, long wallMillis) {
-        Sibling found = null;
         ElementSum sums = new ElementSum(target);
+        Sibling base = collect(object, target, wallMillis, sums);
+        return sums.isEmpty() ? base : sums.applyTo(base);
+    }
+
+    /// Returns the number in an element before it is rounded. It is 0 if the element does not exist, and null if it is
+    /// not a finite number.
+    static @Nullable BigDecimal exactNumberOf(StoredObject object, Element target, long wallMillis) {
+        ElementSum sums = new ElementSum(target);
+        return sums.exactNumber(collect(object, target, wallMillis, sums));
+    }
+
+    /// Adds the increments of an element to `sums`, and returns its last value.
+    private static @Nullable Sibling collect(StoredObject object, Element target, long wallMillis, ElementSum sums) {
+        Sibling found = null;
         for (Sibling sibling : object.siblings()) {
             if (!target.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
                 continue;
@@ -54,6 +79,11 @@ public final class CollectionView {
                 sums.add(object, sibling);
             }
         }
-        return sums.isEmpty() ? found : sums.applyTo(found);
+        return found;
+    }
+
+    /// Returns the time at which a collection that exists expires as a whole, or [Expiry#NEVER].
+    public static long expiryTimeOf(StoredObject object, KeyType type, long wallMillis) {
+        return object.keyExpiryTime(sibling -> CollectionStep.isElementOf(type, sibling), wallMillis);
     }
 }

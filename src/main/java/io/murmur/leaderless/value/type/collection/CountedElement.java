@@ -10,17 +10,34 @@ import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
+import org.jspecify.annotations.Nullable;
 
 /// The sum of one writer's increments of a hash field or a score. It exists beside the element's value, or without a
 /// value (`src/docs/design-types.md`, "Counters in fields and scores").
 ///
 /// @param amount the sum, and the event and time at which the writer began to count
-public record CountedElement(Element element, Amount amount) implements RunningTotal {
+/// @param inheritedFieldExpiry the expiry time that the field had at the last increment. With it, the count still ends
+///     after another replica has dropped the expired field together with its lifetime
+public record CountedElement(Element element, Amount amount, long inheritedFieldExpiry) implements RunningTotal {
 
     public static final int KIND = 8;
 
     private static final int TYPE_MASK = 3;
     private static final int FLAG_EXPIRES = 8;
+
+    /// The kind of a count with a fraction or an inherited expiry time of its field.
+    public static final int KIND_EXTENDED = 11;
+
+    /// Creates the count of an element that has no expiry time of its own.
+    public CountedElement(Element element, Amount amount) {
+        this(element, amount, Expiry.NEVER);
+    }
+
+    @Override
+    public @Nullable BigDecimal fraction() {
+        return amount.fraction();
+    }
 
     @Override
     public long total() {
@@ -49,11 +66,16 @@ public record CountedElement(Element element, Amount amount) implements RunningT
 
     @Override
     public void writeTo(Sibling sibling, BytesWriter out) {
-        amount.writeTo(element.writeContent(sibling, out.u8(KIND)));
+        boolean isExtended = amount.fraction() != null || inheritedFieldExpiry != Expiry.NEVER;
+        element.writeContent(sibling, out.u8(isExtended ? KIND_EXTENDED : KIND));
+        if (isExtended) {
+            out.i64(inheritedFieldExpiry).u8(amount.fraction() == null ? 0 : 1);
+        }
+        amount.writeTo(out);
     }
 
     /// Reads an encoded increment, and returns `event` with that content.
-    public static Sibling read(Sibling event, BytesReader in) {
+    public static Sibling read(int kind, Sibling event, BytesReader in) {
         int flags = in.u8();
         KeyType type = Element.typeOf(flags & TYPE_MASK);
         if ((flags & ~(TYPE_MASK | FLAG_EXPIRES)) != 0 || type == KeyType.SET) {
@@ -61,6 +83,8 @@ public record CountedElement(Element element, Amount amount) implements RunningT
         }
         Expiry expiry = (flags & FLAG_EXPIRES) == 0 ? null : Expiry.at(in.i64());
         Element element = new Element(type, Value.ofOwned(in.bytes()));
-        return event.with(null, expiry, new CountedElement(element, Amount.readFrom(event.dot(), in)));
+        long fieldExpiry = kind == KIND ? Expiry.NEVER : in.i64();
+        Amount amount = Amount.readFrom(event.dot(), kind != KIND && in.count(1) == 1, in);
+        return event.with(null, expiry, new CountedElement(element, amount, fieldExpiry));
     }
 }

@@ -5,7 +5,6 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Changed;
@@ -13,8 +12,6 @@ import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.TypeChange;
-import io.murmur.machine.Value;
-import java.util.List;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -27,25 +24,12 @@ import org.jspecify.annotations.Nullable;
 /// The first round keeps expired elements, because other replicas may know of an extended expiry. The second round
 /// knows the combined state of several replicas, and removes the expired elements. If the key turns out to have
 /// another type, the second round reverts the change instead.
-public sealed interface ElementChange extends TypeChange permits PutElements, AddToElement, RemoveElements {
-
-    /// Returns the type that the key must have if it exists.
-    KeyType type();
-
-    /// Returns the names of the changed elements, without duplicates.
-    List<Value> names();
+public sealed interface ElementChange extends TypeChange, ElementRule
+        permits PutElements, AddToElement, RemoveElements {
 
     /// Returns why the change must be refused although the key has the right type, or null if it may be executed.
     @Nullable
     Refusal refusalOfElements(StoredObject current, Terms terms);
-
-    /// Returns whether the change supersedes `sibling`, which is an event of one of the changed elements.
-    default boolean replaces(Sibling sibling, Terms terms) {
-        return true;
-    }
-
-    /// Returns the siblings that the change adds.
-    List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms);
 
     @Override
     default int events(Attempt attempt) {

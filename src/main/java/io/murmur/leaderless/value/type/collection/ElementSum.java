@@ -3,14 +3,18 @@ package io.murmur.leaderless.value.type.collection;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.value.type.counter.Increments;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the number that readers see in an incremented element. It adds the increments to the element's value, and
@@ -23,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ElementSum {
 
     private final Element element;
-    private long sum;
+    private final Increments increments = new Increments();
     private @Nullable Sibling last;
 
     /// Creates a sum without increments.
@@ -37,12 +41,15 @@ public final class ElementSum {
 
     /// Adds the running total of one writer.
     void add(StoredObject object, Sibling sibling) {
-        RunningTotal amount = sibling.elementTotal();
-        if (amount != null) {
-            sum += amount.total()
-                    - object.superseded()
-                            .ofElements()
-                            .supersededTotal(element, sibling.dot().actor(), amount.since());
+        RunningTotal count = sibling.elementTotal();
+        if (count != null) {
+            increments.add(count);
+            ElementTotals.Entry superseded = object.superseded()
+                    .ofElements()
+                    .supersededPart(element, sibling.dot().actor(), count.since());
+            if (superseded != null) {
+                increments.subtract(superseded.total(), superseded.fraction());
+            }
             last = last == null ? sibling : Sibling.lastWriter(last, sibling);
         }
     }
@@ -56,14 +63,34 @@ public final class ElementSum {
         if (visible == null) {
             return null;
         }
-        if (element.type() == KeyType.SORTED_SET) {
-            return visible.withVisibleValue(scoreOf(base == null ? sum : scoreOf(base.value()) + sum));
-        }
-        Long number = base == null ? Long.valueOf(0) : CounterView.parseNumber(base.value());
-        return number == null ? visible : visible.withVisibleValue(Value.of(Long.toString(number + sum)));
+        Value baseValue = base == null ? null : base.value();
+        Value sum = element.type() == KeyType.SORTED_SET
+                ? scoreOf(addedToScore(scoreOf(baseValue)))
+                : increments.addedTo(baseValue);
+        return sum == null ? visible : visible.withVisibleValue(sum);
     }
 
-    private static Value scoreOf(double score) {
+    private double addedToScore(double base) {
+        return increments.hasFraction() && Double.isFinite(base)
+                ? increments.addedTo(BigDecimal.valueOf(base)).doubleValue()
+                : base + increments.whole();
+    }
+
+    /// Returns the element's number before it is rounded, or null if it is not a finite number.
+    ///
+    /// @param base the element's value without increments, or null if there is none
+    @Nullable
+    BigDecimal exactNumber(@Nullable Sibling base) {
+        Value value = base == null ? null : base.value();
+        if (element.type() == KeyType.SORTED_SET) {
+            return Double.isFinite(scoreOf(value)) ? increments.addedTo(BigDecimal.valueOf(scoreOf(value))) : null;
+        }
+        BigDecimal number = value == null ? BigDecimal.ZERO : Decimals.parse(value);
+        return number == null ? null : increments.addedTo(number);
+    }
+
+    /// Encodes a score as a big-endian IEEE 754 double.
+    public static Value scoreOf(double score) {
         // Adding 0.0 turns -0.0 into 0.0.
         return Value.ofOwned(new BytesWriter(Double.BYTES)
                 .i64(Double.doubleToLongBits(score + 0.0))

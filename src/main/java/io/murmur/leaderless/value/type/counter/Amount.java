@@ -3,6 +3,7 @@ package io.murmur.leaderless.value.type.counter;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.PartWords;
 import io.murmur.leaderless.value.RunningTotal;
@@ -10,6 +11,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /// The sum of one writer's increments of a key in its current *count*, which is an unbroken series of increments.
@@ -17,10 +19,18 @@ import org.jspecify.annotations.Nullable;
 /// @param total the sum of the increments since the count began
 /// @param since the event counter of the first increment of the count
 /// @param sinceMillis the wall-clock time in milliseconds at which the count began
-public record Amount(long total, long since, long sinceMillis) implements RunningTotal {
+/// @param fraction see [RunningTotal#fraction]
+public record Amount(
+        long total, long since, long sinceMillis, @Nullable BigDecimal fraction) implements RunningTotal {
 
     public static final int KIND = 4;
     public static final int KIND_WITH_EXPIRY = 5;
+    public static final int KIND_WITH_FRACTION = 9;
+
+    /// Creates a sum of whole increments.
+    public Amount(long total, long since, long sinceMillis) {
+        this(total, since, sinceMillis, null);
+    }
 
     @Override
     public int kind() {
@@ -51,14 +61,15 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
 
     @Override
     public @Nullable Value combineWith(@Nullable Value plainValue, StoredObject object, long wallMillis) {
-        Long number = plainValue == null ? Long.valueOf(0) : CounterView.parseNumber(plainValue);
-        return number == null ? null : Value.of(Long.toString(number + CounterView.sum(object, wallMillis)));
+        return CounterView.incrementsOf(object, wallMillis).addedTo(plainValue);
     }
 
     @Override
     public void writeTo(Sibling sibling, BytesWriter out) {
         Expiry expiry = sibling.expiry();
-        if (expiry == null) {
+        if (fraction != null) {
+            out.u8(KIND_WITH_FRACTION).i64(expiry == null ? Expiry.NEVER : expiry.atMillis());
+        } else if (expiry == null) {
             out.u8(KIND);
         } else {
             out.u8(KIND_WITH_EXPIRY).i64(expiry.atMillis());
@@ -66,16 +77,19 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
         writeTo(out);
     }
 
-    /// Writes the three numbers without the kind.
+    /// Writes the numbers without the kind, which must say whether there is a fraction.
     public void writeTo(BytesWriter out) {
         out.i64(total).varint(since).i64(sinceMillis);
+        if (fraction != null) {
+            Decimals.write(fraction, out);
+        }
     }
 
-    /// Reads the three numbers of the increment `event`.
+    /// Reads the numbers of the increment `event`.
     ///
     /// @throws MalformedBytes when the count would have begun after the event
-    public static Amount readFrom(Dot event, BytesReader in) {
-        Amount amount = new Amount(in.i64(), in.varint(), in.i64());
+    public static Amount readFrom(Dot event, boolean hasFraction, BytesReader in) {
+        Amount amount = new Amount(in.i64(), in.varint(), in.i64(), hasFraction ? Decimals.read(in) : null);
         if (amount.since == 0 || amount.since > event.counter()) {
             throw new MalformedBytes(
                     "increment " + event + " belongs to a count with the invalid start " + amount.since);
@@ -85,8 +99,9 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
 
     /// Reads an encoded increment, and returns `event` with that content.
     public static Sibling read(int kind, Sibling event, BytesReader in) {
-        Expiry expiry = kind == KIND ? null : Expiry.at(in.i64());
-        return event.with(null, expiry, readFrom(event.dot(), in));
+        long expiresAt = kind == KIND ? Expiry.NEVER : in.i64();
+        Expiry expiry = kind != KIND_WITH_EXPIRY && expiresAt == Expiry.NEVER ? null : Expiry.at(expiresAt);
+        return event.with(null, expiry, readFrom(event.dot(), kind == KIND_WITH_FRACTION, in));
     }
 
     /// Returns the running total after `event` has added `increment`.
@@ -95,6 +110,12 @@ public record Amount(long total, long since, long sinceMillis) implements Runnin
     public static Amount afterIncrement(@Nullable RunningTotal previous, long increment, Dot event, long wallMillis) {
         return previous == null
                 ? new Amount(increment, event.counter(), wallMillis)
-                : new Amount(previous.total() + increment, previous.since(), previous.sinceMillis());
+                : new Amount(
+                        previous.total() + increment, previous.since(), previous.sinceMillis(), previous.fraction());
+    }
+
+    /// Returns this running total after a fractional increment.
+    public Amount plusFraction(BigDecimal increment) {
+        return new Amount(total, since, sinceMillis, Decimals.add(fraction, increment));
     }
 }

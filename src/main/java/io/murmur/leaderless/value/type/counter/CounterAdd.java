@@ -101,7 +101,7 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
 
     /// Returns this writer's latest count. Returns null if there is none or it has expired, so that the next
     /// increment starts a new count.
-    private static @Nullable Sibling currentCountOf(StoredObject current, Terms terms) {
+    static @Nullable Sibling currentCountOf(StoredObject current, Terms terms) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
             last = sibling.keyTotal() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;

@@ -19,24 +19,28 @@ public final class CounterView {
 
     private CounterView() {}
 
-    /// Returns the sum of the increments that have neither expired nor been superseded.
+    /// Returns the sum of the whole increments that have neither expired nor been superseded.
     ///
     /// @param wallMillis the time that decides whether an increment has expired
     public static long sum(StoredObject object, long wallMillis) {
-        long sum = 0;
-        for (Sibling sibling : object.siblings()) {
-            RunningTotal amount = sibling.keyTotal();
-            if (amount != null && object.expiryTimeOf(sibling) > wallMillis) {
-                sum += amount.total() - supersededPartOf(object, sibling, amount);
-            }
-        }
-        return sum;
+        return incrementsOf(object, wallMillis).whole();
     }
 
-    private static long supersededPartOf(StoredObject object, Sibling sibling, RunningTotal amount) {
-        Totals.Entry superseded = object.superseded().entryOf(sibling.dot().actor());
-        // An entry from before this count began belongs to an earlier count, so it is not subtracted.
-        return superseded == null || superseded.dot().counter() < amount.since() ? 0 : superseded.total();
+    static Increments incrementsOf(StoredObject object, long wallMillis) {
+        Increments increments = new Increments();
+        for (Sibling sibling : object.siblings()) {
+            RunningTotal count = sibling.keyTotal();
+            if (count != null && object.expiryTimeOf(sibling) > wallMillis) {
+                increments.add(count);
+                Totals.Entry superseded =
+                        object.superseded().entryOf(sibling.dot().actor());
+                // An entry from before this count began belongs to an earlier count, so it is not subtracted.
+                if (superseded != null && superseded.dot().counter() >= count.since()) {
+                    increments.subtract(superseded.total(), superseded.fraction());
+                }
+            }
+        }
+        return increments;
     }
 
     /// Returns the number that a reader sees. It is 0 if the key does not exist, and null if its value is not a

@@ -91,11 +91,19 @@ public record HyperLogLogAdd(HyperLogLog sketch) implements TypeChange {
     /// additions, and for an addition that finds an expired one.
     @Override
     public boolean isIncomplete(Effect effect) {
-        long additions = effect.object().siblings().stream()
+        return countAdditions(effect.object()) % COMBINE_INTERVAL == 0
+                || effect.hasExpired(sibling -> sibling.part() instanceof HyperLogLogAddition);
+    }
+
+    @Override
+    public Attempt attemptAfterRead(StoredObject current) {
+        return countAdditions(current) + 1 >= COMBINE_INTERVAL ? Attempt.SUPERSEDE : Attempt.FIRST;
+    }
+
+    private static long countAdditions(StoredObject object) {
+        return object.siblings().stream()
                 .filter(sibling -> sibling.part() instanceof HyperLogLogAddition)
                 .count();
-        return additions % COMBINE_INTERVAL == 0
-                || effect.hasExpired(sibling -> sibling.part() instanceof HyperLogLogAddition);
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.murmur.server.redis.leaderless.copy;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.ReplicaLimits;
@@ -71,6 +72,7 @@ final class ContentWriter {
         KeyContent keyContent = target.keyContent();
         switch (keyContent.content()) {
             case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
+            case Content.ExpiringHash hash -> writer.steps.add(new WriteContent(hash, keyContent.expiry()));
             case Content.Elements elements
             when dependencies.expiryOptions().cluster().hasContentWrites() ->
                 writer.steps.add(new WriteContent(elements, keyContent.expiry()));
@@ -89,11 +91,11 @@ final class ContentWriter {
                         type, entriesOf(type, elements), elementsCarryExpiry ? keyContent.expiry() : Lifetime.KEPT));
             }
             // Leaderless keys cannot hold these kinds of content, so there is nothing to write.
-            case Content.ExpiringHash _, Content.Items _, StreamContent _, Content.Unsupported _ -> {}
+            case Content.Items _, StreamContent _, Content.Unsupported _ -> {}
         }
         // The elements carry the expiry time themselves, in case the node fails before this step. The step is still
         // needed, because only an expiry event applies to the whole key.
-        if (keyContent.content() instanceof Content.Elements && keyContent.expiry() != Lifetime.PLAIN) {
+        if (!(keyContent.content() instanceof Content.Text) && keyContent.expiry() != Lifetime.PLAIN) {
             writer.steps.add(new Mutation.Expire(keyContent.expiry()));
         }
         writer.submitNextStep();

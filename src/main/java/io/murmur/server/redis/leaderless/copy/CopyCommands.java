@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.copy;
 
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.StoredObject;
@@ -62,7 +63,7 @@ public final class CopyCommands {
             throw new CommandError("source and destination objects are the same");
         }
         read(call, sourceKey, sourceObject -> {
-            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
+            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else if (options.replaces()) {
@@ -128,7 +129,7 @@ public final class CopyCommands {
         Key sourceKey = arguments.key(call, 1);
         Key targetKey = arguments.key(call, 1, database);
         read(call, sourceKey, sourceObject -> {
-            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
+            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else {
@@ -143,7 +144,7 @@ public final class CopyCommands {
         Key sourceKey = arguments.key(call, 1);
         Key targetKey = arguments.key(call, 2);
         read(call, sourceKey, sourceObject -> {
-            KeyContent content = KeyContent.of(sourceKey, sourceObject, dependencies);
+            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
             if (content == null) {
                 call.answer(NO_SUCH_KEY);
             } else if (sourceKey.equals(targetKey)) {

@@ -5,6 +5,7 @@ import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keys.RestoreOptions;
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
@@ -43,7 +44,7 @@ final class DumpCommands {
         Key key = dependencies.arguments().key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object)) {
-                KeyContent keyContent = KeyContent.of(key, object, dependencies);
+                KeyContent keyContent = dependencies.contentOf(key, object);
                 call.answer(keyContent == null ? Replies.NULL : Reply.bulk(DumpWriter.write(keyContent.content())));
             } else {
                 call.answer(FailureReplies.of(outcome));

@@ -3,6 +3,7 @@ package io.murmur.server.redis.leaderless.copy;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
@@ -20,7 +21,7 @@ public final class DumpedKeys {
 
     /// Returns the key with all its concurrent values, or null if the key does not exist.
     public static @Nullable DumpedKey of(Key key, StoredObject object, DataDependencies dependencies) {
-        KeyContent keyContent = KeyContent.of(key, object, dependencies);
+        KeyContent keyContent = dependencies.contentOf(key, object);
         if (keyContent == null) {
             return null;
         }

@@ -2,10 +2,10 @@ package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
+import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
 
-/// Registers the commands that read or write a leaderless (`active` or `passive`) key as a whole, such as `GET`,
-/// `SET`, `DEL` and `EXPIRE`. The `engine` package implements the same commands for `raft` and `paxos` keys.
+/// Registers the plain commands on leaderless (`active` and `passive`) keys, such as `GET`, `SET`, `DEL` and `SADD`.
 public final class DataCommands {
 
     private final DataDependencies dependencies;
@@ -20,23 +20,21 @@ public final class DataCommands {
     }
 
     /// Registers the handlers of these commands in `registry`.
-    public void registerIn(CommandRegistry registry) {
+    ///
+    /// @param engine executes the options that these handlers do not have
+    public void registerIn(CommandRegistry registry, CommandHandler engine) {
         var readCommands = new ReadCommands(dependencies);
         registry.serve("GET", readCommands::get)
                 .serve("MGET", readCommands::mget)
-                .serve("STRLEN", readCommands::strlen)
-                .serve("DIGEST", readCommands::digest)
-                .serve("GETRANGE", readCommands::getRange)
-                .serve("SUBSTR", readCommands::getRange)
                 .serve("TYPE", readCommands::type)
                 .serve("EXISTS", readCommands::exists)
                 .serve("TOUCH", readCommands::exists);
-        var writeCommands = new WriteCommands(dependencies);
+        var writeCommands = new WriteCommands(dependencies, engine);
         registry.serve("SET", writeCommands::set)
                 .serve("SETEX", writeCommands::setEx)
                 .serve("PSETEX", writeCommands::psetEx)
                 .serve("MSET", writeCommands::mset)
-                .serve("MSETEX", writeCommands::msetEx)
+                .serve("MSETEX", writeCommands::msetEx, WriteCommands::mayHaveCondition)
                 .serve("DELEX", writeCommands::delEx)
                 .serve("DEL", writeCommands::delete)
                 .serve("UNLINK", writeCommands::delete);
@@ -45,19 +43,19 @@ public final class DataCommands {
                 .serve("DECR", counterCommands::decrement)
                 .serve("INCRBY", counterCommands::incrementBy)
                 .serve("DECRBY", counterCommands::decrementBy);
-        registerExpiryCommands(registry);
+        registerExpiryCommands(registry, engine);
         var contextCommands = new ContextCommands(dependencies, cluster);
         registry.serve("KV.GET", contextCommands::get)
                 .serve("KV.SET", contextCommands::set)
                 .serve("KV.DEL", contextCommands::delete);
-        new BitCommands(dependencies).registerIn(registry);
+        new CollectionCommands(dependencies, engine).registerIn(registry);
         new HyperLogLogCommands(dependencies).registerIn(registry);
         new ObjectCommands(dependencies).registerIn(registry);
         new WaitCommand(writtenEvents, cluster).registerIn(registry);
     }
 
-    private void registerExpiryCommands(CommandRegistry registry) {
-        var expiryCommands = new ExpiryCommands(dependencies);
+    private void registerExpiryCommands(CommandRegistry registry, CommandHandler engine) {
+        var expiryCommands = new ExpiryCommands(dependencies, engine);
         registry.serve("EXPIRE", expiryCommands::expire)
                 .serve("PEXPIRE", expiryCommands::pexpire)
                 .serve("EXPIREAT", expiryCommands::expireAt)

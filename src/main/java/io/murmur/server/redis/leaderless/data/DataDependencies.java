@@ -2,6 +2,7 @@ package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -13,6 +14,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -89,23 +91,21 @@ public record DataDependencies(
     }
 
     /// Returns the expiry time of a key in milliseconds since 1970. For a string, this is the expiry time of the
-    /// value that `GET` returns. For a collection, it is the latest expiry time of any element.
+    /// value that `GET` returns. For a collection, the expiry times of single fields do not count.
     ///
     /// Returns [Expiry#NEVER] if the key does not expire, and [Lifetime#PLAIN] if the key does not exist.
     public long expiryOf(Key key, StoredObject object) {
-        if (!isCollection(key, object)) {
-            List<Sibling> visibleSiblings = visibleSiblings(key, object);
-            return visibleSiblings.isEmpty() ? Lifetime.PLAIN : object.expiryTimeOf(visibleSiblings.getFirst());
+        KeyType type = isCollection(key, object) ? typeOf(key, object) : null;
+        if (type != null) {
+            return CollectionView.expiryTimeOf(object, type, expiryOptions.now());
         }
-        KeyType type = typeOf(key, object);
-        long expiry = Lifetime.PLAIN;
-        for (Sibling sibling : object.siblings()) {
-            Element element = sibling.element();
-            if (element != null && element.type() == type && !element.isRemoval()) {
-                expiry = Math.max(expiry, object.expiryTimeOf(sibling));
-            }
-        }
-        return expiry;
+        List<Sibling> visibleSiblings = visibleSiblings(key, object);
+        return visibleSiblings.isEmpty() ? Lifetime.PLAIN : object.expiryTimeOf(visibleSiblings.getFirst());
+    }
+
+    /// Returns the value and the expiry time of a key, or null if it does not exist.
+    public @Nullable KeyContent contentOf(Key key, StoredObject object) {
+        return KeyContent.of(object, namespaces.of(key).conflict(), expiryOptions.now());
     }
 
     /// Returns the type of the key as clients see it, or null if the key does not exist.

@@ -9,26 +9,22 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.function.LongUnaryOperator;
 
-/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`) keys. The `engine`
-/// package implements them for `raft` and `paxos` keys.
+/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`)  keys.
 ///
 /// An expiry is stored as a separate event. It supersedes the expiries that were acknowledged before, but it never
 /// supersedes a value. If expiries are concurrent, the latest expiry time wins.
 final class ExpiryCommands {
-
-    private static final Reply CONDITIONS_UNSUPPORTED = new Reply.Failure(
-            "NOTSUPPORTED",
-            "NX, XX, GT and LT need a key of a namespace with protocol = raft or paxos, because other replicas may see"
-                + " a different expiry time. Here the latest of concurrent expiry times wins. Nothing was written.");
 
     private static final Reply NO_KEY = Reply.number(-2);
     private static final Reply NO_EXPIRY = Reply.number(-1);
@@ -39,7 +35,11 @@ final class ExpiryCommands {
     private final Arguments arguments;
     private final ExpiryOptions expiryOptions;
 
-    ExpiryCommands(DataDependencies dependencies) {
+    private final CommandHandler engine;
+
+    /// @param engine executes `EXPIRE` with a condition
+    ExpiryCommands(DataDependencies dependencies, CommandHandler engine) {
+        this.engine = engine;
         this.dependencies = dependencies;
         this.arguments = dependencies.arguments();
         this.expiryOptions = dependencies.expiryOptions();
@@ -65,10 +65,10 @@ final class ExpiryCommands {
     private void expire(Call call, ExpiryOptions.Unit unit) {
         Request request = call.request();
         if (request.size() > 3) {
-            call.answer(
-                    isCondition(request, 3)
-                            ? dependencies.withNamespace(CONDITIONS_UNSUPPORTED, request, 1)
-                            : Reply.error("Unsupported option " + request.text(3)));
+            if (!isCondition(request, 3)) {
+                throw new CommandError("Unsupported option " + request.text(3));
+            }
+            engine.handle(call);
             return;
         }
         long expiry = expiryOptions.parse(request, 2, unit);

@@ -19,8 +19,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Implements `PFADD`, `PFCOUNT` and `PFMERGE` for leaderless (`active` and `passive`) keys. The `engine` package
-/// implements them for `raft` and `paxos` keys.
+/// Implements `PFADD` and `PFMERGE` for leaderless (`active` and `passive`) keys.
 final class HyperLogLogCommands {
 
     private final DataDependencies dependencies;
@@ -31,7 +30,7 @@ final class HyperLogLogCommands {
 
     /// Registers the handlers of these commands in `registry`.
     void registerIn(CommandRegistry registry) {
-        registry.serve("PFADD", this::add).serve("PFCOUNT", this::count).serveExclusively("PFMERGE", this::merge);
+        registry.serve("PFADD", this::add).serveExclusively("PFMERGE", this::merge);
     }
 
     private void add(Call call) {
@@ -43,13 +42,6 @@ final class HyperLogLogCommands {
         mergeIntoKey(call, HyperLogLog.ofElements(elements), written -> Reply.number(written.number()));
     }
 
-    private void count(Call call) {
-        readAll(
-                call,
-                1,
-                sketches -> call.answer(Reply.number(HyperLogLog.union(sketches).estimate())));
-    }
-
     /// Implements `PFMERGE`: reads all source keys, and adds their registers to the target key. The target key does
     /// not have to be read.
     private void merge(Call call) {
@@ -57,7 +49,7 @@ final class HyperLogLogCommands {
             // Without source keys, PFMERGE only creates the target key if it is missing.
             mergeIntoKey(call, HyperLogLog.EMPTY, _ -> Replies.OK);
         } else {
-            readAll(call, 2, sketches -> mergeIntoKey(call, HyperLogLog.union(sketches), _ -> Replies.OK));
+            readSources(call, sketches -> mergeIntoKey(call, HyperLogLog.union(sketches), _ -> Replies.OK));
         }
     }
 
@@ -72,12 +64,11 @@ final class HyperLogLogCommands {
                                 : FailureReplies.of(outcome)));
     }
 
-    /// Reads the keys from argument `firstIndex` on. Each key is read by a separate operation, so the result is not an
-    /// atomic snapshot.
-    private void readAll(Call call, int firstIndex, Consumer<List<HyperLogLog>> onDone) {
+    /// Reads the source keys. Each is read by a separate operation, so the result is not an atomic snapshot.
+    private void readSources(Call call, Consumer<List<HyperLogLog>> onDone) {
         Request request = call.request();
-        List<Key> keys = new ArrayList<>(request.size() - firstIndex);
-        for (int i = firstIndex; i < request.size(); i++) {
+        List<Key> keys = new ArrayList<>(request.size() - 2);
+        for (int i = 2; i < request.size(); i++) {
             keys.add(dependencies.arguments().key(call, i));
         }
         ReadCollector collector = new ReadCollector(call, keys.size(), onDone);

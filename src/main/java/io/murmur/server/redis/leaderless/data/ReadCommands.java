@@ -1,7 +1,6 @@
 package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.KeyType;
-import io.murmur.engine.text.ValueCondition;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.StoredObject;
@@ -17,13 +16,12 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `GET` and the other commands that read whole values or check whether keys exist, for leaderless
-/// (`active` and `passive`) keys. The `engine` package implements the same commands for `raft` and `paxos` keys.
+/// (`active` and `passive`) keys.
 ///
 /// A command with several keys reads each key in a separate operation, so the keys may be in different slots.
 public final class ReadCommands {
 
     private static final Reply FOUND = Reply.number(1);
-    private static final Reply EMPTY_STRING = Reply.bulk("");
 
     private final DataDependencies dependencies;
 
@@ -33,34 +31,6 @@ public final class ReadCommands {
 
     void get(Call call) {
         dependencies.readValue(call, ReadCommands::bulkOrNull);
-    }
-
-    void strlen(Call call) {
-        dependencies.readValue(call, value -> value == null ? Replies.ZERO : Reply.number(value.length()));
-    }
-
-    void digest(Call call) {
-        dependencies.readValue(call, value -> value == null ? Replies.NULL : digestOf(value.bytes()));
-    }
-
-    private static Reply digestOf(byte[] bytes) {
-        return Reply.bulk(ValueCondition.digestOf(bytes.length, (from, to) -> Arrays.copyOfRange(bytes, from, to)));
-    }
-
-    /// Implements `GETRANGE`. Both offsets are inclusive, and negative offsets count from the end.
-    void getRange(Call call) {
-        long startOffset = call.request().number(2);
-        long endOffset = call.request().number(3);
-        dependencies.readValue(
-                call, value -> value == null ? EMPTY_STRING : Reply.bulk(slice(value.bytes(), startOffset, endOffset)));
-    }
-
-    private static byte[] slice(byte[] bytes, long startOffset, long endOffset) {
-        long from = Math.max(0, startOffset < 0 ? bytes.length + startOffset : startOffset);
-        // As in Redis, an offset before the start of the value means the start, unless the range is reversed.
-        boolean isReversed = startOffset < 0 && endOffset < 0 && startOffset > endOffset;
-        long to = 1 + Math.min(bytes.length - 1, Math.max(0, endOffset < 0 ? bytes.length + endOffset : endOffset));
-        return isReversed || from >= to ? new byte[0] : Arrays.copyOfRange(bytes, (int) from, (int) to);
     }
 
     void type(Call call) {

@@ -14,8 +14,10 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `MSETEX`, `DEL`, `UNLINK` and `DELEX` for leaderless (`active` and
@@ -39,7 +41,11 @@ final class WriteCommands {
 
     private final DataDependencies dependencies;
 
-    WriteCommands(DataDependencies dependencies) {
+    private final CommandHandler engine;
+
+    /// @param engine executes the options that depend on the current value
+    WriteCommands(DataDependencies dependencies, CommandHandler engine) {
+        this.engine = engine;
         this.dependencies = dependencies;
     }
 
@@ -47,21 +53,16 @@ final class WriteCommands {
     void set(Call call) {
         SetOptions options = new SetOptions(call.request(), 3, true);
         if (options.hasCondition) {
-            refuseCondition(call, 1, "SET with NX, XX, GET or IFEQ", "KV.SET");
+            engine.handle(call);
         } else {
             write(call, 2, options.expiry);
         }
     }
 
-    /// Refuses an option that depends on the current value. It cannot be atomic for a leaderless key, because several
-    /// replicas may accept writes at the same time.
-    private void refuseCondition(Call call, int keyIndex, String command, String alternative) {
-        Reply error = new Reply.Failure(
-                "NOTSUPPORTED",
-                command + " needs a key of a namespace with protocol = raft or paxos, where only one client can win."
-                        + " Here, use KV.GET and " + alternative + " with CONTEXT to detect concurrent writes."
-                        + " Nothing was written.");
-        call.answer(dependencies.withNamespace(error, call.request(), keyIndex));
+    /// Returns whether `MSETEX` may be a single operation on several keys. A key or value with such a name does no
+    /// harm.
+    static boolean mayHaveCondition(Request request) {
+        return IntStream.range(2, request.size()).anyMatch(index -> request.is(index, "NX") || request.is(index, "XX"));
     }
 
     /// Implements `SETEX key seconds value`.
@@ -133,7 +134,7 @@ final class WriteCommands {
         int count = TextCommands.parsePairCount(call.request());
         SetOptions options = new SetOptions(call.request(), 2 + 2 * count, false);
         if (options.hasCondition) {
-            refuseCondition(call, 2, "MSETEX with NX or XX", "KV.SET");
+            engine.handle(call);
         } else {
             writePairs(call, 2, count, options.expiry, Reply.number(1));
         }
@@ -154,7 +155,7 @@ final class WriteCommands {
     void delEx(Call call) {
         switch (call.request().size()) {
             case 2 -> delete(call);
-            case 4 -> refuseCondition(call, 1, "DELEX with a condition", "KV.DEL");
+            case 4 -> engine.handle(call);
             default -> throw new CommandError("wrong number of arguments for 'delex' command");
         }
     }

@@ -1,15 +1,11 @@
-/// Implements the commands that read, write and delete whole leaderless (`active` and `passive`) keys. The `engine`
-/// package implements the same commands for `raft` and `paxos` keys.
+/// Implements the plain commands on leaderless (`active` and `passive`) keys. Each is one operation per key, which
+/// takes a single round and which nodes of all releases know. `server.redis.leaderless.execution` gives all other
+/// commands, and the options that depend on the current value, to the `engine`.
 ///
 /// A handler converts the arguments of a request to operations, and converts their outcomes to a reply. The package
 /// `actor.coordinator` executes the operations, and `server.redis.connection` sends the replies in request order.
 ///
-/// Strings, counters, bitmaps and HyperLogLogs are handled here. A command that reads bits reads the whole value, as
-/// `GET` does. No command changes single bits, because replicas merge whole values. `PFADD` sends only the registers
-/// to the replicas, not the elements, and the replicas merge them
-/// ([io.murmur.leaderless.value.type.hyperloglog.Registers]).
-///
-/// The replies follow Redis 7. Start reading at [io.murmur.server.redis.leaderless.data.DataCommands].
+/// Start reading at [io.murmur.server.redis.leaderless.data.DataCommands].
 @NullMarked
 package io.murmur.server.redis.leaderless.data;
 

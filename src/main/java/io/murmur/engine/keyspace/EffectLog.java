@@ -1,0 +1,64 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.machine.Key;
+import java.util.function.Supplier;
+
+/// Receives what commands mean, for a protocol that merges concurrent changes. The changed rows do not show that: a
+/// counter that has gone from 1 to 2 may have been set or incremented, and a field that was set to its old value has
+/// not changed at all.
+///
+/// A command reports an effect once it cannot fail any more. A key that it writes without reporting an effect is
+/// replaced as a whole. The byte arrays must not be modified.
+public interface EffectLog {
+
+    /// The log of a protocol that replicates rows.
+    EffectLog NONE = new EffectLog() {};
+
+    /// Returns whether effects are worth the work of finding them.
+    default boolean isRecording() {
+        return false;
+    }
+
+    /// Reports that the row of a key, or a hidden row, was written or deleted.
+    default void onWrite(Key key) {}
+
+    /// Reports that the command builds a new collection for a key. The effects that it reports for that key do not
+    /// apply to the old value.
+    default void onReplacing(Key key) {}
+
+    /// Reports the end of a command, even of a failed one.
+    default void onCommandEnd(Workspace workspace) {}
+
+    /// @param expiresAt a time in the future, or [Item#NEVER]
+    default void expire(Key key, long expiresAt) {}
+
+    default void add(Key key, long amount) {}
+
+    /// @param result the text of the number after a fractional increment
+    default void addFraction(Key key, byte[] result) {}
+
+    /// @param sketch returns the registers of the added elements
+    default void addToHyperLogLog(Key key, Supplier<HyperLogLog> sketch) {}
+
+    default void addMember(Key key, byte[] member) {}
+
+    /// Reports a new value of a hash field, which also ends the field's expiry time.
+    default void putField(Key key, byte[] field, byte[] value) {}
+
+    default void putScore(Key key, byte[] member, double score) {}
+
+    default void remove(Key key, KeyType type, byte[] name) {}
+
+    default void addToField(Key key, byte[] field, long amount) {}
+
+    /// @param result the text of the number after a fractional increment
+    default void addFractionToField(Key key, byte[] field, byte[] result) {}
+
+    /// @param result the finite score after an increment
+    default void addToScore(Key key, byte[] member, double result) {}
+
+    /// @param expiresAt a time in the future, or [Item#NEVER]
+    default void expireField(Key key, byte[] field, long expiresAt) {}
+}

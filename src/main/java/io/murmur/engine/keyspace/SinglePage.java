@@ -1,0 +1,35 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+
+/// Builds the row of a collection whose elements are all in its root page, however many they are. That is the cheapest
+/// way to show the engine a collection that is stored in another form. The first change splits the page as usual.
+public final class SinglePage {
+
+    private static final Comparator<Element> BY_NAME =
+            (left, right) -> Arrays.compareUnsigned(left.name(), right.name());
+
+    private final List<Element> elements = new ArrayList<>();
+    private int bytes;
+
+    /// Adds an element, in any order. Its name must be new.
+    public void add(byte[] name, byte[] value) {
+        elements.add(new Element(name, value));
+        bytes += elements.getLast().sizeBytes();
+    }
+
+    /// @param attributes see [Elements#attributes]
+    public Content toHead(CollectionType type, byte[] attributes) {
+        elements.sort(BY_NAME);
+        // A leaf has the height 0.
+        BytesWriter row =
+                new BytesWriter(Long.BYTES + bytes + attributes.length).u8(0).varint(elements.size());
+        elements.forEach(element -> row.bytes(element.name()).bytes(element.value()));
+        return new Content.Head(type, Value.ofOwned(row.raw(attributes).toByteArray()));
+    }
+}

@@ -1,0 +1,193 @@
+package io.murmur.leaderless.execution;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.Engine;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandTable;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.storage.rocks.Keys;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongSupplier;
+import java.util.random.RandomGenerator;
+import org.jspecify.annotations.Nullable;
+
+/// Executes the [Program]s of one lane with the engine. Not thread-safe.
+///
+/// A program blocks its lane. So it has a time limit, and a batch takes no further programs after
+/// [#BATCH_MILLIS_MAX].
+public final class EngineRunner implements CommandRunner {
+
+    private static final long BATCH_MILLIS_MAX = 20;
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// The dependencies of a runner.
+    ///
+    /// @param engine an engine of its own, because scripts are not thread-safe
+    /// @param node provides the subscribers and monitors of this node, and its reply to `INFO`
+    /// @param millisMax the time limit of one program
+    /// @param nanos returns the monotonic time
+    public record Dependencies(
+            Engine engine,
+            CommandTable table,
+            CommandEnvironment node,
+            int valueBytesMax,
+            int millisMax,
+            LongSupplier nanos,
+            RandomGenerator random,
+            Safeguards safeguards) {}
+
+    private final Dependencies dependencies;
+    private long batchNanos;
+
+    public EngineRunner(Dependencies dependencies) {
+        this.dependencies = dependencies;
+    }
+
+    @Override
+    public void beginBatch() {
+        batchNanos = 0;
+    }
+
+    @Override
+    public boolean isBatchFull() {
+        return batchNanos > BATCH_MILLIS_MAX * NANOS_PER_MILLI;
+    }
+
+    @Override
+    public Value run(Value program, Keys keys, Now now) {
+        long startNanos = dependencies.nanos().getAsLong();
+        ProgramResult result;
+        try {
+            result = new Execution(Program.decode(program), keys, now, startNanos).run();
+        } catch (Aborted aborted) {
+            result = fail(keys, aborted.reply());
+        } catch (CommandDefect defect) {
+            result = fail(keys, defect.reply());
+        } catch (MalformedBytes malformed) {
+            result = fail(keys, Reply.error(malformed.getMessage() + "; nothing was done"));
+        }
+        batchNanos += dependencies.nanos().getAsLong() - startNanos;
+        return result.encode();
+    }
+
+    private static ProgramResult fail(Keys keys, Reply error) {
+        keys.discardChanges();
+        return new ProgramResult(List.of(), error);
+    }
+
+    /// One program.
+    private final class Execution implements VisibleKeys.Source {
+
+        private final Program program;
+        private final Keys keys;
+        private final Set<Key> declared;
+        private final Now now;
+        private final long startNanos;
+
+        Execution(Program program, Keys keys, Now now, long startNanos) {
+            this.program = program;
+            this.keys = keys;
+            this.declared = new TreeSet<>(keys.declared());
+            this.now = now;
+            this.startNanos = startNanos;
+        }
+
+        ProgramResult run() {
+            List<StoredObject> objects = declared.stream().map(this::objectOf).toList();
+            if (program.watched().stream().anyMatch(key -> key.hasChanged(objectOf(key.key()), now.wallMillis()))) {
+                return new ProgramResult(List.of(), Replies.NULL_ARRAY);
+            }
+            var recorder = new EffectRecorder(dependencies.valueBytesMax(), dependencies.safeguards());
+            var workspace = new Workspace(
+                    new VisibleKeys(this, program.commands(), now.wallMillis(), recorder),
+                    now.wallMillis(),
+                    new LaneEnvironment(dependencies.node(), dependencies.table(), program.origin(), keys.namespace()),
+                    dependencies.random(),
+                    VisibleKeys.bytesMaxFor(objects, dependencies.valueBytesMax()));
+            Reply reply = VisibleKeys.execute(
+                    dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());
+            workspace.lookups().showScriptCommands();
+            // After a refusal, the replica does not use the result.
+            boolean _ =
+                    recorder.mutations().entrySet().stream().allMatch(entry -> apply(entry.getKey(), entry.getValue()));
+            return new ProgramResult(workspace.notices(), reply);
+        }
+
+        private boolean apply(Key key, List<Mutation> mutations) {
+            for (Mutation mutation : mutations) {
+                if ((wouldInheritOldExpiry(objectOf(key), mutation) && !keys.apply(key, new Mutation.Delete()))
+                        || !keys.apply(key, mutation)) {
+                    return false;
+                }
+                // Each mutation copies the key's object, so many of them can take longer than their commands.
+                if (mutations.size() > 2) {
+                    checkTime();
+                }
+            }
+            return true;
+        }
+
+        /// Returns whether a mutation creates a key that still has an expiry event. That happens after the last element
+        /// of a collection was removed.
+        private boolean wouldInheritOldExpiry(StoredObject object, Mutation mutation) {
+            return !mutation.isOfWholeKey()
+                    && !object.isAliveAt(now.wallMillis())
+                    && object.hasPendingExpiry(Math.min(now.wallMillis(), now.ownMillis()))
+                    && dependencies.safeguards().has(Safeguard.DELETE_BEFORE_CREATING);
+        }
+
+        @Override
+        public boolean mayAccess(Key key) {
+            return declared.contains(key);
+        }
+
+        @Override
+        public StoredObject objectOf(Key key) {
+            StoredObject object = keys.objectOf(key);
+            if (object == null) {
+                throw new Aborted(
+                        "TOOLARGE", "the keys of the command are too large to load together; nothing was done");
+            }
+            return object;
+        }
+
+        @Override
+        public Namespace namespaceOf(Key key) {
+            return keys.namespace();
+        }
+
+        @Override
+        public void checkTime() {
+            if (dependencies.nanos().getAsLong() - startNanos > dependencies.millisMax() * NANOS_PER_MILLI) {
+                throw new Aborted(
+                        "TOOLARGE",
+                        "the command has exceeded its limit of " + dependencies.millisMax()
+                                + " ms (murmur.commands.leaderless.time-max); nothing was done");
+            }
+        }
+
+        @Override
+        public @Nullable Item hiddenRow(Key key) {
+            long version = program.origin().functionsVersion();
+            return version > 0 && key.equals(HiddenKeys.FUNCTIONS_VERSION) ? Pages.encodeCounter(version) : null;
+        }
+    }
+}

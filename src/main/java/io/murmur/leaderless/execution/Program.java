@@ -1,0 +1,90 @@
+package io.murmur.leaderless.execution;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Request;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Function;
+
+/// A command, script or transaction for the first replica of its keys, with all that it needs from the client's node.
+///
+/// @param isTransaction whether the reply is an array with the reply of each command
+/// @param watched the keys that must be unchanged. Otherwise nothing is executed
+public record Program(
+        List<Request> commands, boolean isTransaction, Client client, List<WatchedKey> watched, Origin origin) {
+
+    /// What the client's node knows when it sends the program.
+    ///
+    /// @param eventClasses the letters of the keyspace events that are switched on
+    /// @param clockLeadMillis see [io.murmur.engine.keyspace.CommandEnvironment#clockLeadMillis]
+    /// @param functionsVersion the version of the libraries. A replica with older ones runs no function
+    public record Origin(String eventClasses, long clockLeadMillis, long functionsVersion) {
+
+        public static final Origin PLAIN = new Origin("", 0, 0);
+    }
+
+    public Program {
+        commands = List.copyOf(commands);
+        watched = List.copyOf(watched);
+    }
+
+    public Value encode() {
+        BytesWriter out = new BytesWriter(64).u8(isTransaction ? 1 : 0).varint(commands.size());
+        for (Request command : commands) {
+            out.varint(command.size());
+            for (int i = 0; i < command.size(); i++) {
+                out.shared(command.bytesAt(i));
+            }
+        }
+        out.varint(client.database()).u8(client.isResp3() ? 1 : 0);
+        out.bytes(Value.of(client.userName()).bytes())
+                .bytes(Value.of(client.userRules()).bytes());
+        out.varint(watched.size());
+        watched.forEach(key -> key.writeTo(out));
+        out.bytes(Value.of(origin.eventClasses()).bytes())
+                .i64(origin.clockLeadMillis())
+                .i64(origin.functionsVersion());
+        return Value.ofOwned(out.toByteArray());
+    }
+
+    /// @throws MalformedBytes when the bytes are not a program
+    public static Program decode(Value encoded) {
+        BytesReader in = new BytesReader(encoded.bytes());
+        boolean isTransaction = in.count(1) == 1;
+        List<Request> commands = readList(in, Program::readCommand);
+        if (!isTransaction && commands.size() != 1) {
+            throw new MalformedBytes("a program without MULTI has " + commands.size() + " commands");
+        }
+        var client = new Client(in.count(Key.DATABASES - 1), in.count(1) == 1, readText(in), readText(in));
+        List<WatchedKey> watched = readList(in, WatchedKey::readFrom);
+        var origin = new Origin(readText(in), in.i64(), in.i64());
+        in.expectEnd();
+        return new Program(commands, isTransaction, client, watched, origin);
+    }
+
+    private static Request readCommand(BytesReader in) {
+        List<byte[]> arguments = readList(in, BytesReader::bytes);
+        if (arguments.isEmpty()) {
+            throw new MalformedBytes("a command has no name");
+        }
+        return Request.ofBytes(arguments.toArray(byte[][]::new));
+    }
+
+    private static <T> List<T> readList(BytesReader in, Function<BytesReader, T> reader) {
+        List<T> list = new ArrayList<>();
+        for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {
+            list.add(reader.apply(in));
+        }
+        return list;
+    }
+
+    private static String readText(BytesReader in) {
+        return new String(in.bytes(), StandardCharsets.UTF_8);
+    }
+}

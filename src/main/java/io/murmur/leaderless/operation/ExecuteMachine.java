@@ -1,0 +1,335 @@
+package io.murmur.leaderless.operation;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.quorum.ExecutionQuorums;
+import io.murmur.leaderless.operation.quorum.Level;
+import io.murmur.leaderless.operation.quorum.Quorum;
+import io.murmur.leaderless.operation.quorum.ReadRound;
+import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// Executes one command, transaction or script on the local replica. [CoordinatorMachine] creates one instance per
+/// program, normally on the first reachable replica of its keys.
+///
+/// 1. **Reading.** Each key is read from a quorum ([ExecutionQuorums]). If the local replica lacks something, it merges
+///    the result.
+/// 2. **Executing.** The local replica runs the program, and makes the events of its effects durable.
+/// 3. **Replicating.** Each changed key is sent to the other replicas. So is a key that the program has only read,
+///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
+///
+/// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
+/// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
+final class ExecuteMachine implements EventCreator, ParentRequest {
+
+    /// The maximum number of keys of one program that are read or replicated at the same time.
+    private static final int KEYS_IN_FLIGHT_MAX = 64;
+
+    private enum Phase {
+        READING,
+        /// The request to the local replica must be sent again at the next tick.
+        POSTPONED,
+        EXECUTING,
+        REPLICATING
+    }
+
+    /// The operation and its circumstances, which stay the same in every epoch.
+    ///
+    /// @param seen the events of the partition that the session has seen
+    record Task(
+            ClientOperation.Execute execute,
+            VersionVector seen,
+            Ticket ticket,
+            KeyRequests keyRequests,
+            Safeguards safeguards) {}
+
+    private final Task task;
+    private final Ticket ticket;
+    private final Target target;
+    private final ExecutionQuorums quorums;
+    private Phase phase = Phase.READING;
+
+    /// The keys whose next request has not started.
+    private final ArrayDeque<Key> waiting = new ArrayDeque<>();
+
+    /// The keys that must be read again at the next tick.
+    private final List<Key> outdated = new ArrayList<>(0);
+
+    private final Map<Key, ReadMachine> reads = new TreeMap<>();
+
+    /// The objects that are still to be stored: by the local replica in step 1, and by W replicas in step 3.
+    private final Map<Key, ExecutedKey> unstored = new TreeMap<>();
+
+    /// The context of each key on which all replicas of the read agreed.
+    private final Map<Key, VersionVector> agreed = new TreeMap<>();
+
+    private int inFlight;
+    private Outcome.@Nullable Executed outcome;
+    private @Nullable Dot lastEvent;
+    private @Nullable Failure localRefusal;
+    private boolean isResumed;
+    private boolean isAbandoned;
+
+    ExecuteMachine(Task task, Target target, ExecutionQuorums quorums) {
+        this.task = task;
+        this.ticket = task.ticket();
+        this.target = target;
+        this.quorums = quorums;
+    }
+
+    @Override
+    public void begin(Now now, Outputs<Outcome> out) {
+        if (quorums.read() != null) {
+            waiting.addAll(task.execute().keys());
+        }
+        proceed(now, out);
+    }
+
+    /// Starts the requests for the next keys, or the next step if none is left.
+    void proceed(Now now, Outputs<Outcome> out) {
+        while (!isDone()
+                && !waiting.isEmpty()
+                && inFlight < KEYS_IN_FLIGHT_MAX
+                && task.keyRequests().hasRoom()) {
+            inFlight++;
+            startRequest(waiting.remove(), now, out);
+        }
+        if (isDone() || inFlight > 0 || !waiting.isEmpty() || !outdated.isEmpty()) {
+            return;
+        }
+        if (phase == Phase.READING) {
+            execute(now, out);
+        } else if (outcome != null) {
+            ticket.answer(outcome, out);
+        }
+    }
+
+    private void startRequest(Key key, Now now, Outputs<Outcome> out) {
+        Ticket keyTicket = new Ticket(new Ticket.KeyOfParent(this, key), ticket);
+        ExecutedKey object = unstored.get(key);
+        if (object == null) {
+            Quorum read = Objects.requireNonNull(quorums.read());
+            reads.put(key, task.keyRequests().read(key, read, task.seen(), keyTicket, now, out));
+        } else if (phase == Phase.READING) {
+            var push = new PushMachine.Push(object, 1, false, true);
+            task.keyRequests().push(target.only(List.of(target.self())), push, keyTicket, now, out);
+        } else {
+            Quorum write = Objects.requireNonNull(quorums.write());
+            var push = new PushMachine.Push(object, write.size(), !isResumed, false);
+            task.keyRequests().push(write.target(), push, keyTicket, now, out);
+        }
+    }
+
+    @Override
+    public void onKeyDone(Key key, Outcome keyOutcome, Outputs<Outcome> out) {
+        inFlight--;
+        ReadMachine read = reads.remove(key);
+        unstored.remove(key);
+        if (keyOutcome instanceof Outcome.Read(var object) && read != null) {
+            onRead(key, object, read.replies());
+        } else if (keyOutcome instanceof Outcome.Failed(var failure)) {
+            if (phase == Phase.REPLICATING) {
+                failReplication(out);
+            } else if (read != null) {
+                ticket.fail(failure, out);
+            } else if (failure == Failure.TRY_AGAIN) {
+                // Most likely, the local replica has purged the key since it was read.
+                outdated.add(key);
+            } else {
+                refuse(failure, out);
+            }
+        }
+    }
+
+    private void onRead(Key key, StoredObject object, ReadRound replies) {
+        if (replies.holderCount() == replies.count()) {
+            agreed.put(key, object.context());
+        }
+        if (object.isKnown() && !replies.isHeldBy(target.self())) {
+            unstored.put(key, new ExecutedKey(key, object, List.of(), VersionVector.EMPTY));
+            waiting.addFirst(key);
+        }
+    }
+
+    private void execute(Now now, Outputs<Outcome> out) {
+        if (!ticket.hasTimeLeft(now)) {
+            ticket.fail(Failure.TRY_AGAIN, out);
+            return;
+        }
+        phase = Phase.EXECUTING;
+        ClientOperation.Execute execute = task.execute();
+        out.send(
+                target.self(),
+                new ReplicaRequest.Execute(target.routing(0), execute.keys(), execute.program(), execute.operation()),
+                ticket.remainingMillis(now));
+    }
+
+    @Override
+    public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        if (phase != Phase.EXECUTING) {
+            return;
+        }
+        if (reply instanceof ReplicaReply.Executed executed) {
+            replicate(executed, now, out);
+        } else if (reply instanceof ReplicaReply.Postponed || reply instanceof ReplicaReply.StaleEpoch) {
+            phase = Phase.POSTPONED;
+        } else if (reply instanceof ReplicaReply.Refused(_, var reason)) {
+            refuse(Failure.fromCreateRefusal(reason), out);
+        } else {
+            // The replica has executed a duplicate of the forwarded operation, and has not kept the reply.
+            ticket.fail(Failure.UNKNOWN, out);
+        }
+    }
+
+    private void refuse(Failure failure, Outputs<Outcome> out) {
+        if (failure.isSpecificToNode()) {
+            localRefusal = failure;
+        } else {
+            ticket.fail(failure, out);
+        }
+    }
+
+    private void replicate(ReplicaReply.Executed executed, Now now, Outputs<Outcome> out) {
+        phase = Phase.REPLICATING;
+        VersionVector context = VersionVector.EMPTY;
+        for (ExecutedKey key : executed.keys()) {
+            context = context.merge(key.object().context());
+            lastEvent = key.isChanged() ? later(lastEvent, key) : lastEvent;
+            if (quorums.write() != null && (key.isChanged() || isReadButNotHeld(key))) {
+                unstored.put(key.key(), key);
+                waiting.add(key.key());
+            }
+        }
+        outcome = new Outcome.Executed(
+                executed.result(), context, executed.keys().stream().anyMatch(ExecutedKey::isChanged));
+        proceed(now, out);
+    }
+
+    private static Dot later(@Nullable Dot known, ExecutedKey key) {
+        // The new dots come first.
+        ActorId self = key.applied().getFirst().actor();
+        return new Dot(self, Math.max(key.object().context().counterOf(self), known == null ? 0 : known.counter()));
+    }
+
+    /// Returns whether the reply may depend on a state of the key that a later read could miss.
+    private boolean isReadButNotHeld(ExecutedKey key) {
+        return quorums.read() != null
+                && key.object().isKnown()
+                && !key.object().context().equals(agreed.get(key.key()))
+                && task.safeguards().has(Safeguard.REPLICATE_WHAT_WAS_READ);
+    }
+
+    @Override
+    public void tick(Now now, Outputs<Outcome> out) {
+        if (phase == Phase.POSTPONED) {
+            execute(now, out);
+        } else {
+            waiting.addAll(outdated);
+            outdated.clear();
+            proceed(now, out);
+        }
+    }
+
+    @Override
+    public void end(Now now, Outputs<Outcome> out) {
+        if (phase == Phase.REPLICATING) {
+            failReplication(out);
+        } else {
+            ticket.fail(phase == Phase.EXECUTING ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+        }
+    }
+
+    private void failReplication(Outputs<Outcome> out) {
+        ticket.fail(Objects.requireNonNull(outcome).hasWritten() ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+    }
+
+    /// Returns whether the program has not been given to the local replica yet.
+    boolean isReading() {
+        return phase == Phase.READING;
+    }
+
+    @Override
+    public @Nullable Dot storedEvent() {
+        return lastEvent;
+    }
+
+    /// Returns false while the local replica may be executing the program in the old epoch.
+    @Override
+    public boolean maySwitchEpoch() {
+        return phase != Phase.EXECUTING;
+    }
+
+    @Override
+    public boolean hasEvent() {
+        return phase == Phase.REPLICATING && task.safeguards().has(Safeguard.EXECUTE_ONCE);
+    }
+
+    /// Returns a new request, so that the requests for single keys in the old epoch end with this one.
+    @Override
+    public EventCreator inEpoch(Target next, Level nextLevel) {
+        abandon();
+        var resumed =
+                new ExecuteMachine(task, next, new ExecutionQuorums(null, new Quorum(next, nextLevel.writeQuorum())));
+        resumed.phase = Phase.REPLICATING;
+        resumed.isResumed = true;
+        resumed.outcome = outcome;
+        resumed.unstored.putAll(unstored);
+        resumed.waiting.addAll(unstored.keySet());
+        return resumed;
+    }
+
+    @Override
+    public void resume(Now now, Outputs<Outcome> out) {
+        proceed(now, out);
+    }
+
+    @Override
+    public void abandon() {
+        isAbandoned = true;
+    }
+
+    @Override
+    public @Nullable Failure localRefusal() {
+        return localRefusal;
+    }
+
+    @Override
+    public ClientOperation.OfKey operation() {
+        return task.seen().isEmpty() ? task.execute() : new ClientOperation.InSession(task.execute(), task.seen());
+    }
+
+    @Override
+    public long correlation() {
+        return target.correlation();
+    }
+
+    @Override
+    public Ticket ticket() {
+        return ticket;
+    }
+
+    @Override
+    public boolean isDone() {
+        return isAbandoned || localRefusal != null || ticket.isOver();
+    }
+}

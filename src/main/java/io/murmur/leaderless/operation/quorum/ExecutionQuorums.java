@@ -1,0 +1,39 @@
+package io.murmur.leaderless.operation.quorum;
+
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.dialogue.Quorums;
+import org.jspecify.annotations.Nullable;
+
+/// The replicas that a program reads before it is executed, and those that get its effects.
+///
+/// @param read null if the local replica is enough
+/// @param write null if the other replicas fetch the effects later
+public record ExecutionQuorums(
+        @Nullable Quorum read, @Nullable Quorum write) {
+
+    /// Selects the quorums. The read asks R replicas, or more if that is needed to find all writes that a plain `SET`
+    /// would supersede.
+    ///
+    /// @param hasSession whether the local replica must first catch up with events that the client has seen
+    public static ExecutionQuorums of(Key key, Target target, Level level, boolean hasSession, Targets targets) {
+        int writeQuorum = level.writeQuorum();
+        int readQuorum = Math.max(
+                level.readQuorum(),
+                Math.min(writeQuorum, Quorums.intersecting(target.voters().size(), writeQuorum)));
+        boolean reads = (readQuorum > 1 || target.isLeaving() || hasSession)
+                && targets.safeguards().has(Safeguard.READ_BEFORE_EXECUTING);
+        // With a sloppy quorum, a read may need more fallback nodes than a write.
+        Target readTarget = readQuorum > writeQuorum ? targets.of(new ClientOperation.Get(key, readQuorum), 0) : target;
+        return new ExecutionQuorums(
+                reads ? new Quorum(readTarget, readQuorum) : null,
+                level.pushes() ? new Quorum(target, writeQuorum) : null);
+    }
+
+    /// Returns whether enough replicas are reachable for both quorums.
+    public boolean areReachable(Targets targets) {
+        return (read == null || targets.canReach(read.size(), read.target()))
+                && (write == null || targets.canReach(write.size(), write.target()));
+    }
+}

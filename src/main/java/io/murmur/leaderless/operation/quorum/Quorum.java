@@ -1,0 +1,4 @@
+package io.murmur.leaderless.operation.quorum;
+
+/// Some nodes, and the number of them that must reply.
+public record Quorum(Target target, int size) {}

@@ -1,0 +1,48 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Value;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// Executes commands, transactions and scripts on the keys of a replica. The protocol does not interpret them or their
+/// replies. `leaderless.execution` implements this interface with the engine. Each lane has its own runner.
+public interface CommandRunner {
+
+    /// The keys of one execution.
+    interface Keys {
+
+        /// Returns the keys that the program has declared. There is at least one.
+        List<Key> declared();
+
+        /// Returns the object of a declared key with the changes so far, or null if it was too large to load together
+        /// with the other keys.
+        @Nullable
+        StoredObject objectOf(Key key);
+
+        /// Returns the namespace of all keys.
+        Namespace namespace();
+
+        /// Changes a declared key.
+        ///
+        /// @return false if the replica refuses the change, and so the whole execution
+        boolean apply(Key key, Mutation mutation);
+
+        /// Drops all changes.
+        void discardChanges();
+    }
+
+    /// Marks the start of a batch of the lane.
+    void beginBatch();
+
+    /// Returns whether the executions of this batch have taken so long that further ones should wait for another batch.
+    boolean isBatchFull();
+
+    /// Executes a program once, and applies its effects to `keys`.
+    ///
+    /// @return the encoded result for the client's node
+    Value run(Value program, Keys keys, Now now);
+}

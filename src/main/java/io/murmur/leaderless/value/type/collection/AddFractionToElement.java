@@ -1,0 +1,69 @@
+package io.murmur.leaderless.value.type.collection;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.counter.Amount;
+import io.murmur.machine.Value;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Adds a fraction to a hash field or a score (`HINCRBYFLOAT`, `ZINCRBY`). As for a whole key, the increment is the
+/// difference between the command's result and the number that it has read.
+///
+/// @param result the number that the command has computed
+public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
+        implements Mutation.Recorded, ElementRule {
+
+    private Element element() {
+        return new Element(type, name);
+    }
+
+    @Override
+    public List<Value> names() {
+        return List.of(name);
+    }
+
+    @Override
+    public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
+        return CollectionView.exactNumberOf(current, element(), terms.wallMillis()) == null
+                ? Refusal.NOT_A_NUMBER
+                : CollectionStep.refusalIfFull(names(), current, terms);
+    }
+
+    @Override
+    public int events(Attempt attempt) {
+        return 1;
+    }
+
+    @Override
+    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+        return new CollectionStep(this, current, terms).applyTo(events);
+    }
+
+    /// Returns true only for the previous running total of the same writer.
+    @Override
+    public boolean replaces(Sibling sibling, Terms terms) {
+        return sibling.elementTotal() != null && sibling.isWrittenBy(terms.self());
+    }
+
+    @Override
+    public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        BigDecimal previous = Objects.requireNonNull(CollectionView.exactNumberOf(current, element(), wallMillis));
+        RunningTotal count = ElementSum.currentTotalOf(current, element(), terms.self(), wallMillis);
+        Amount total =
+                Amount.afterIncrement(count, 0, events.first(), wallMillis).plusFraction(result.subtract(previous));
+        return List.of(CollectionStep.newCount(element(), total, current, events, terms));
+    }
+}

@@ -1,0 +1,51 @@
+package io.murmur.leaderless.value.type.counter;
+
+import io.murmur.leaderless.value.Decimals;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Changed;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import java.math.BigDecimal;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Adds a fraction to the number in a key (`INCRBYFLOAT`). The increment is the difference between the command's result
+/// and the number that it has read. So a single client sees the digits that Redis computes, and concurrent increments
+/// add up.
+///
+/// @param result the number that the command has computed
+public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded {
+
+    @Override
+    public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
+        return numberIn(current, terms) == null ? Refusal.NOT_A_NUMBER : null;
+    }
+
+    private static @Nullable BigDecimal numberIn(StoredObject current, Terms terms) {
+        List<Sibling> visible = current.visible(terms.conflict(), terms.wallMillis());
+        return visible.isEmpty()
+                ? BigDecimal.ZERO
+                : Decimals.parse(visible.getFirst().value());
+    }
+
+    @Override
+    public int events(Attempt attempt) {
+        return 1;
+    }
+
+    @Override
+    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+        Sibling count = CounterAdd.currentCountOf(current, terms);
+        Amount total = Amount.afterIncrement(
+                        count == null ? null : count.keyTotal(), 0, events.first(), terms.wallMillis())
+                .plusFraction(result.subtract(Objects.requireNonNull(numberIn(current, terms))));
+        Sibling written = new Sibling(
+                events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), total);
+        return new Changed(current, terms.merge().applyIncrement(current, written, terms.wallMillis()));
+    }
+}

@@ -1,0 +1,23 @@
+package io.murmur.server.redis.command;
+
+import io.murmur.resp.CommandError;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Request;
+import java.util.List;
+
+/// Finds the arguments of a command that are keys, and so determine where it is executed.
+public final class CommandKeys {
+
+    private CommandKeys() {}
+
+    /// Returns the positions of the keys among the arguments of a request. The command's name has position 0.
+    public static List<Integer> positionsOf(CommandFacts facts, Request request) {
+        try {
+            // The command table lists shard channels as keys, but they belong to no namespace.
+            return facts.group().equals("pubsub") ? List.of() : facts.keys().positionsIn(request);
+        } catch (CommandError wrongKeyCount) {
+            // The command reports a more precise error when it executes.
+            return List.of();
+        }
+    }
+}

@@ -1,0 +1,95 @@
+package io.murmur.server.redis.leaderless.execution;
+
+import io.murmur.resp.CommandError;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandState;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/// Classifies a command by what happens to its meaning when replicas merge.
+enum CommandKind {
+    /// Changes nothing.
+    READ,
+    /// Sets, deletes or expires whole keys, whatever they hold.
+    OVERWRITE,
+    /// Changes elements or numbers, or stores a result. Concurrent commands of this kind merge.
+    MERGEABLE,
+    /// Decides on a value that it has read. Two replicas can decide differently.
+    DECISION;
+
+    private static final List<String> EXPIRY_CONDITIONS = List.of("NX", "XX", "GT", "LT");
+    private static final List<String> SET_CONDITIONS = List.of("NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
+    private static final List<String> FIELD_CONDITIONS = List.of("FNX", "FXX");
+    private static final List<String> REMOVALS = List.of(
+            "DEL", "UNLINK", "DELEX", "HDEL", "SREM", "ZREM", "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "ZREMRANGEBYLEX");
+
+    static CommandKind of(CommandFacts facts, Request request, int keyCount) {
+        if (isScript(facts)
+                ? facts.flags().contains("readonly")
+                : IntStream.range(0, keyCount)
+                        .noneMatch(index -> facts.useOfKey(index, request).writes())) {
+            return READ;
+        }
+        return switch (facts.name()) {
+            case "SET" -> hasAny(request, 3, request.size(), SET_CONDITIONS) ? DECISION : OVERWRITE;
+            case "MSETEX" -> hasAny(request, 2 + 2 * keyCount, request.size(), SET_CONDITIONS) ? DECISION : OVERWRITE;
+            case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT" ->
+                hasAny(request, 3, request.size(), EXPIRY_CONDITIONS) ? DECISION : OVERWRITE;
+            case "DELEX" -> request.size() > 2 ? DECISION : OVERWRITE;
+            case "SETEX", "PSETEX", "MSET", "DEL", "UNLINK", "PERSIST" -> OVERWRITE;
+            case "ZADD", "GEOADD" -> hasScoreCondition(request) ? DECISION : MERGEABLE;
+            case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT" ->
+                hasBesideFields(request, 1, EXPIRY_CONDITIONS) ? DECISION : MERGEABLE;
+            case "HSETEX" -> hasBesideFields(request, 2, FIELD_CONDITIONS) ? DECISION : MERGEABLE;
+            default -> facts.state() == CommandState.CONDITIONAL ? DECISION : MERGEABLE;
+        };
+    }
+
+    static boolean isScript(CommandFacts facts) {
+        return facts.group().equals("scripting");
+    }
+
+    /// Returns whether a command removes keys or elements.
+    static boolean isRemoval(CommandFacts facts) {
+        return REMOVALS.contains(facts.name());
+    }
+
+    /// Returns whether a command replaces one key with what it computes from others.
+    static boolean isStore(CommandFacts facts) {
+        return facts.name().endsWith("STORE")
+                || facts.name().startsWith("GEORADIUS")
+                || facts.name().equals("BITOP")
+                || facts.name().equals("SORT");
+    }
+
+    private static boolean hasAny(Request request, int from, int to, List<String> options) {
+        return IntStream.range(from, to)
+                .anyMatch(index -> options.stream().anyMatch(option -> request.is(index, option)));
+    }
+
+    /// The options of `ZADD` and `GEOADD` precede the first number.
+    private static boolean hasScoreCondition(Request request) {
+        int index = 2;
+        while (index < request.size() - 1 && (request.is(index, "CH") || request.is(index, "INCR"))) {
+            index++;
+        }
+        return hasAny(request, index, index + 1, EXPIRY_CONDITIONS);
+    }
+
+    /// Looks for options before and after `FIELDS count field...`, because a field may have an option's name.
+    private static boolean hasBesideFields(Request request, int argumentsPerField, List<String> options) {
+        int index = 2;
+        while (index < request.size() - 1 && !request.is(index, "FIELDS")) {
+            index++;
+        }
+        try {
+            long count = index + 1 < request.size() ? Math.clamp(request.number(index + 1), 0, request.size()) : 0;
+            return hasAny(request, 2, index, options)
+                    || hasAny(request, index + 2 + (int) count * argumentsPerField, request.size(), options);
+        } catch (CommandError _) {
+            // The engine rejects the command.
+            return false;
+        }
+    }
+}

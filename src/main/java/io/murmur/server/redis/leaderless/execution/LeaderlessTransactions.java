@@ -1,0 +1,199 @@
+package io.murmur.server.redis.leaderless.execution;
+
+import io.murmur.access.rules.User;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.leaderless.execution.WatchedKey;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.session.Transaction;
+import io.murmur.server.redis.session.WatchedKeys;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Executes `WATCH`, and decides whether a transaction on leaderless keys may run. [TransactionRun] executes it.
+///
+/// Two kinds of transaction keep their meaning when replicas merge, and need no setting:
+///
+/// - mergeable commands and reads on one key, unless a removal follows a read. That would be a pop;
+/// - unconditional sets, deletes and expiry times on any keys.
+///
+/// All others need `conditions = best-effort`.
+public final class LeaderlessTransactions {
+
+    private static final int WATCHED_KEYS_MAX = 10_000;
+
+    /// The commands without keys that a transaction may contain. This node executes them after the others.
+    private static final List<String> WITHOUT_KEYS = List.of("PING", "ECHO", "TIME", "PUBLISH", "SPUBLISH", "UNWATCH");
+
+    private final EngineCommands commands;
+    private final ExecutionDependencies dependencies;
+
+    public LeaderlessTransactions(EngineCommands commands) {
+        this.commands = commands;
+        this.dependencies = commands.dependencies();
+    }
+
+    /// Executes `WATCH` outside a transaction. If the keys cannot be watched, the reply is still `OK`, but the next
+    /// `EXEC` fails.
+    public void watch(Call call) {
+        Session session = call.session();
+        List<Key> keys = IntStream.range(1, call.request().size())
+                .mapToObj(index -> dependencies.data().arguments().key(call, index))
+                .toList();
+        WatchedKeys earlier = session.watched();
+        Namespace strict = commands.firstWithoutConditions(keys);
+        if (strict != null || earlier.group() != null || earlier.equals(WatchedKeys.UNWATCHABLE)) {
+            session.recordLeaderlessKey(
+                    (strict == null ? dependencies.namespace(keys.getFirst()) : strict).errorSuffix());
+            session.watch(WatchedKeys.UNWATCHABLE);
+            call.answer(Replies.OK);
+        } else if (earlier.leaderless().size() + keys.size() > WATCHED_KEYS_MAX) {
+            call.answer(new Reply.Failure(
+                    "TOOLARGE",
+                    "a connection may watch " + WATCHED_KEYS_MAX + " leaderless keys; these are not watched"));
+        } else {
+            readWatched(call, keys);
+        }
+    }
+
+    /// The versions come from ordinary reads, like the values on which the client will decide.
+    private void readWatched(Call call, List<Key> keys) {
+        List<WatchedKey> watched = new ArrayList<>();
+        List<Reply> failures = new ArrayList<>();
+        for (Key key : keys) {
+            call.submit(new ClientOperation.Get(key, 0), outcome -> {
+                if (outcome instanceof Outcome.Read(var object)) {
+                    watched.add(
+                            WatchedKey.of(key, object, dependencies.cluster().wallMillis()));
+                } else {
+                    failures.add(FailureReplies.of(outcome));
+                }
+                if (watched.size() == keys.size()) {
+                    call.session().watch(call.session().watched().withLeaderless(watched));
+                    call.answer(Replies.OK);
+                } else if (watched.size() + failures.size() == keys.size()) {
+                    call.answer(failures.getFirst());
+                }
+            });
+        }
+    }
+
+    /// Returns the error with which `EXEC` must reject the transaction, or null if it may run.
+    public @Nullable Reply refusalOf(Session session, Transaction transaction, List<WatchedKey> watched) {
+        List<KeyedCommand> queued;
+        try {
+            queued = commandsOf(session, transaction);
+        } catch (CommandError error) {
+            return abort(": " + error.getMessage());
+        }
+        User user = session.restrictedUser();
+        for (KeyedCommand command : queued) {
+            // The user's permissions may have changed since the command was queued.
+            var denial = user == null ? null : user.refusal(command.facts(), command.request());
+            if (denial != null) {
+                return abort(": NOPERM " + denial.message());
+            } else if (!mayBeQueued(command.facts())) {
+                String where = withKeys(queued).isEmpty() ? "" : " on leaderless keys";
+                return abort(": " + command.facts().name() + " cannot be in a transaction" + where
+                        + ". Send it without MULTI.");
+            }
+        }
+        return refusalOfKeys(queued, watched);
+    }
+
+    /// The engine has Murmur's own commands only in their form for Raft and Paxos.
+    private static boolean mayBeQueued(CommandFacts facts) {
+        return WITHOUT_KEYS.contains(facts.name())
+                || (facts.keys().hasKeys()
+                        && !facts.name().startsWith("KV.")
+                        && !facts.group().equals("pubsub"));
+    }
+
+    private @Nullable Reply refusalOfKeys(List<KeyedCommand> queued, List<WatchedKey> watched) {
+        Set<Key> keys = new TreeSet<>();
+        queued.forEach(command -> keys.addAll(command.keys()));
+        watched.forEach(key -> keys.add(key.key()));
+        Namespace strict = watched.isEmpty() && keepsMeaning(queued) ? null : commands.firstWithoutConditions(keys);
+        if (keys.stream().anyMatch(key -> !dependencies.namespace(key).isLeaderless())) {
+            return abort(": the protocol of its namespace has changed.");
+        } else if (strict != null) {
+            return abort(": a transaction that decides on what it reads, or that does more than set, delete and expire"
+                + " several keys, needs keys of a namespace with protocol = raft, or with conditions = best-effort. "
+                    + strict.errorSuffix());
+        } else if (!dependencies.cluster().hasLeaderlessCommands()
+                && !(watched.isEmpty() && worksWithEarlierReleases(queued))) {
+            return abort(": " + EngineCommands.UPGRADE_REQUIRED.text());
+        }
+        boolean isSplit = watched.isEmpty()
+                ? queued.stream()
+                        .anyMatch(command ->
+                                command.kind() == CommandKind.DECISION && !dependencies.areTogether(command.keys()))
+                : !dependencies.areTogether(keys);
+        return isSplit ? abort(": " + Transaction.CROSS_SLOT.text()) : null;
+    }
+
+    private static boolean keepsMeaning(List<KeyedCommand> queued) {
+        List<KeyedCommand> keyed = withKeys(queued);
+        if (keyed.stream().allMatch(command -> command.kind() == CommandKind.OVERWRITE)) {
+            return true;
+        }
+        boolean hasRead = false;
+        for (KeyedCommand command : keyed) {
+            if (command.kind() == CommandKind.DECISION || (hasRead && CommandKind.isRemoval(command.facts()))) {
+                return false;
+            }
+            hasRead |=
+                    command.kind() == CommandKind.READ || command.facts().name().endsWith("GETEX");
+        }
+        return keyed.stream()
+                        .flatMap(command -> command.keys().stream())
+                        .distinct()
+                        .count()
+                <= 1;
+    }
+
+    private static boolean worksWithEarlierReleases(List<KeyedCommand> queued) {
+        return TransactionRun.onlyReads(withKeys(queued))
+                || withKeys(queued).stream().allMatch(command -> command.kind() == CommandKind.OVERWRITE);
+    }
+
+    private static List<KeyedCommand> withKeys(List<KeyedCommand> queued) {
+        return queued.stream().filter(command -> !command.keys().isEmpty()).toList();
+    }
+
+    private List<KeyedCommand> commandsOf(Session session, Transaction transaction) {
+        return transaction.commands().stream()
+                .map(queued -> KeyedCommand.of(
+                        queued.facts(),
+                        queued.request(),
+                        session.database(),
+                        dependencies.data().arguments()))
+                .toList();
+    }
+
+    private static Reply abort(String reason) {
+        return new Reply.Failure("EXECABORT", "Transaction discarded, not executed" + reason);
+    }
+
+    /// Executes a transaction that [#refusalOf] has accepted.
+    ///
+    /// @param onDone receives an array with the reply of each command, or the reason why none was executed
+    public void execute(Call call, Transaction transaction, List<WatchedKey> watched, Consumer<Reply> onDone) {
+        List<KeyedCommand> queued = commandsOf(call.session(), transaction);
+        boolean decides = !watched.isEmpty() || !keepsMeaning(queued);
+        new TransactionRun(call, commands, new ProgramSender.Shipment(queued, true, watched, decides), onDone).start();
+    }
+}

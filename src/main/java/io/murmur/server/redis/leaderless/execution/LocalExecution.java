@@ -1,0 +1,199 @@
+package io.murmur.server.redis.leaderless.execution;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.engine.CommandDefect;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.EffectLog;
+import io.murmur.engine.keyspace.Notice;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.execution.EffectRecorder;
+import io.murmur.leaderless.execution.VisibleKeys;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.WriteContent;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/// Executes a command or a transaction on this node, on the objects that ordinary reads return. Used only on the
+/// connection's event loop.
+///
+/// This serves all reads. It also serves a command that stores a result from keys of other slots: its effect is one
+/// ordinary write. Each key is read separately, so the keys are no atomic snapshot.
+final class LocalExecution implements VisibleKeys.Source {
+
+    /// The engine checks the time about every 65,000 steps, so this is about the work that Redis does in a second.
+    private static final int TIME_CHECKS_MAX = 6_000;
+
+    /// The engine's cursors are below this number. Earlier releases had greater ones, in another order of elements.
+    private static final long CURSOR_LIMIT = 1L << 33;
+
+    private static final int CURSOR_INDEX = 2;
+    private static final List<String> SCANS = List.of("HSCAN", "SSCAN", "ZSCAN");
+
+    private final Call call;
+    private final ExecutionDependencies dependencies;
+    private final List<KeyedCommand> commands;
+    private final boolean isTransaction;
+    private final Consumer<Reply> onDone;
+    private final Client client;
+    private final Map<Key, StoredObject> objects = new TreeMap<>();
+
+    /// The keys that have to be read. The patterns of `SORT` add more while it runs.
+    private final Set<Key> missing = new TreeSet<>();
+
+    private @Nullable Reply failure;
+    private int pendingReads;
+    private int timeChecks;
+
+    LocalExecution(
+            Call call,
+            ExecutionDependencies dependencies,
+            List<KeyedCommand> commands,
+            boolean isTransaction,
+            Consumer<Reply> onDone) {
+        this.call = call;
+        this.dependencies = dependencies;
+        this.commands = commands;
+        this.isTransaction = isTransaction;
+        this.onDone = onDone;
+        this.client = ProgramSender.clientOf(call.session(), commands);
+    }
+
+    void start() {
+        commands.forEach(command -> missing.addAll(command.keys()));
+        if (missing.isEmpty()) {
+            execute();
+        } else {
+            readMissing();
+        }
+    }
+
+    private void readMissing() {
+        pendingReads = missing.size();
+        for (Key key : missing) {
+            call.submit(new ClientOperation.Get(key, 0), outcome -> onRead(key, outcome));
+        }
+        missing.clear();
+    }
+
+    private void onRead(Key key, Outcome outcome) {
+        if (outcome instanceof Outcome.Read(var object)) {
+            objects.put(key, object);
+        } else if (failure == null) {
+            failure = FailureReplies.of(outcome);
+        }
+        if (--pendingReads > 0) {
+            return;
+        }
+        if (failure == null) {
+            execute();
+        } else {
+            onDone.accept(failure);
+        }
+    }
+
+    private void execute() {
+        List<Request> requests =
+                commands.stream().map(LocalExecution::withCurrentCursor).toList();
+        boolean writes = commands.getFirst().kind() != CommandKind.READ;
+        var recorder = writes ? new EffectRecorder(dependencies.valueBytesMax(), Safeguards.ALL) : null;
+        long wallMillis = dependencies.cluster().wallMillis();
+        var workspace = new Workspace(
+                new VisibleKeys(this, requests, wallMillis, recorder == null ? EffectLog.NONE : recorder),
+                wallMillis,
+                dependencies,
+                ThreadLocalRandom.current(),
+                VisibleKeys.bytesMaxFor(objects.values(), dependencies.valueBytesMax()));
+        Reply reply;
+        try {
+            reply = VisibleKeys.execute(dependencies.engine(), requests, isTransaction, workspace, client);
+        } catch (Aborted aborted) {
+            onDone.accept(aborted.reply());
+            return;
+        } catch (CommandDefect defect) {
+            onDone.accept(defect.reply());
+            return;
+        }
+        SortedMap<Key, List<Mutation>> mutations =
+                recorder == null ? Collections.emptySortedMap() : recorder.mutations();
+        if (!missing.isEmpty()) {
+            readMissing();
+        } else if (mutations.isEmpty()
+                || !CommandKind.isStore(commands.getFirst().facts())) {
+            onDone.accept(reply);
+        } else {
+            store(mutations.firstKey(), mutations.firstEntry().getValue().getFirst(), workspace.notices(), reply);
+        }
+    }
+
+    /// Starts a scan again if an earlier release has returned its cursor. A scan may return an element twice.
+    private static Request withCurrentCursor(KeyedCommand command) {
+        Request request = command.request();
+        if (!SCANS.contains(command.facts().name())
+                || Long.compareUnsigned(HashedNames.parseCursor(request.text(CURSOR_INDEX)), CURSOR_LIMIT) < 0) {
+            return request;
+        }
+        return Request.ofBytes(IntStream.range(0, request.size())
+                .mapToObj(index -> index == CURSOR_INDEX ? new byte[] {'0'} : request.bytesAt(index))
+                .toArray(byte[][]::new));
+    }
+
+    /// If the target is also a source, the write supersedes only what was read, so that concurrent writes survive.
+    private void store(Key target, Mutation write, List<Notice> notices, Reply reply) {
+        boolean isSource = Collections.frequency(commands.getFirst().keys(), target) > 1;
+        CausalPast past = isSource ? objectOf(target).past() : null;
+        call.submit(dependencies.data().newWrite(target, write, past), outcome -> {
+            // The connection publishes the events of strings and deletes by itself.
+            if (outcome instanceof Outcome.Written && write instanceof WriteContent) {
+                dependencies.keyEvents().publish(notices);
+            }
+            onDone.accept(outcome instanceof Outcome.Written ? reply : FailureReplies.of(outcome));
+        });
+    }
+
+    @Override
+    public boolean mayAccess(Key key) {
+        return namespaceOf(key).isLeaderless();
+    }
+
+    @Override
+    public StoredObject objectOf(Key key) {
+        StoredObject object = objects.get(key);
+        if (object == null) {
+            missing.add(key);
+        }
+        return object == null ? StoredObject.ABSENT : object;
+    }
+
+    @Override
+    public Namespace namespaceOf(Key key) {
+        return dependencies.data().namespaces().of(key);
+    }
+
+    @Override
+    public void checkTime() {
+        if (++timeChecks > TIME_CHECKS_MAX) {
+            throw new Aborted("TOOLARGE", "the command needs too much work for leaderless keys; nothing was done");
+        }
+    }
+}

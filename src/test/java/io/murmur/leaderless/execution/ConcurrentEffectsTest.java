@@ -1,0 +1,144 @@
+package io.murmur.leaderless.execution;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/// Tests what readers see after two replicas have executed commands concurrently, and have merged.
+class ConcurrentEffectsTest {
+
+    private static final long START = 1_700_000_000_000L;
+
+    /// Each column has commands that are separated by `;`. One millisecond passes for each, and `wait` lets 100 pass.
+    /// Both replicas know the commands of the first column. The read runs on both after the merge.
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        SET k 1             | INCRBYFLOAT k 0.1          | INCRBYFLOAT k 0.2       | GET k      | 1.3
+        SET k 1             | INCRBYFLOAT k 0.5          | INCR k                  | GET k      | 2.5
+        INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | SET k 10                | GET k      | 10.25
+        INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | DEL k                   | GET k      | 0.25
+        DEL k               | SET k 0 NX;INCR k          | SET k 0 NX;INCR k       | GET k      | 2
+        HINCRBYFLOAT k f .5 | HINCRBYFLOAT k f 0.25      | HSET k f 10             | HGET k f   | 10.25
+        HSET k f 1          | HINCRBYFLOAT k f 0.1       | HINCRBYFLOAT k f 0.1    | HGET k f   | 1.2
+        ZADD k 0.1 m        | ZINCRBY k 0.5 m            | ZADD k INCR 0.25 m      | ZSCORE k m | 0.85
+        SADD k m n          | SADD k m                   | SREM k m                | SCARD k    | 2
+        HSET k f 1          | HSET k f 1                 | HDEL k f                | HGET k f   | 1
+        ZADD k 1 m 2 n      | ZREMRANGEBYSCORE k 0 9     | ZADD k 3 o              | ZCARD k    | 1
+        ZADD k 1 m 2 n      | ZPOPMIN k                  | ZPOPMIN k               | ZCARD k    | 1
+        PFADD k a           | PFADD k b                  | PFADD k c               | PFCOUNT k  | 3
+        SET k a             | APPEND k b                 | APPEND k c              | GET k      | ac
+        SADD s a            | SUNIONSTORE k s            | SADD k b                | SCARD k    | 2
+        HSET k f 1          | HSET k f 2                 | HPEXPIRE k 9 FIELDS 1 f;wait | HGET k f | 2
+        HSET k f 1 g 1      | HDEL k f                   | HPEXPIRE k 999 FIELDS 1 f | HLEN k   | 1
+        HSET k f 1          | HPEXPIRE k 999 FIELDS 1 f  | HPEXPIRE k 9 FIELDS 1 f;wait | HLEN k | 1
+        HSET k f 1          | HINCRBY k f 1              | HPEXPIRE k 9 FIELDS 1 f;wait | EXISTS k | 0
+        HSET k f 1          | HPEXPIRE k 50 FIELDS 1 f   | HSET k f 5;HINCRBY k f 1;wait | HGET k f | 6
+        HSETEX k PX 50 FIELDS 1 f 1 | HPERSIST k FIELDS 1 f | HINCRBY k f 1;wait   | HGET k f   | 2
+        HSETEX k PX 50 FIELDS 1 f 1 | HINCRBY k f 1      | wait;HSET k g 1         | HLEN k     | 1
+        HSETEX k PX 999 FIELDS 1 f 1 | HSET k g 1        | HSET k h 1              | PTTL k     | -1
+        """)
+    void replicasAgreeOn(String shared, String left, String right, String read, String expected) {
+        assertEquals(expected, readAfterMerge(Safeguards.ALL, shared, left, right, read));
+    }
+
+    @Test
+    void incrementsAreLostIfOnlyTheNewValueIsRecorded() {
+        assertEquals(
+                "11",
+                readAfterMerge(Safeguards.without(Safeguard.RECORD_EFFECTS), "SET k 10", "INCR k", "INCR k", "GET k"));
+        assertEquals("12", readAfterMerge(Safeguards.ALL, "SET k 10", "INCR k", "INCR k", "GET k"));
+    }
+
+    @Test
+    void anExpiredFieldComesBackIfItsCountDoesNotInheritTheTime() {
+        assertEquals(
+                "2",
+                readAfterMerge(
+                        Safeguards.without(Safeguard.COUNT_INHERITS_FIELD_EXPIRY),
+                        "HSETEX k PX 50 FIELDS 1 f 1",
+                        "HINCRBY k f 1",
+                        "wait;HSET k g 1",
+                        "HLEN k"));
+    }
+
+    @Test
+    void aNewKeyDoesNotInheritTheExpiryOfAnEmptiedOne() {
+        String[] history = {"SADD k a b;PEXPIRE k 999", "SREM k a", "SREM k b", "SADD k c;PTTL k"};
+
+        assertEquals("-1", readAfterMerge(Safeguards.ALL, history));
+        assertNotEquals("-1", readAfterMerge(Safeguards.without(Safeguard.DELETE_BEFORE_CREATING), history));
+    }
+
+    @Test
+    void aScriptThatExceedsALimitOrUsesAnUndeclaredKeyChangesNothing() {
+        MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
+        Map<String, String> codes = new TreeMap<>();
+        codes.put("while true do end", "TOOLARGE");
+        codes.put("redis.pcall('GET', 'other')", "CROSSSLOT");
+        codes.put("redis.call('SADD', KEYS[2], 1) redis.call('SORT', KEYS[2], 'STORE', KEYS[2])", "NOTSUPPORTED");
+
+        codes.forEach((rest, code) -> {
+            Reply reply = replica.run(
+                    START, List.of(Request.of("EVAL", "redis.call('INCR', KEYS[1]) " + rest, "2", "k", "s")));
+
+            assertTrue(reply instanceof Reply.Failure failure && failure.code().equals(code), reply.toString());
+            assertTrue(replica.objects().isEmpty());
+        });
+    }
+
+    @Test
+    void aScriptCannotCallWhatNeedsALeader() {
+        MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
+        for (String call : List.of(
+                "'LPUSH', KEYS[1], 1",
+                "'XADD', KEYS[1], '*', 1, 1",
+                "'KV.SET', KEYS[1], 1",
+                "'FLUSHALL'",
+                "'DBSIZE'")) {
+            Reply reply = replica.run(START, List.of(Request.of("EVAL", "return redis.call(" + call + ")", "1", "k")));
+
+            assertTrue(
+                    reply instanceof Reply.Failure failure && failure.code().equals("NOTSUPPORTED"), reply.toString());
+        }
+        assertTrue(replica.objects().isEmpty());
+    }
+
+    private static String readAfterMerge(Safeguards safeguards, String... columns) {
+        MemoryReplica left = new MemoryReplica(1, safeguards);
+        MemoryReplica right = new MemoryReplica(2, safeguards);
+        long[] now = {START};
+        run(left, columns[0], now);
+        right.mergeFrom(left);
+        run(left, columns[1], now);
+        run(right, columns[2], now);
+        left.mergeFrom(right);
+        right.mergeFrom(left);
+        assertEquals(left.objects(), right.objects());
+        return switch (run(left, columns[3], now)) {
+            case Reply.Int(var number) -> Long.toString(number);
+            case Reply.Real real -> real.text();
+            case Reply other -> other.toString();
+        };
+    }
+
+    private static Reply run(MemoryReplica replica, String commands, long[] now) {
+        Reply last = Replies.NULL;
+        for (String command : commands.split(";", -1)) {
+            now[0] += command.equals("wait") ? 100 : 1;
+            last = command.equals("wait") ? last : replica.run(now[0], command);
+        }
+        return last;
+    }
+}
