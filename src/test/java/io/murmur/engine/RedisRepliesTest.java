@@ -8,7 +8,6 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandState;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -98,7 +97,7 @@ final class RedisRepliesTest {
             List<String> missing =
                     CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8)).all().stream()
                             .filter(facts -> facts.keys().hasKeys())
-                            .filter(facts -> facts.state() == CommandState.SERVED || facts.state() == CommandState.RAFT)
+                            .filter(CommandFacts::isServed)
                             .map(CommandFacts::name)
                             .filter(name -> !name.matches("KV\\..*|WATCH|EVAL.*|FCALL.*|SPUBLISH|S(UN)?SUBSCRIBE"))
                             .filter(name -> !engine.hasCommand(

@@ -16,8 +16,9 @@ final class CommandDocument {
         Any Redis or Redis Cluster client can send these commands to any node. See also [errors](clients.md#errors),
         [collections](collections.md) for `raft` namespaces, and [data types](data-types.md) for leaderless ones.
 
-        The first tables list the commands of all protocols. Lists, streams, geospatial indexes, scripts and further
-        commands on strings and collections [need a `raft` namespace](#commands-of-raft-namespaces-only).
+        The first tables list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
+        [need a setting](#commands-that-decide-on-a-value). Lists, streams and locks
+        [need a `raft` namespace](#commands-of-raft-namespaces-only).
 
         This page is generated from `src/main/resources/io/murmur/resp/commands.txt`. Change that file, then run
         `mvn test -Dtest=CommandTableTest -Dmurmur.docs.write=true`.
@@ -33,6 +34,7 @@ final class CommandDocument {
                         .add(facts));
         StringBuilder page = new StringBuilder(HEAD);
         groups.forEach((group, commands) -> appendServed(page, group, commands));
+        appendConditional(page, groups);
         page.append("""
             ## Commands of `raft` namespaces only
 
@@ -66,6 +68,30 @@ final class CommandDocument {
             """);
         appendReasons(page, table, facts -> facts.state() == CommandState.PROBED);
         return page.toString();
+    }
+
+    /// Most of these commands behave as in Redis, so only those with a note get a row of their own.
+    private static void appendConditional(StringBuilder page, Map<String, List<CommandFacts>> groups) {
+        page.append("""
+            ## Commands that decide on a value
+
+            In leaderless namespaces, these commands need [`conditions = best-effort`](data-types.md). Otherwise they
+            fail with `NOTSUPPORTED`, and change nothing.
+
+            | commands | |
+            |---|---|
+            """);
+        groups.forEach((group, commands) -> {
+            Map<String, List<String>> byNote = new LinkedHashMap<>();
+            for (CommandFacts facts : commands) {
+                if (facts.state() == CommandState.CONDITIONAL) {
+                    String note = facts.meaning().isEmpty() ? "" : facts.summary() + " " + facts.meaning();
+                    byNote.computeIfAbsent(note, _ -> new ArrayList<>()).add("`" + facts.name() + "`");
+                }
+            }
+            byNote.forEach((note, names) -> page.append("| %s | %s |\n".formatted(String.join(" ", names), note)));
+        });
+        page.append('\n');
     }
 
     private static void appendReasons(StringBuilder page, CommandTable table, Predicate<CommandFacts> wanted) {
