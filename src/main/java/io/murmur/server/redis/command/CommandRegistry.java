@@ -18,7 +18,6 @@ import io.murmur.server.redis.session.UserUsage;
 import io.murmur.server.redis.session.WatchedKeys;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -156,10 +155,7 @@ public final class CommandRegistry {
 
     /// Registers a command whose request decides whether it runs alone; see [#serveExclusively].
     public CommandRegistry serve(String name, CommandHandler handler, Predicate<Request> runsAlone) {
-        Registration plain =
-                Objects.requireNonNull(serve(name, handler).registrations.get(name));
-        registrations.put(name, new Registration(plain.facts(), plain.entry(), plain.isContainer(), runsAlone));
-        return this;
+        return serve(name, handler, false, true, runsAlone);
     }
 
     public boolean hasHandler(String name) {
@@ -183,6 +179,15 @@ public final class CommandRegistry {
     }
 
     private CommandRegistry serve(String name, CommandHandler handler, boolean waitsForEarlier, boolean isQueued) {
+        return serve(name, handler, waitsForEarlier, isQueued, null);
+    }
+
+    private CommandRegistry serve(
+            String name,
+            CommandHandler handler,
+            boolean waitsForEarlier,
+            boolean isQueued,
+            @Nullable Predicate<Request> runsAlone) {
         CommandFacts facts = table.find(name);
         if (facts == null || !facts.isServed()) {
             throw new IllegalArgumentException("commands.txt does not list " + name + " as served");
@@ -193,7 +198,7 @@ public final class CommandRegistry {
                 : refusal(facts.displayName(), error);
         registrations.put(
                 name,
-                new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty(), null));
+                new Registration(facts, entry, !table.servedSubcommandsOf(facts).isEmpty(), runsAlone));
         return this;
     }
 
