@@ -75,8 +75,8 @@ final class CommandDocument {
         page.append("""
             ## Commands that decide on a value
 
-            In leaderless namespaces, these commands need [`conditions = best-effort`](data-types.md). Otherwise they
-            fail with `NOTSUPPORTED`, and change nothing.
+            In leaderless namespaces, these commands and the options marked "conditional" need
+            [`conditions = best-effort`](conditional-writes.md#without-a-leader).
 
             | commands | |
             |---|---|

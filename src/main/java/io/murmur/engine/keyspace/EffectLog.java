@@ -31,15 +31,15 @@ public interface EffectLog {
     /// Reports the end of a command, even of a failed one.
     default void onCommandEnd(Workspace workspace) {}
 
-    /// @param expiresAt a time in the future, or [Item#NEVER]
+    /// Reports a key's new expiry time, which is in the future or [Item#NEVER].
     default void expire(Key key, long expiresAt) {}
 
     default void add(Key key, long amount) {}
 
-    /// @param result the text of the number after a fractional increment
+    /// Reports a fractional increment by the text of its result.
     default void addFraction(Key key, byte[] result) {}
 
-    /// @param sketch returns the registers of the added elements
+    /// Reports the registers of the elements that were added to a HyperLogLog.
     default void addToHyperLogLog(Key key, Supplier<HyperLogLog> sketch) {}
 
     default void addMember(Key key, byte[] member) {}
@@ -53,12 +53,12 @@ public interface EffectLog {
 
     default void addToField(Key key, byte[] field, long amount) {}
 
-    /// @param result the text of the number after a fractional increment
+    /// Reports a fractional increment by the text of its result.
     default void addFractionToField(Key key, byte[] field, byte[] result) {}
 
-    /// @param result the finite score after an increment
+    /// Reports an increment of a score by its result, which is finite.
     default void addToScore(Key key, byte[] member, double result) {}
 
-    /// @param expiresAt a time in the future, or [Item#NEVER]
+    /// Reports a field's new expiry time, which is in the future or [Item#NEVER].
     default void expireField(Key key, byte[] field, long expiresAt) {}
 }

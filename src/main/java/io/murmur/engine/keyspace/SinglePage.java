@@ -23,7 +23,7 @@ public final class SinglePage {
         bytes += elements.getLast().sizeBytes();
     }
 
-    /// @param attributes see [Elements#attributes]
+    /// Returns the head of the collection, with these [attributes][Elements#attributes].
     public Content toHead(CollectionType type, byte[] attributes) {
         elements.sort(BY_NAME);
         // A leaf has the height 0.

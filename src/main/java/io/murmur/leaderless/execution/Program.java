@@ -53,6 +53,8 @@ public record Program(
         return Value.ofOwned(out.toByteArray());
     }
 
+    /// Decodes a program.
+    ///
     /// @throws MalformedBytes when the bytes are not a program
     public static Program decode(Value encoded) {
         BytesReader in = new BytesReader(encoded.bytes());

@@ -24,6 +24,8 @@ public record ProgramResult(List<Notice> notices, Reply reply) {
         return Value.ofOwned(out.toByteArray());
     }
 
+    /// Decodes a result.
+    ///
     /// @throws io.murmur.bytes.MalformedBytes when the bytes are not a result
     public static ProgramResult decode(Value encoded) {
         BytesReader in = new BytesReader(encoded.bytes());

@@ -235,7 +235,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private boolean isReadButNotHeld(ExecutedKey key) {
         return quorums.read() != null
                 && key.object().isKnown()
-                && !key.object().context().equals(agreed.get(key.key()))
+                && !key.object().context().equals(agreed.getOrDefault(key.key(), VersionVector.EMPTY))
                 && task.safeguards().has(Safeguard.REPLICATE_WHAT_WAS_READ);
     }
 

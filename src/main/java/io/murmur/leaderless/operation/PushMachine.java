@@ -25,7 +25,6 @@ final class PushMachine implements RequestMachine {
     ///     because the read is out of date
     record Push(ExecutedKey key, int requiredAcks, boolean isStoredLocally, boolean isFromRead) {}
 
-    private final Target target;
     private final Ticket ticket;
     private final Push push;
     private final Replication replication;
@@ -34,7 +33,7 @@ final class PushMachine implements RequestMachine {
 
     /// @param resendMillis how long to wait for a replica before the object is sent again
     PushMachine(Target target, Ticket ticket, Push push, ReplicationLimits limits, long resendMillis) {
-        this.target = target;
+
         this.ticket = ticket;
         this.push = push;
         this.resendMillis = Math.max(resendMillis, limits.resendMillis() + target.allowanceMillis());

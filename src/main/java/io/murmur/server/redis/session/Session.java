@@ -400,12 +400,12 @@ public final class Session {
         Transaction openTransaction = transaction;
         if (openTransaction != null) {
             openTransaction.recordLeaderlessKey(namespaceHint);
-        } else {
+        } else if (!watched().equals(WatchedKeys.UNWATCHABLE)) {
             unwatchableHint = " " + namespaceHint;
         }
     }
 
-    /// Returns the text that names the namespace of the last watched key without a leader. It is appended to error
+    /// Returns the text that names the namespace of a watched key without a leader. It is appended to error
     /// messages.
     public String unwatchableHint() {
         return unwatchableHint;
