@@ -14,6 +14,7 @@ import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
+import io.murmur.server.redis.admin.ScriptInfo;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -22,21 +23,22 @@ import java.util.function.Supplier;
 ///
 /// @param functions returns this node's copy of the function libraries
 /// @param hasDatabases whether numbered databases are switched on
+/// @param laneCount the number of lanes. Each can run a script at the same time, so they share the memory limit
 record LaneRunners(
         CommandTable table,
         Broker broker,
         Monitors monitors,
         Supplier<Catalog.Versioned> functions,
         BooleanSupplier hasDatabases,
+        ScriptInfo scriptInfo,
+        int laneCount,
         NodeSettings settings)
         implements Supplier<CommandRunner>, CommandEnvironment {
 
-    private static final WorkLimits LIMITS = new WorkLimits(1_000, 10_000_000, 64L << 20);
-
     @Override
     public CommandRunner get() {
-
-        ScriptCommands scripts = new ScriptCommands(table, LIMITS);
+        WorkLimits limits = settings.leaderlessCommands().sharedBy(laneCount);
+        ScriptCommands scripts = new ScriptCommands(table, limits);
         Engine.Extension functionCalls = scripts.functions(functions, Safeguards.ALL);
         int valueBytesMax = settings.redis().valueBytesMax();
         Engine engine = new Engine(valueBytesMax, (commands, self) -> {
@@ -48,7 +50,7 @@ record LaneRunners(
                 table,
                 this,
                 valueBytesMax,
-                LIMITS.millis(),
+                limits.millis(),
                 System::nanoTime,
                 new SplittableRandom(),
                 Safeguards.ALL));
@@ -72,5 +74,10 @@ record LaneRunners(
     @Override
     public long countSubscribers(byte[] channel, boolean isSharded) {
         return broker.receivers(channel, isSharded);
+    }
+
+    @Override
+    public String describeNode(Request info, int database) {
+        return scriptInfo.describe(info, database);
     }
 }

@@ -320,6 +320,14 @@ public final class Broker {
         }
     }
 
+    /// Returns the other nodes to which a message can be relayed at the moment.
+    public synchronized List<NodeId> reachableNodes() {
+        return remotes.entrySet().stream()
+                .filter(entry -> entry.getValue().isOpen())
+                .map(Map.Entry::getKey)
+                .toList();
+    }
+
     /// Sets the receiver of the messages that other nodes [#relay]. It is called without the broker's lock.
     public void setRelayReceiver(RelayedService service, BiConsumer<NodeId, byte[]> receiver) {
         relayReceivers.put(service, receiver);

@@ -7,7 +7,10 @@ public enum RelayedService {
     TRACKING(8L << 20),
 
     /// Needs `Feature.MONITOR`. Its backlog is short, because messages and invalidations wait behind it.
-    MONITOR(1L << 20);
+    MONITOR(1L << 20),
+
+    /// Needs `Feature.LEADERLESS_COMMANDS`. A node that misses a script asks for it later.
+    SCRIPTS(2L << 20);
 
     private final long backlogBytesMax;
 

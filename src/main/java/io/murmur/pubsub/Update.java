@@ -15,6 +15,7 @@ sealed interface Update {
     int EVENTS_SET = 4;
     int RELAYED_TRACKING = 5;
     int RELAYED_MONITOR = 6;
+    int RELAYED_SCRIPTS = 7;
 
     /// The sender's number of subscribers of a topic has changed to `count`.
     record Subscribed(Topic topic, int count) implements Update {}
@@ -58,6 +59,7 @@ sealed interface Update {
             case EVENTS_SET -> new EventsSet(EventSetting.decode(in.bytes()));
             case RELAYED_TRACKING -> new Relayed(RelayedService.TRACKING, Value.ofOwned(in.bytes()));
             case RELAYED_MONITOR -> new Relayed(RelayedService.MONITOR, Value.ofOwned(in.bytes()));
+            case RELAYED_SCRIPTS -> new Relayed(RelayedService.SCRIPTS, Value.ofOwned(in.bytes()));
             default -> throw new MalformedBytes("unknown type of broker update: " + tag);
         };
         in.expectEnd();
@@ -68,6 +70,7 @@ sealed interface Update {
         return switch (service) {
             case TRACKING -> RELAYED_TRACKING;
             case MONITOR -> RELAYED_MONITOR;
+            case SCRIPTS -> RELAYED_SCRIPTS;
         };
     }
 

@@ -7,18 +7,18 @@ import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import io.murmur.script.lua.Values;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /// Implements `EVAL`, `EVALSHA`, their read-only variants, and `SCRIPT`.
 ///
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 public final class ScriptCommands implements Engine.Extension {
     private static final Reply.Failure NO_SCRIPT =
             new Reply.Failure("NOSCRIPT", "No matching script. Please use EVAL.");
-    private static final Reply NOT_BUSY = new Reply.Failure("NOTBUSY", "No scripts in execution right now.");
+    public static final Reply NOT_BUSY = new Reply.Failure("NOTBUSY", "No scripts in execution right now.");
     private static final int CACHED_SCRIPTS_MAX = 1_000;
     private static final long CACHED_SOURCE_BYTES_MAX = 2 << 20;
     private static final int QUOTED_NAME_BYTES_MAX = 128;
@@ -56,10 +56,17 @@ public final class ScriptCommands implements Engine.Extension {
         commands.put("EVALSHA", call -> runStored(call, engine, false));
         commands.put("EVALSHA_RO", call -> runStored(call, engine, true));
         commands.put("SCRIPT", this::runSubcommand);
-        commands.put(
-                ListingCommands.LOADED_SCRIPTS,
-                call -> new Reply.Array(new StoredScripts(call.workspace())
-                        .loaded().stream().map(Reply::bulk).toList()));
+        commands.put(ListingCommands.LOADED_SCRIPTS, ScriptCommands::listSources);
+    }
+
+    /// Lists the sources of all loaded scripts. With a digest as its argument, it lists only that script.
+    private static Reply listSources(Invocation call) {
+        StoredScripts stored = new StoredScripts(call.workspace());
+        Stream<byte[]> sources = call.request().size() == 1
+                ? stored.loaded().stream()
+                : Stream.ofNullable(ScriptSource.parseDigest(call.request(), 1))
+                        .flatMap(digest -> Stream.ofNullable(stored.fetch(digest)));
+        return new Reply.Array(sources.map(Reply::bulk).toList());
     }
 
     private Reply runSource(Invocation call, Engine engine, boolean isReadOnly) {
@@ -75,7 +82,7 @@ public final class ScriptCommands implements Engine.Extension {
     }
 
     private Reply runStored(Invocation call, Engine engine, boolean isReadOnly) {
-        String digest = parseDigest(call.request(), 1);
+        String digest = ScriptSource.parseDigest(call.request(), 1);
         if (digest == null) {
             return NO_SCRIPT;
         }
@@ -92,11 +99,6 @@ public final class ScriptCommands implements Engine.Extension {
 
     private static int keyCount(Request request) {
         return Sandbox.checkKeyCount(request.number(2), request);
-    }
-
-    private static @Nullable String parseDigest(Request request, int index) {
-        byte[] digest = request.bytesAt(index);
-        return digest.length == Script.DIGEST_LENGTH ? Values.text(digest).toLowerCase(Locale.ROOT) : null;
     }
 
     private Script getOrCompile(String digest, byte[] source, Invocation call) {
@@ -139,18 +141,22 @@ public final class ScriptCommands implements Engine.Extension {
         StoredScripts stored = new StoredScripts(call.workspace());
         List<Reply> replies = new ArrayList<>();
         for (int i = 2; i < call.request().size(); i++) {
-            String digest = parseDigest(call.request(), i);
+            String digest = ScriptSource.parseDigest(call.request(), i);
             replies.add(Reply.number(digest != null && stored.fetch(digest) != null ? 1 : 0));
         }
         return new Reply.Array(replies);
     }
 
     private static Reply flush(Invocation call) {
-        Request request = call.request();
-        if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
-            return Reply.error("SCRIPT FLUSH only support SYNC|ASYNC option");
-        }
+        checkFlushOptions(call.request());
         new StoredScripts(call.workspace()).clear();
         return Replies.OK;
+    }
+
+    /// @throws CommandError if `SCRIPT FLUSH` has an invalid option
+    public static void checkFlushOptions(Request request) {
+        if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
+            throw new CommandError("SCRIPT FLUSH only support SYNC|ASYNC option");
+        }
     }
 }

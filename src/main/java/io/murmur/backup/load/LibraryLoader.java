@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Loads libraries of functions into the cluster, for a restore or an import. [#plan] compiles them in this process, as
 /// a node would, so that a dry run finds those that do not fit.
-public record LibraryLoader(TargetCluster cluster, TargetSession session) {
+public record LibraryLoader(TargetSession session) {
 
     private static final String SUBJECT = "a library of functions";
     private static final Pattern NAME = Pattern.compile("(?i)\\A#![^\\n]*?name=[\"']?(\\w+)");
@@ -113,9 +113,6 @@ public record LibraryLoader(TargetCluster cluster, TargetSession session) {
 
     /// Returns why the cluster cannot store any library, or null if it can.
     private @Nullable String findObstacle() throws CommandFailed, InterruptedException {
-        if (cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless)) {
-            return ", which needs a raft or paxos namespace";
-        }
         // Only a change reveals whether all members have functions. No library can have this name.
         return session.send(0, "FUNCTION", "DELETE", "-") instanceof Reply.Failure failure && isBeforeUpgrade(failure)
                 ? ", which not all nodes support yet; upgrade them"

@@ -69,7 +69,7 @@ final class KeyImport {
             survey.add(entry);
             output.progress().show(() -> String.format(Locale.ROOT, "Checking: %,d keys", survey.entryCount()));
         });
-        libraries = new LibraryLoader(cluster, session).plan(survey.librarySources(), _ -> settings.replaces());
+        libraries = new LibraryLoader(session).plan(survey.librarySources(), _ -> settings.replaces());
         report = survey.report(libraries);
         output.printSurvey(name, report, fitReport);
     }
@@ -110,7 +110,7 @@ final class KeyImport {
         Survey.Report surveyReport = Objects.requireNonNull(report);
         session.announce(
                 "import", KeyNames.count(surveyReport.fittingKeys()) + (settings.replaces() ? " with --replace" : ""));
-        new LibraryLoader(cluster, session).load(libraries());
+        new LibraryLoader(session).load(libraries());
         if (!libraries().toLoad().isEmpty()) {
             output.printLine(
                     "Loaded " + LibraryLoader.count(libraries().toLoad().size()) + ".");

@@ -15,6 +15,7 @@ import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
@@ -65,7 +66,8 @@ public record Restore(
                 MissingNamespaces.printIfMissing(selectedKeys.namespaces(), selection, cluster, out);
             }
             LibraryLoader.Plan libraries = planLibraries(session, selection.isFull() ? state.libraries() : List.of());
-            List<String> scripts = scriptsThatFit(selection.isFull() ? state.scripts() : List.of(), survey, libraries);
+            List<String> scripts =
+                    scriptsThatFit(session, selection.isFull() ? state.scripts() : List.of(), survey, libraries);
             UserRestore userRestore = planUsers(session, isSameCluster);
             boolean needsTokens = selection.isFull()
                     || sources.stream()
@@ -168,7 +170,7 @@ public record Restore(
     /// Checks the libraries of functions, and prints what the restore would do with them.
     private LibraryLoader.Plan planLibraries(TargetSession session, List<Value> sources)
             throws CommandFailed, InterruptedException {
-        LibraryLoader.Plan plan = new LibraryLoader(cluster, session).plan(sources, _ -> settings.replaces());
+        LibraryLoader.Plan plan = new LibraryLoader(session).plan(sources, _ -> settings.replaces());
         if (!sources.isEmpty()) {
             out.println("Libraries of functions to restore: " + plan.toLoad().size() + " of " + sources.size() + ".");
         }
@@ -185,13 +187,13 @@ public record Restore(
 
     /// Returns the scripts to restore. Fails the restore if any script, library or key does not fit, unless the user
     /// gave `--skip-unfit`.
-    private List<String> scriptsThatFit(List<String> scripts, Survey survey, LibraryLoader.Plan libraries)
-            throws CommandFailed {
-        boolean scriptsFit =
-                scripts.isEmpty() || !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless);
+    private List<String> scriptsThatFit(
+            TargetSession session, List<String> scripts, Survey survey, LibraryLoader.Plan libraries)
+            throws CommandFailed, InterruptedException {
+        boolean scriptsFit = scripts.isEmpty() || acceptsScripts(session);
         if (!scriptsFit) {
             out.println("Does not fit: " + KeyNames.count(scripts.size(), "script")
-                    + "; scripts need a raft or paxos namespace.");
+                    + "; scripts need a raft or paxos namespace, or an upgrade.");
         }
         if ((!scriptsFit || survey.unfitCount() > 0 || !libraries.unfit().isEmpty())
                 && !settings.fit().skipsUnfit()) {
@@ -205,6 +207,13 @@ public record Restore(
                     + " that cannot be restored. If such a key exists, it keeps its current value.");
         }
         return scriptsFit ? scripts : List.of();
+    }
+
+    /// Earlier releases store scripts only in groups.
+    private boolean acceptsScripts(TargetSession session) throws CommandFailed, InterruptedException {
+        return !cluster.namespaces().stream().allMatch(TargetNamespace::isLeaderless)
+                || !(session.send(0, "SCRIPT", "EXISTS", "-") instanceof Reply.Failure failure
+                        && LibraryLoader.isBeforeUpgrade(failure));
     }
 
     private void write(
@@ -221,7 +230,7 @@ public record Restore(
         if (!scripts.isEmpty()) {
             out.println("Restored " + KeyNames.count(scripts.size(), "script") + ".");
         }
-        new LibraryLoader(cluster, session).load(libraries);
+        new LibraryLoader(session).load(libraries);
         if (!libraries.toLoad().isEmpty()) {
             out.println("Restored " + LibraryLoader.count(libraries.toLoad().size()) + ".");
         }

@@ -224,7 +224,16 @@ final class LimitReader {
         return new WorkLimits(
                 (int) commands.millis("time-max", SECOND, 10 * MINUTE),
                 commands.integer("script-steps-max", 1_000_000, Integer.MAX_VALUE),
-                commands.size("script-bytes-max", 16L << 20, 16L << 30));
+                commands.size("script-bytes-max", WorkLimits.SCRIPT_BYTES_MIN, 16L << 30));
+    }
+
+    WorkLimits leaderlessCommands(WorkLimits commands) {
+        ConfigReader leaderless = murmurConfig.at("commands").at("leaderless");
+        return new WorkLimits(
+                (int) leaderless.millis("time-max", 100, MINUTE),
+                leaderless.integer("script-steps-max", 1_000_000, Integer.MAX_VALUE),
+                commands.scriptBytes(),
+                "murmur.commands.leaderless");
     }
 
     ShutdownSettings shutdown() {

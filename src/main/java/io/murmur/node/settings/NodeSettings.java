@@ -35,6 +35,7 @@ import java.util.Objects;
 /// @param access the users and their permissions
 /// @param redis the settings of the Redis server
 /// @param commands the limits for one command in a `raft` namespace
+/// @param leaderlessCommands the limits for one command that the first replica of a leaderless key executes
 /// @param farLinkMillis the round trip time from which `raft` and `paxos` send extra messages to save waiting time
 /// @param http the settings of the HTTP server
 /// @param tls the certificates, and which connections are encrypted
@@ -66,6 +67,7 @@ public record NodeSettings(
         AccessSettings access,
         RedisServerSettings redis,
         WorkLimits commands,
+        WorkLimits leaderlessCommands,
         long farLinkMillis,
         HttpServerSettings http,
         TlsSettings tls,
@@ -150,6 +152,7 @@ public record NodeSettings(
                 access,
                 redis.withConnectionsMax(budget.redisConnections()),
                 commands,
+                leaderlessCommands,
                 farLinkMillis,
                 new HttpServerSettings(
                         http.bindHost(),

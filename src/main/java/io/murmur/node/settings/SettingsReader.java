@@ -119,6 +119,7 @@ final class SettingsReader {
         LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
         WorkLimits commands = limits.commands();
+        WorkLimits leaderlessCommands = limits.leaderlessCommands(commands);
         long farLinkMillis = murmurConfig.at("consensus").millis("far-link", 0, 60_000);
         TlsSettings tls = TlsReader.read(murmurConfig.at("tls"), baseDirectory);
         StorageSettings storage = limits.storage();
@@ -160,6 +161,7 @@ final class SettingsReader {
                 access,
                 Objects.requireNonNull(redis),
                 commands,
+                leaderlessCommands,
                 farLinkMillis,
                 Objects.requireNonNull(http),
                 tls,

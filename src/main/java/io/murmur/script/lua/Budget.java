@@ -62,7 +62,7 @@ public final class Budget {
 
     private void checkLimits() {
         if (steps > limits.scriptSteps()) {
-            throw limitExceeded(limits.scriptSteps() + " steps (murmur.commands.script-steps-max)");
+            throw limitExceeded(limits.scriptSteps() + " steps (" + limits.section() + ".script-steps-max)");
         }
         nextCheckSteps = Math.min(steps + STEPS_PER_CHECK, limits.scriptSteps());
         checkTime.run();

@@ -36,12 +36,15 @@ import io.murmur.server.redis.leaderless.execution.ExecutionDependencies;
 import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.pubsub.PubSubCommands;
+import io.murmur.server.redis.scripts.NodeScripts;
+import io.murmur.server.redis.scripts.ScriptSubcommands;
 import io.murmur.server.redis.sentinel.Roles;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.sentinel.SentinelCommands;
 import io.murmur.server.redis.sentinel.SentinelPort;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the [CommandRegistry] of each port by registering the handlers of all commands. The ports have mostly the
 /// same handlers, but present the node as a cluster member, as a single server, or as a sentinel.
@@ -53,6 +56,8 @@ final class ServerCommands {
     private final DataDependencies dataDependencies;
     private final AccessLog accessLog;
     private final Sentinel sentinel;
+    private final @Nullable GroupQueries queries;
+    private final NodeScripts scripts;
 
     /// @param operationIdPrefix the prefix of this run's operation ids, chosen at random at each start
     ServerCommands(
@@ -71,6 +76,11 @@ final class ServerCommands {
                 new Arguments(settings.keyBytesMax()),
                 new ExpiryOptions(services.cluster()));
         this.accessLog = new AccessLog(services.users().audit(), connectionDependencies.wallClock());
+        RedisServer.RaftServices raft = services.raft();
+        this.queries = raft == null
+                ? null
+                : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
+        this.scripts = ScriptHost.open(services, queries);
     }
 
     /// Builds the registry for the port whose clients see this view of the cluster.
@@ -94,6 +104,7 @@ final class ServerCommands {
                         new Engine(settings.valueBytesMax()),
                         new KeyEvents(services.broker()),
                         groupServices == null ? () -> 0 : groupServices.functions()::version,
+                        scripts,
                         settings.valueBytesMax()),
                 registry);
         new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents())
@@ -146,6 +157,8 @@ final class ServerCommands {
         new MonitorCommand(services.monitors(), connectionDependencies.sessions(), mode).registerIn(registry);
         new TraceCommands(cluster, connectionDependencies.slowLog()).registerIn(registry);
         RedisServer.RaftServices raft = services.raft();
+        var scriptSubcommands = new ScriptSubcommands(scripts, services.namespaces(), accessLog);
+        scriptSubcommands.registerIn(registry);
         GroupTransactions transactions = null;
         FunctionCommands functions = null;
         if (raft != null) {
@@ -153,17 +166,15 @@ final class ServerCommands {
                     settings.commandTimeoutMillis());
             transactions = new GroupTransactions(sender, dataDependencies.arguments());
             // The router sends commands on `raft` and `paxos` keys to their groups, bypassing the handlers above.
-            registry.route(
-                    new GroupRouter(sender, transactions, dataDependencies.arguments(), cluster, raft.functions()));
-            functions = new FunctionCommands(sender, raft.functions(), mode, settings.commandTimeoutMillis());
+            registry.route(new GroupRouter(
+                    sender, transactions, dataDependencies.arguments(), cluster, raft.functions(), scriptSubcommands));
+            functions = new FunctionCommands(
+                    sender, raft.functions(), scripts, services.namespaces(), mode, settings.commandTimeoutMillis());
         }
         FunctionCommands.register(functions, registry);
         new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments())
                 .register();
         new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands)).registerIn(registry);
-        GroupQueries queries = raft == null
-                ? null
-                : new GroupQueries(raft.plan(), raft.commands(), (int) settings.commandTimeoutMillis());
         new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.onBackupComplete())
                 .registerIn(registry);
         engineCommands.registerRemaining(table);

@@ -343,8 +343,7 @@ final class ImportCommandTest {
                             new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false)));
                     TargetSession session = cluster.session()) {
                 assertEquals(List.of(), reader.libraries());
-                LibraryLoader.Plan plan =
-                        new LibraryLoader(cluster, session).plan(List.of(Value.of("#!lua name=a")), _ -> true);
+                LibraryLoader.Plan plan = new LibraryLoader(session).plan(List.of(Value.of("#!lua name=a")), _ -> true);
                 assertTrue(plan.unfit().getFirst().reason().contains("not all nodes support"));
             }
         }

@@ -116,6 +116,7 @@ final class Modules {
                 "tracking",
                 "resp",
                 "engine",
+                "script",
                 "consensus",
                 "shard",
                 "shard.context",

@@ -42,7 +42,7 @@ public final class LibraryFollower {
             SourceServers servers, Destination destination, LibraryLoader.Plan loaded, boolean replaces) {
         this.servers = servers;
         this.destination = destination;
-        this.loader = new LibraryLoader(destination.cluster(), destination.session());
+        this.loader = new LibraryLoader(destination.session());
         this.replaces = replaces;
         this.imported = loaded.fitting();
         loaded.unfit().forEach(library -> skipped.add(library.source()));

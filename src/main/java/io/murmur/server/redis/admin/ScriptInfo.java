@@ -4,8 +4,8 @@ import io.murmur.engine.keyspace.Aborted;
 import io.murmur.resp.Request;
 import org.jspecify.annotations.Nullable;
 
-/// Answers the `INFO` commands of the scripts that this node runs. It connects the shard, which runs the scripts, with
-/// the Redis server, which starts later. Thread-safe.
+/// Answers the `INFO` commands of the scripts that this node runs. It connects the shard and the lanes, which run the
+/// scripts, with the Redis server, which starts later. Thread-safe.
 public final class ScriptInfo {
 
     private volatile @Nullable InfoCommand command;

@@ -14,30 +14,42 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Supplier;
 
-/// Sends the requests of a backup to Raft and Paxos groups. All of them must be safe to retry. Thread-safe.
+/// Sends requests that belong to no connection, such as those of a backup, to Raft and Paxos groups. All of them must
+/// be safe to retry. Thread-safe.
 public final class GroupQueries {
 
     /// Generates a separate connection id for each request, so that no request waits for another. The ids are below
     /// those of client connections and of `GroupListing`.
-    private final AtomicLong nextConnectionId = new AtomicLong(Long.MIN_VALUE);
+    private final AtomicLong nextConnectionId;
 
     private final Supplier<GroupPlan> plans;
     private final ClientCommands commands;
     private final int timeoutMillis;
 
     public GroupQueries(Supplier<GroupPlan> plans, ClientCommands commands, int timeoutMillis) {
+        this(plans, commands, timeoutMillis, new AtomicLong(Long.MIN_VALUE));
+    }
+
+    private GroupQueries(
+            Supplier<GroupPlan> plans, ClientCommands commands, int timeoutMillis, AtomicLong nextConnectionId) {
+        this.nextConnectionId = nextConnectionId;
         this.plans = plans;
         this.commands = commands;
         this.timeoutMillis = timeoutMillis;
     }
 
-    GroupPlan plan() {
+    /// Returns an instance with another timeout, whose requests have other connection ids than those of this one.
+    public GroupQueries withTimeout(int otherTimeoutMillis) {
+        return new GroupQueries(plans, commands, otherTimeoutMillis, nextConnectionId);
+    }
+
+    public GroupPlan plan() {
         return plans.get();
     }
 
     /// Sends an operation to a group. The result completes with the reply, or with an error after which the client
     /// may retry.
-    CompletableFuture<Reply> send(GroupId group, int database, GroupOperation operation) {
+    public CompletableFuture<Reply> send(GroupId group, int database, GroupOperation operation) {
         CompletableFuture<Reply> result = new CompletableFuture<>();
         var request = new GroupRequest(0, nextConnectionId.incrementAndGet(), database, operation);
         commands.submit(group, request, timeoutMillis, new ClientCommands.Receiver() {

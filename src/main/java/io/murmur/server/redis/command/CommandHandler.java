@@ -6,4 +6,10 @@ package io.murmur.server.redis.command;
 public interface CommandHandler {
 
     void handle(Call call);
+
+    /// Returns the handler for a request that has been chosen to run alone on its connection. Only that handler may
+    /// wait for something before it submits an operation. Later commands could otherwise overtake it.
+    default CommandHandler whenAlone() {
+        return this;
+    }
 }

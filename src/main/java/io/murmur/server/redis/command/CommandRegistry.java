@@ -85,7 +85,7 @@ public final class CommandRegistry {
             boolean isQueued) {
 
         private Entry alone() {
-            return new Entry(facts, shownName, handler, true, isQueued);
+            return new Entry(facts, shownName, handler.whenAlone(), true, isQueued);
         }
 
         /// Returns the entry to use for this request between `MULTI` and `EXEC`.

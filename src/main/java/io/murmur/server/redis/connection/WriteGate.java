@@ -97,7 +97,7 @@ public final class WriteGate {
         if (positions.isEmpty() && kind == WriteKind.SCRIPT) {
             int namespace = table.namespaces().indexOfFirstRaft();
             if (namespace < 0) {
-                // The script is refused when it is routed.
+                // Only in a raft namespace can a script use keys that it has not declared.
                 return;
             }
             Target target = table.targets().get(namespace * Key.DATABASES + targetDatabase);

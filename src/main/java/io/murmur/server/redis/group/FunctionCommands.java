@@ -1,5 +1,7 @@
 package io.murmur.server.redis.group;
 
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.keyspace.FunctionsVersion;
@@ -9,6 +11,7 @@ import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.scripts.NodeScripts;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -25,14 +28,16 @@ import org.jspecify.annotations.Nullable;
 ///   older functions, and only then the client gets its reply. A command that changes nothing takes the second step
 ///   too, because it may be the retry of a change that was interrupted.
 /// - A **query** asks one group for its version, and waits until this node's copy is at least that new.
+///
+/// Leaderless replicas store no version. A call carries that of the client's node. So a change also waits a short
+/// time for the copies of the reachable nodes. In a cluster without groups, a query asks these nodes for their version.
 public final class FunctionCommands {
 
     static final Reply UPGRADE_REQUIRED = new Reply.Failure(
             "NOTSUPPORTED",
             "not all members of the cluster run a version that has functions; not executed. Upgrade all of them first");
-    private static final Reply NEEDS_GROUPS = new Reply.Failure(
-            "NOTSUPPORTED",
-            "functions need a namespace with protocol = raft or paxos, and this cluster has none; not executed");
+    private static final Reply NO_STORE =
+            new Reply.Failure("NOTSUPPORTED", "this server has no functions; not executed");
     private static final Reply UNCONFIRMED = new Reply.Failure(
             "UNKNOWN",
             "the functions were changed, but not all raft and paxos groups have confirmed it, so calls may still use"
@@ -45,15 +50,28 @@ public final class FunctionCommands {
     /// Delays a retry that waits for a node to learn of a change. That normally takes one sync of its disk.
     private static final Executor AFTER_PAUSE = CompletableFuture.delayedExecutor(10, TimeUnit.MILLISECONDS);
 
+    /// How long a change waits for the copies of other nodes. A node that is behind must not make it fail.
+    private static final long NODES_WAIT_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     private final GroupSender sender;
     private final FunctionStore store;
+    private final NodeScripts nodes;
+    private final NamespaceSource namespaces;
     private final ServerMode mode;
     private final long timeoutNanos;
 
     /// @param timeoutMillis how long a command waits for nodes whose libraries are outdated
-    public FunctionCommands(GroupSender sender, FunctionStore store, ServerMode mode, long timeoutMillis) {
+    public FunctionCommands(
+            GroupSender sender,
+            FunctionStore store,
+            NodeScripts nodes,
+            NamespaceSource namespaces,
+            ServerMode mode,
+            long timeoutMillis) {
         this.sender = sender;
         this.store = store;
+        this.nodes = nodes;
+        this.namespaces = namespaces;
         this.mode = mode;
         this.timeoutNanos = TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
     }
@@ -62,7 +80,7 @@ public final class FunctionCommands {
     ///
     /// @param commands null if the server cannot have groups
     public static void register(@Nullable FunctionCommands commands, CommandRegistry registry) {
-        CommandHandler refusal = call -> call.answer(NEEDS_GROUPS);
+        CommandHandler refusal = call -> call.answer(NO_STORE);
         CommandHandler change = commands == null ? refusal : call -> commands.new Execution(call).change();
         CommandHandler query = commands == null ? refusal : call -> commands.new Execution(call).query();
         CHANGES.forEach(name -> registry.serveExclusively("FUNCTION " + name, change));
@@ -75,7 +93,7 @@ public final class FunctionCommands {
         private final Call call;
         private final long deadlineNanos = System.nanoTime() + timeoutNanos;
 
-        /// The highest version that a group has reported.
+        /// The highest version that a group or a node has reported.
         private long highestVersion;
 
         private Execution(Call call) {
@@ -87,6 +105,8 @@ public final class FunctionCommands {
             GroupPlan plan = sender.plan();
             if (store.isAvailable() && !plan.isEmpty()) {
                 raise(List.of(plan.replicas().firstKey()), 0, () -> whenUpToDate(answer), call::answer);
+            } else if (store.isAvailable()) {
+                awaitNodes(0, System.nanoTime(), () -> whenUpToDate(answer));
             } else {
                 // No change is possible at the moment.
                 answer.run();
@@ -105,8 +125,6 @@ public final class FunctionCommands {
         private void change() {
             if (!store.isAvailable()) {
                 call.answer(UPGRADE_REQUIRED);
-            } else if (sender.plan().isEmpty()) {
-                call.answer(NEEDS_GROUPS);
             } else {
                 auditFlush();
                 // A Redis Cluster client sends the command to each master, and all but one find it done.
@@ -128,7 +146,7 @@ public final class FunctionCommands {
             raise(
                     sender.plan().replicas().keySet(),
                     outcome.version(),
-                    onRaised,
+                    () -> awaitNodes(outcome.version(), System.nanoTime() + NODES_WAIT_NANOS, onRaised),
                     error -> call.answer(outcome.hasChanged() ? UNCONFIRMED : error));
         }
 
@@ -168,6 +186,23 @@ public final class FunctionCommands {
                     }
                 });
             }
+        }
+
+        /// Continues when the reachable nodes have a version, or at `endNanos`. Records their versions in
+        /// [#highestVersion].
+        private void awaitNodes(long version, long endNanos, Runnable step) {
+            if (namespaces.current().all().stream().noneMatch(Namespace::isLeaderless)) {
+                step.run();
+                return;
+            }
+            call.await(nodes.functionsVersionsOfOthers(), versions -> {
+                highestVersion = versions.stream().reduce(highestVersion, Math::max);
+                if (versions.stream().allMatch(other -> other >= version) || System.nanoTime() - endNanos >= 0) {
+                    step.run();
+                } else {
+                    retry(() -> awaitNodes(version, endNanos, step), _ -> step.run());
+                }
+            });
         }
 
         private void whenUpToDate(Runnable step) {

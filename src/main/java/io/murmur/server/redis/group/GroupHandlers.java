@@ -17,6 +17,7 @@ import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.command.InnerCall;
+import io.murmur.server.redis.scripts.ScriptSubcommands;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
 import java.util.ArrayList;
@@ -41,8 +42,10 @@ final class GroupHandlers {
 
     private final GroupSender sender;
     private final GroupTransactions transactions;
+    private final ScriptSubcommands scripts;
 
-    GroupHandlers(GroupSender sender, GroupTransactions transactions) {
+    GroupHandlers(GroupSender sender, GroupTransactions transactions, ScriptSubcommands scripts) {
+        this.scripts = scripts;
         this.sender = sender;
         this.transactions = transactions;
     }
@@ -112,7 +115,7 @@ final class GroupHandlers {
         Consumer<Reply> onReply = reply -> {
             replies.add(reply);
             if (replies.size() == plan.replicas().size()) {
-                call.answer(replies.stream().reduce(reply, GroupHandlers::combine));
+                scripts.completeAfterGroups(call, replies.stream().reduce(reply, GroupHandlers::combine));
             }
         };
         for (GroupId group : plan.replicas().keySet()) {

@@ -7,6 +7,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.FunctionsVersion;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.KeyPositions;
@@ -19,6 +20,7 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
 import io.murmur.server.redis.command.CommandRoute;
 import io.murmur.server.redis.keyspace.IdleTimeCommand;
+import io.murmur.server.redis.scripts.ScriptSubcommands;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
@@ -67,9 +69,10 @@ public final class GroupRouter implements CommandRoute {
             GroupTransactions transactions,
             Arguments arguments,
             ShownClusterCache cluster,
-            FunctionStore functions) {
+            FunctionStore functions,
+            ScriptSubcommands scripts) {
         this.sender = sender;
-        this.handlers = new GroupHandlers(sender, transactions);
+        this.handlers = new GroupHandlers(sender, transactions, scripts);
         this.arguments = arguments;
         this.crossGroup = new CrossGroupCommands(arguments);
         this.cluster = cluster;
@@ -237,7 +240,10 @@ public final class GroupRouter implements CommandRoute {
         // The group that runs scripts and transactions that name no key, or null if there is none.
         GroupId group = plan.groupWithoutKeys();
         if (group == null && facts.group().equals("scripting") && facts.keys().hasKeys()) {
-            return GroupHandlers.reject(facts, NamespaceErrors.scriptWithoutKeys());
+            // A leaderless default namespace runs the script itself.
+            return plan.namespaceOf(Key.ofOwned(Value.EMPTY.bytes())).isLeaderless()
+                    ? null
+                    : GroupHandlers.reject(facts, NamespaceErrors.scriptWithoutKeys());
         }
         if (isInTransaction) {
             return group == null ? null : GroupHandlers.queue(facts, null);
@@ -353,7 +359,8 @@ public final class GroupRouter implements CommandRoute {
     }
 
     private boolean groupsSupport(CommandFacts facts, Request request) {
-        boolean isScript = facts.group().equals("scripting") && facts.keys().hasKeys();
+        boolean isScript = facts.group().equals("scripting")
+                && (facts.keys().hasKeys() || (facts.isServed() && request.is(0, "SCRIPT")));
         return facts.state() == CommandState.RAFT
                 || isScript
                 || (facts.isServed() && engine.hasCommand(request.bytesAt(0)));

@@ -81,8 +81,8 @@ public final class NamespaceErrors {
     static Reply scriptWithoutKeys() {
         return new Reply.Failure(
                 "NOTSUPPORTED",
-                "a script without keys needs a namespace with protocol = raft, and this cluster has none. Declare the"
-                        + " key that the script uses.");
+                "a script without keys needs a namespace with protocol = raft, or a leaderless default namespace."
+                        + " Declare the key that the script uses.");
     }
 
     static Reply otherDatabase(Namespace namespace) {

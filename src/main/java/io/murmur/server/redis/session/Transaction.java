@@ -153,7 +153,10 @@ public final class Transaction {
             firstLeaderlessKey = firstLeaderlessKey == null ? name : firstLeaderlessKey;
             hasSeveralSteps |= !name.equals(firstLeaderlessKey);
         }
-        hasSeveralSteps |= keyPositions.isEmpty() || command.facts().name().startsWith("SORT");
+        // The node may first have to look for the script of an EVALSHA.
+        hasSeveralSteps |= keyPositions.isEmpty()
+                || command.facts().name().startsWith("SORT")
+                || command.facts().name().startsWith("EVALSHA");
     }
 
     /// Returns whether no group can execute the transaction.

@@ -202,11 +202,13 @@ final class FunctionCommandsTest {
     }
 
     @Test
-    void clusterWithoutGroupsOnlyListsFunctions() throws IOException {
+    void clusterWithoutGroupsStoresFunctions() throws IOException {
         try (RaftServer leaderless = new RaftServer(folder.resolve("other"), new Namespaces(LEADERLESS, List.of()));
                 RawClient other = leaderless.connect()) {
-            assertTrue(other.ask("FUNCTION", "LOAD", library(1)).startsWith("-NOTSUPPORTED functions need"));
-            assertTrue(other.ask("FCALL", "add", "0").startsWith("-NOTSUPPORTED"));
+            assertEquals("\"lib\"", other.ask("FUNCTION", "LOAD", library(1)));
+            assertTrue(other.ask("FUNCTION", "LIST").contains("\"add\""));
+            assertTrue(other.ask("FCALL", "add", "1", "a").contains("conditions = best-effort"));
+            assertEquals("OK", other.ask("FUNCTION", "DELETE", "lib"));
             assertEquals("[]", other.ask("FUNCTION", "LIST"));
         }
     }

@@ -9,6 +9,7 @@ import io.murmur.resp.CommandTable;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Transaction;
@@ -46,17 +47,44 @@ public final class EngineCommands {
                     && facts.keys().hasKeys()
                     && facts.state() != CommandState.RAFT
                     && !registry.hasHandler(facts.name())) {
-                registry.serve(facts.name(), this::execute, request -> mustRunAlone(facts, request));
+                registry.serve(
+                        facts.name(),
+                        CommandKind.isScript(facts) ? new ScriptHandler() : this::execute,
+                        request -> mustRunAlone(facts, request));
             }
         }
     }
 
     /// Returns whether later commands of the connection could overtake this one. A connection orders operations by
     /// their one key, from the moment when they are submitted.
-    private static boolean mustRunAlone(CommandFacts facts, Request request) {
+    private boolean mustRunAlone(CommandFacts facts, Request request) {
         boolean readsAllAtOnce = facts.flags().contains("readonly") && !CommandKind.isScript(facts);
         return facts.name().startsWith("SORT")
+                || dependencies.scripts().lacksScriptOf(request)
                 || (!readsAllAtOnce && CommandKeys.positionsOf(facts, request).size() > 1);
+    }
+
+    /// Looks for the script of an `EVALSHA` if this node lacks it.
+    private final class ScriptHandler implements CommandHandler {
+
+        @Override
+        public void handle(Call call) {
+            execute(call);
+        }
+
+        @Override
+        public CommandHandler whenAlone() {
+            return call -> withScripts(call, List.of(call.request()), () -> execute(call));
+        }
+    }
+
+    /// Runs `step` after this node has looked for the missing scripts of some commands. The call must run alone.
+    void withScripts(Call call, List<Request> commands, Runnable step) {
+        if (commands.stream().anyMatch(dependencies.scripts()::lacksScriptOf)) {
+            call.await(dependencies.scripts().fetchMissing(commands), _ -> step.run());
+        } else {
+            step.run();
+        }
     }
 
     /// Executes the command of a call. A handler of a plain command calls this for an option that it does not have.

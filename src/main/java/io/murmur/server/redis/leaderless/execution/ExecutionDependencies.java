@@ -7,6 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.pubsub.KeyEvents;
+import io.murmur.server.redis.scripts.NodeScripts;
 import java.util.Collection;
 import java.util.function.LongSupplier;
 
@@ -16,7 +17,12 @@ import java.util.function.LongSupplier;
 /// @param engine an engine without scripts, which all connections share
 /// @param functionsVersion returns the version of this node's function libraries
 public record ExecutionDependencies(
-        DataDependencies data, Engine engine, KeyEvents keyEvents, LongSupplier functionsVersion, int valueBytesMax)
+        DataDependencies data,
+        Engine engine,
+        KeyEvents keyEvents,
+        LongSupplier functionsVersion,
+        NodeScripts scripts,
+        int valueBytesMax)
         implements CommandEnvironment {
 
     ClusterView cluster() {

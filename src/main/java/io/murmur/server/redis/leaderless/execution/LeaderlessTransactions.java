@@ -194,6 +194,8 @@ public final class LeaderlessTransactions {
     public void execute(Call call, Transaction transaction, List<WatchedKey> watched, Consumer<Reply> onDone) {
         List<KeyedCommand> queued = commandsOf(call.session(), transaction);
         boolean decides = !watched.isEmpty() || !keepsMeaning(queued);
-        new TransactionRun(call, commands, new ProgramSender.Shipment(queued, true, watched, decides), onDone).start();
+        var run =
+                new TransactionRun(call, commands, new ProgramSender.Shipment(queued, true, watched, decides), onDone);
+        commands.withScripts(call, queued.stream().map(KeyedCommand::request).toList(), run::start);
     }
 }

@@ -47,7 +47,10 @@ record ProgramSender(ExecutionDependencies dependencies) {
             keys.add(homeOfScripts(call.session()));
         }
         var program = new Program(
-                shipment.commands().stream().map(KeyedCommand::request).toList(),
+                shipment.commands().stream()
+                        .map(KeyedCommand::request)
+                        .map(dependencies.scripts()::forReplica)
+                        .toList(),
                 shipment.isTransaction(),
                 clientOf(call.session(), shipment.commands()),
                 shipment.watched(),
