@@ -107,8 +107,9 @@ public final class Fit {
         List<String> differences = new ArrayList<>();
         if (namespace.isLeaderless() && (hadAllCommands || source.equals("paxos"))) {
             differences.add(
-                    "a key for " + describe(namespace) + ", which has no locks, transactions, scripts, conditional"
-                            + " writes, or commands such as APPEND and SETBIT");
+                    "a key for " + describe(namespace) + ", which has no locks, and needs conditions = best-effort for"
+                            + " scripts, most transactions, conditional writes, and"
+                            + " commands such as APPEND and SETBIT");
         } else if (!namespace.isRaft() && hadAllCommands) {
             differences.add("a key for " + describe(namespace)
                     + ", which has no transactions, and no atomic commands on" + " several keys");
@@ -155,6 +156,9 @@ public final class Fit {
             String unsupported = unsupportedIfLeaderless(content, source);
             if (unsupported != null) {
                 return unsupported + ", which " + describe(namespace) + " cannot hold";
+            } else if (content instanceof Content.ExpiringHash && !cluster.hasLeaderlessFieldExpiry()) {
+                return "a hash whose fields expire, which " + describe(namespace)
+                        + " cannot hold until all members are upgraded";
             }
         }
         if (content instanceof Content.Text && namespace.isRaft()) {
@@ -172,18 +176,21 @@ public final class Fit {
     }
 
     private static @Nullable String unsupportedIfLeaderless(Content content, String source) {
-        // A merge can take a collection beyond the limit.
-        boolean wasLeaderless = source.equals("active") || source.equals("passive");
         return switch (content) {
             case Content.Items _ -> "a list";
             case StreamContent _ -> "a stream";
-            case Content.ExpiringHash _ -> "a hash whose fields expire";
-            case Content.Elements(_, var elements) ->
-                elements.size() > TargetNamespace.LEADERLESS_ELEMENTS_MAX && !wasLeaderless
-                        ? "a collection of more than 10,000 elements"
-                        : null;
+            case Content.ExpiringHash(var fields, _) -> describeExcess(fields.size(), source);
+            case Content.Elements(_, var elements) -> describeExcess(elements.size(), source);
             case Content.Text _, Content.Unsupported _ -> null;
         };
+    }
+
+    private static @Nullable String describeExcess(int elements, String source) {
+        // A merge can take a collection beyond the limit.
+        boolean wasLeaderless = source.equals("active") || source.equals("passive");
+        return elements > TargetNamespace.LEADERLESS_ELEMENTS_MAX && !wasLeaderless
+                ? "a collection of more than 10,000 elements"
+                : null;
     }
 
     private static Stream<Value> stringsOf(Content content) {

@@ -262,7 +262,7 @@ final class BatchLoad {
 
     private boolean hasTooManyElements(DumpedKey key, @Nullable Content content) {
         return isLeaderless(key)
-                && content instanceof Content.Elements elements
+                && Payloads.elementsOf(content) instanceof Content.Elements elements
                 && elements.entries().size() > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
     }
 
@@ -359,9 +359,10 @@ final class BatchLoad {
         } catch (MalformedBytes malformed) {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
-        Pieces pieces = content instanceof Content.Elements elements && hasTooManyElements(key, content)
-                ? Pieces.ofMerged(key.key(), elements, cluster.valueBytesMax())
-                : new Pieces(key.key(), content, cluster.valueBytesMax());
+        Pieces pieces =
+                hasTooManyElements(key, content) || (isLeaderless(key) && content instanceof Content.ExpiringHash)
+                        ? Pieces.ofMerged(key.key(), content, cluster.valueBytesMax())
+                        : new Pieces(key.key(), content, cluster.valueBytesMax());
         Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(pieces.firstPiece())));
         if (reply instanceof Reply.Failure) {
             return reply;

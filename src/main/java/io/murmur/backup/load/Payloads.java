@@ -10,15 +10,10 @@ import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.StreamContent;
-import io.murmur.machine.Value;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
 /// Decodes and compares `DUMP` payloads. Decoding is limited to values that fit into the heap of this process.
@@ -143,18 +138,7 @@ public final class Payloads {
     /// Removes the hash fields that have expired. A payload can still contain such fields if they were not deleted
     /// yet.
     static Content withoutExpired(Content content) {
-        if (!(content instanceof Content.ExpiringHash(var allFields, var expiresAt))) {
-            return content;
-        }
-        long now = System.currentTimeMillis();
-        SequencedMap<Value, Value> fields = new LinkedHashMap<>(allFields);
-        Map<Value, Long> expiryTimes = new HashMap<>(expiresAt);
-        fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= now);
-        expiryTimes.keySet().retainAll(fields.keySet());
-        // A hash without expiring fields has another representation. Use it, so that equal hashes compare as equal.
-        return expiryTimes.isEmpty()
-                ? new Content.Elements(KeyType.HASH, fields)
-                : new Content.ExpiringHash(fields, expiryTimes);
+        return content instanceof Content.ExpiringHash hash ? hash.withoutExpired(System.currentTimeMillis()) : content;
     }
 
     /// Returns whether two strings are HyperLogLogs with equal registers. Their bytes can still differ, because a
@@ -162,5 +146,12 @@ public final class Payloads {
     private static boolean haveSameRegisters(byte[] one, byte[] other) {
         HyperLogLog registers = RedisForm.read(one);
         return registers != null && Objects.equals(registers, RedisForm.read(other));
+    }
+
+    /// Returns the elements of a set, hash or sorted set, and null for any other content.
+    static Content.@Nullable Elements elementsOf(@Nullable Content content) {
+        return content instanceof Content.ExpiringHash(var fields, _)
+                ? new Content.Elements(KeyType.HASH, fields)
+                : content instanceof Content.Elements elements ? elements : null;
     }
 }

@@ -12,15 +12,19 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
+import org.jspecify.annotations.Nullable;
 
 /// Splits a value that is too large for one command into pieces. The first piece is a small value for `RESTORE`. Each
 /// further piece is a list of commands that add to the value.
@@ -53,42 +57,70 @@ final class Pieces {
         };
     }
 
-    private Pieces(Pieces first, List<TargetCommand> laterCommands) {
-        this.key = first.key;
-        this.firstPiece = first.firstPiece;
-        List<TargetCommand> commands = new ArrayList<>();
-        first.remainingCommands.forEachRemaining(commands::add);
-        commands.addAll(laterCommands);
-        this.remainingCommands = commands.iterator();
+    private Pieces(Key key, Content firstPiece, List<TargetCommand> remainingCommands) {
+        this.key = key;
+        this.firstPiece = firstPiece;
+        this.remainingCommands = remainingCommands.iterator();
     }
 
-    /// Splits a leaderless collection that has more elements than `SADD`, `HSET` and `ZADD` accept. Those commands add
-    /// only the elements that may be too long for a payload. `RESTORE` with `MERGE` then adds the others.
-    static Pieces ofMerged(Key key, Content.Elements content, int valueBytesMax) {
+    /// Splits a leaderless collection that has more elements than `SADD`, `HSET` and `ZADD` accept, or whose fields
+    /// expire. Such commands add only the elements that may be too long for a payload. `RESTORE` with `MERGE` then
+    /// adds the others.
+    ///
+    /// Each field travels together with its expiry time. A separate `HPEXPIREAT` could reach a replica that does
+    /// not have the field yet.
+    static Pieces ofMerged(Key key, Content content, int valueBytesMax) {
+        Content.Elements elements = Objects.requireNonNull(Payloads.elementsOf(content));
+        Map<Value, Long> expiresAt = content instanceof Content.ExpiringHash hash ? hash.expiresAt() : Map.of();
         int pieceBytes = Math.min(PIECE_BYTES_MAX, valueBytesMax / 2);
-        SequencedMap<Value, Value> ordinary = new LinkedHashMap<>();
+        // If the first element expired during the load, the key would end, and its LoadingMark with it.
+        Map.Entry<Value, Value> first = Collections.max(
+                elements.entries().entrySet(),
+                Comparator.comparing((Map.Entry<Value, Value> entry) -> sizeOf(entry) <= pieceBytes)
+                        .thenComparing(entry -> expiresAt.getOrDefault(entry.getKey(), Long.MAX_VALUE)));
+        List<TargetCommand> commands = new ArrayList<>();
         List<SequencedMap<Value, Value>> merged = new ArrayList<>();
         long bytes = pieceBytes;
-        for (Map.Entry<Value, Value> entry : content.entries().entrySet()) {
-            long size = ELEMENT_OVERHEAD_BYTES
-                    + entry.getKey().length()
-                    + entry.getValue().length();
-            if (ordinary.isEmpty() || size > pieceBytes) {
-                ordinary.put(entry.getKey(), entry.getValue());
+        for (Map.Entry<Value, Value> entry : elements.entries().entrySet()) {
+            long size = sizeOf(entry);
+            if (entry.getKey().equals(first.getKey())) {
                 continue;
-            }
-            if (bytes + size > pieceBytes) {
+            } else if (size > pieceBytes) {
+                commands.add(addCommand(key, elements.type(), entry, expiresAt.get(entry.getKey())));
+                continue;
+            } else if (bytes + size > pieceBytes) {
                 merged.add(new LinkedHashMap<>());
                 bytes = 0;
             }
             merged.getLast().put(entry.getKey(), entry.getValue());
             bytes += size;
         }
-        return new Pieces(
-                new Pieces(key, new Content.Elements(content.type(), ordinary), valueBytesMax),
-                merged.stream()
-                        .map(piece -> mergeCommand(key, 0, new Content.Elements(content.type(), piece)))
-                        .toList());
+        merged.forEach(piece -> commands.add(mergeCommand(key, 0, contentOf(elements.type(), piece, expiresAt))));
+        SequencedMap<Value, Value> firstPiece = new LinkedHashMap<>(Map.of(first.getKey(), first.getValue()));
+        return new Pieces(key, contentOf(elements.type(), firstPiece, expiresAt), commands);
+    }
+
+    private static long sizeOf(Map.Entry<Value, Value> element) {
+        return ELEMENT_OVERHEAD_BYTES
+                + element.getKey().length()
+                + element.getValue().length();
+    }
+
+    private static Content contentOf(KeyType type, SequencedMap<Value, Value> entries, Map<Value, Long> expiresAt) {
+        return expiresAt.isEmpty() ? new Content.Elements(type, entries) : Content.ExpiringHash.of(entries, expiresAt);
+    }
+
+    private static TargetCommand addCommand(
+            Key key, KeyType type, Map.Entry<Value, Value> element, @Nullable Long expiresAt) {
+        Value name = element.getKey();
+        return switch (type) {
+            case SET -> TargetCommand.forKey(key, "SADD", name);
+            case SORTED_SET -> TargetCommand.forKey(key, "ZADD", formatScore(element.getValue()), name);
+            case HASH, STRING ->
+                expiresAt == null
+                        ? TargetCommand.forKey(key, "HSET", name, element.getValue())
+                        : TargetCommand.forKey(key, "HSETEX", "PXAT", expiresAt, "FIELDS", 1, name, element.getValue());
+        };
     }
 
     /// Returns the command that adds elements or a sibling to a leaderless key, regardless of its limits.

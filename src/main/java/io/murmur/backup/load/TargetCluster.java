@@ -41,6 +41,7 @@ public final class TargetCluster {
     private final int databases;
     private final int valueBytesMax;
     private final boolean hasStaleReads;
+    private final boolean hasLeaderlessFieldExpiry;
 
     private TargetCluster(
             Address firstAddress,
@@ -58,6 +59,9 @@ public final class TargetCluster {
                 .toList();
         this.hasStaleReads = Resp.elements(Resp.field(topology, "namespaces")).stream()
                 .anyMatch(namespace -> Resp.number(Resp.field(namespace, "stale-reads"), 0) == 1);
+        this.hasLeaderlessFieldExpiry = Resp.elements(Resp.field(topology, "features")).stream()
+                .map(Resp::text)
+                .anyMatch("leaderless-commands"::equals);
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
@@ -211,5 +215,10 @@ public final class TargetCluster {
     /// Returns the size of the largest command argument that the cluster accepts.
     public int valueBytesMax() {
         return valueBytesMax;
+    }
+
+    /// Returns whether all members run a version in which the fields of leaderless hashes can expire.
+    public boolean hasLeaderlessFieldExpiry() {
+        return hasLeaderlessFieldExpiry;
     }
 }

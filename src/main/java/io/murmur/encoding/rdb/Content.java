@@ -2,9 +2,11 @@ package io.murmur.encoding.rdb;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.machine.Value;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 
 /// The decoded content of a `DUMP` payload. It is the value of a key as clients see it, without version information.
 public sealed interface Content
@@ -28,7 +30,30 @@ public sealed interface Content
     ///
     /// @param entries the values by field, including fields that have already expired
     /// @param expiresAt the expiry time in wall-clock milliseconds of each field that has one
-    record ExpiringHash(SequencedMap<Value, Value> entries, Map<Value, Long> expiresAt) implements Content {}
+    record ExpiringHash(SequencedMap<Value, Value> entries, Map<Value, Long> expiresAt) implements Content {
+
+        /// Returns a hash of these fields, which is an [Elements] if none of them has an expiry time.
+        ///
+        /// @param expiresAt the expiry times, which may include those of other fields
+        public static Content of(SequencedMap<Value, Value> fields, Map<Value, Long> expiresAt) {
+            Map<Value, Long> ofFields = new TreeMap<>();
+            for (Value field : fields.keySet()) {
+                Long atMillis = expiresAt.get(field);
+                if (atMillis != null) {
+                    ofFields.put(field, atMillis);
+                }
+            }
+            return ofFields.isEmpty() ? new Elements(KeyType.HASH, fields) : new ExpiringHash(fields, ofFields);
+        }
+
+        /// Returns the hash without the fields that have expired at the given time. If all have, the result is an
+        /// [Elements] without entries.
+        public Content withoutExpired(long wallMillis) {
+            SequencedMap<Value, Value> fields = new LinkedHashMap<>(entries);
+            fields.keySet().removeIf(field -> expiresAt.getOrDefault(field, Long.MAX_VALUE) <= wallMillis);
+            return of(fields, expiresAt);
+        }
+    }
 
     /// A list of at least one element.
     record Items(List<Value> items) implements Content {}

@@ -31,8 +31,8 @@ public final class DumpReader {
         this.decoded = acceptsAnyType ? new LinkedHashMap<>() : new TreeMap<>();
     }
 
-    /// Decodes a payload, with the elements sorted by name. Lists, streams and hashes with expiring fields are
-    /// returned as [Content.Unsupported].
+    /// Decodes a payload, with the elements sorted by name. Lists and streams are returned as
+    /// [Content.Unsupported].
     ///
     /// Any format version is accepted, because newer formats use new type numbers.
     ///
@@ -41,8 +41,8 @@ public final class DumpReader {
         return read(payload, limits, false);
     }
 
-    /// Decodes a payload like [#read], but also supports lists, streams and hashes with expiring fields. Elements
-    /// keep the order that they have in the payload.
+    /// Decodes a payload like [#read], but also supports lists and streams. Elements keep the order that they have in
+    /// the payload.
     public static Content readAnyType(byte[] payload, DumpLimits limits) {
         return read(payload, limits, true);
     }
@@ -109,9 +109,7 @@ public final class DumpReader {
         if (ExpiringHashReader.supports(type, version)) {
             Content hash = new ExpiringHashReader(in, decoded).read(type, version);
             in.expectEnd();
-            return acceptsAnyType || hash instanceof Content.Elements
-                    ? hash
-                    : new Content.Unsupported("a hash whose fields expire");
+            return hash;
         }
         String unsupportedDescription = unsupportedDescription(type);
         if (unsupportedDescription != null) {

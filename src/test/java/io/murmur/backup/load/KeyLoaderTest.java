@@ -244,6 +244,41 @@ final class KeyLoaderTest {
         assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
     }
 
+    /// The first field has expired, and one field is too long for a payload.
+    @Test
+    void loadsLeaderlessFieldsWithTheirExpiryTimes() throws Exception {
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>();
+        for (String name : List.of("expired", "a", "b", "c", "lasting")) {
+            fields.put(Value.of(name), Value.of("x".repeat(300_000)));
+        }
+        fields.put(Value.of("long"), Value.of("x".repeat(cluster.valueBytesMax())));
+        Map<Value, Long> expiresAt = Map.of(
+                Value.of("expired"),
+                1L,
+                Value.of("a"),
+                FAR + 1,
+                Value.of("b"),
+                FAR + 2,
+                Value.of("c"),
+                FAR + 3,
+                Value.of("long"),
+                FAR + 4);
+        List<DumpedKey> keys = List.of(
+                key(0, "active:large-fields", FAR + 9, new Content.ExpiringHash(fields, expiresAt)),
+                key(
+                        0,
+                        "active:fields",
+                        DumpedKey.NEVER,
+                        Content.ExpiringHash.of(new TreeMap<>(Map.of(Value.of("a"), Value.of("v"))), expiresAt)));
+        for (boolean replaces : List.of(false, true)) {
+            assertEquals(2, load(cluster, replaces, keys).loaded());
+            for (DumpedKey key : keys) {
+                assertHolds(key);
+            }
+        }
+        assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
+    }
+
     /// Interrupts the load of a key at `command`. The load runs as a user that may neither send this command nor
     /// clean up.
     private void interruptAt(String command, DumpedKey key) throws Exception {

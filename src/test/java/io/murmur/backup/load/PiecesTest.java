@@ -12,7 +12,9 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SequencedMap;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -38,5 +40,20 @@ final class PiecesTest {
 
         assertEquals(Reply.number(MEMBERS), keys.run("SCARD", "key"));
         assertTrue(rows < MEMBERS / 8, rows + " rows were written");
+    }
+
+    @Test
+    void beginsALeaderlessHashWithTheFieldThatExpiresLast() {
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>();
+        Map<Value, Long> expiresAt = new TreeMap<>();
+        for (long atMillis : List.of(1L, 3L, 2L)) {
+            fields.put(Value.of("f" + atMillis), Value.EMPTY);
+            expiresAt.put(Value.of("f" + atMillis), atMillis);
+        }
+        Pieces pieces = Pieces.ofMerged(Key.of("key"), new Content.ExpiringHash(fields, expiresAt), 1 << 20);
+        assertEquals(Map.of(Value.of("f3"), 3L), ((Content.ExpiringHash) pieces.firstPiece()).expiresAt());
+        assertEquals(
+                List.of("RESTORE"),
+                pieces.next().stream().map(command -> command.request().text(0)).toList());
     }
 }

@@ -270,6 +270,21 @@ final class RestoreCommandTest {
     }
 
     @Test
+    void restoresExpiringFieldsIntoALeaderlessNamespace() throws Exception {
+        SequencedMap<Value, Value> fields = new TreeMap<>(Map.of(Value.of("f"), Value.of("v")));
+        Map<Value, Long> expiresAt = Map.of(Value.of("f"), 4_000_000_000_001L);
+        SequencedMap<Value, Value> tooMany = new TreeMap<>(fields);
+        IntStream.range(0, 10_000).forEach(i -> tooMany.put(Value.of("f" + i), Value.EMPTY));
+        backUp(
+                key(Key.of("active:fields"), DumpedKey.NEVER, new Content.ExpiringHash(fields, expiresAt)),
+                key(Key.of("active:many-fields"), DumpedKey.NEVER, new Content.ExpiringHash(tooMany, expiresAt)));
+        assertSays("1 x a collection of more than 10,000 elements", restore(ExitCode.OK, "--skip-unfit"));
+        assertEquals(
+                Reply.array(Reply.number(4_000_000_000_001L)),
+                session.send(0, "HPEXPIRETIME", "active:fields", "FIELDS", 1, "f"));
+    }
+
+    @Test
     void namesAndCountsEveryKeyThatWillNotWorkAsBefore() throws Exception {
         Content list = new Content.Items(List.of(Value.of("x")));
         SequencedMap<Value, Value> fields = new TreeMap<>(Map.of(Value.of("f"), Value.of("v")));

@@ -38,7 +38,9 @@ final class DumpTest {
     private static String textOf(Content content) {
         return switch (content) {
             case Content.Text(var value) -> new String(value.bytes(), StandardCharsets.ISO_8859_1);
-            case Content.ExpiringHash _, Content.Items _, StreamContent _ -> content.toString();
+            case Content.ExpiringHash(var held, var expiresAt) ->
+                textOf(new Content.Elements(KeyType.HASH, held)) + " until " + expiresAt;
+            case Content.Items _, StreamContent _ -> content.toString();
             case Content.Unsupported(var what) -> "refused: " + what;
             case Content.Elements(var type, var held) -> {
                 StringBuilder textOf = new StringBuilder(type.toString()).append('{');
@@ -65,7 +67,7 @@ final class DumpTest {
     @ParameterizedTest(name = "{0}")
     @CsvFileSource(resources = FIXTURES, delimiter = '|', quoteCharacter = '\'', maxCharsPerColumn = 8_192)
     void canRewriteEveryDumpThatItReads(String form, String held, String dump) {
-        boolean isUnserved = held.matches("refused: (?!a list|a stream|a hash).*");
+        boolean isUnserved = held.matches("refused: (?!a list|a stream).*");
         assertEquals(isUnserved, DumpReader.readAnyType(bytes(dump), LIMITS) instanceof Content.Unsupported, form);
         Random random = new Random(1);
         for (int round = 0; round < 300; round++) {
@@ -92,6 +94,7 @@ final class DumpTest {
         Content expected = new Content.ExpiringHash(
                 held, Map.of(Value.of("a"), 4_102_444_800_000L, Value.of("c"), 4_102_444_800_500L));
         assertEquals(expected, DumpReader.readAnyType(bytes(dump), LIMITS), form);
+        assertEquals(expected, DumpReader.read(bytes(dump), LIMITS), form);
         canRewriteEveryDumpThatItReads(form, "", dump);
     }
 

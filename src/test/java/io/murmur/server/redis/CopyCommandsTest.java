@@ -31,9 +31,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import redis.clients.jedis.Jedis;
+import redis.clients.jedis.Protocol;
 import redis.clients.jedis.exceptions.JedisDataException;
 import redis.clients.jedis.params.RestoreParams;
 import redis.clients.jedis.resps.Tuple;
@@ -216,17 +215,97 @@ class CopyCommandsTest {
         assertFails("ERR DUMP payload version or checksum are wrong", () -> jedis.restore("new", 0, dump));
     }
 
-    @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "1201020a0a0000000100816102ff0a0009b9edf594ded995",
-                "1800d8c32cbb03000003010161c00141f50163c0030001620374776f0c0022ed8629b1ed164f",
-            })
-    void refusesToRestoreUnsupportedTypes(String dump) {
-        assertFails(
-                "NOTSUPPORTED the payload contains a ",
-                () -> jedis.restore("new", 0, HexFormat.of().parseHex(dump)));
+    @Test
+    void refusesToRestoreAList() {
+        byte[] dump = HexFormat.of().parseHex("1201020a0a0000000100816102ff0a0009b9edf594ded995");
+        assertFails("NOTSUPPORTED the payload contains a list", () -> jedis.restore("new", 0, dump));
         assertFalse(jedis.exists("new"));
+    }
+
+    /// Returns the payload of a hash with these fields and expiry times.
+    private static byte[] expiringHash(Map<String, Long> expiresAt) {
+        TreeMap<Value, Value> fields = new TreeMap<>();
+        TreeMap<Value, Long> times = new TreeMap<>();
+        expiresAt.forEach((field, atMillis) -> {
+            fields.put(Value.of(field), Value.of("v"));
+            times.put(Value.of(field), atMillis);
+        });
+        times.values().removeIf(atMillis -> atMillis < 0);
+        return DumpWriter.write(new Content.ExpiringHash(fields, times));
+    }
+
+    @Test
+    void keepsFractionsAndTheExpiryTimesOfFields() {
+        jedis.incrByFloat("number", 0.25);
+        jedis.copy("number", "fraction", false);
+        assertEquals(6.5, jedis.incrByFloat("fraction", 0.25));
+        jedis.hincrByFloat("hash", "count", 0.5);
+        jedis.hpexpireAt("hash", FAR_OFF - 7, "count");
+        List<Object> before = held("hash");
+
+        jedis.restore("restored", FAR_OFF, jedis.dump("hash"), new RestoreParams().absTtl());
+        jedis.copy("restored", "text", true);
+        jedis.rename("text", "set");
+        // The cluster port has no MOVE.
+        jedis.close();
+        jedis = new Jedis("127.0.0.1", fixture.server(0).singlePort());
+        jedis.move("set", 1);
+        jedis.select(1);
+        assertEquals(before, held("set"));
+        assertEquals("3.5", jedis.hget("set", "count"));
+        assertEquals(List.of(-1L, FAR_OFF - 7), jedis.hpexpireTime("set", "field", "count"));
+    }
+
+    @Test
+    void restoreLeavesOutExpiredFields() {
+        jedis.restore("new", 0, expiringHash(Map.of("old", 1L, "later", FAR_OFF)));
+        assertEquals(List.of(-2L, FAR_OFF), jedis.hpexpireTime("new", "old", "later"));
+        assertEquals(-1, jedis.pttl("new"));
+
+        byte[] expired = expiringHash(Map.of("old", 1L));
+        assertFails("BUSYKEY", () -> jedis.restore("new", 0, expired));
+        assertEquals("OK", jedis.restore("new", 0, expired, new RestoreParams().replace()));
+        assertEquals("OK", jedis.restore("new", 0, expired));
+        assertFalse(jedis.exists("new"));
+    }
+
+    private void merge(String key, byte[] payload) {
+        jedis.sendCommand(
+                Protocol.Command.RESTORE,
+                Value.of(key).bytes(),
+                Value.of("0").bytes(),
+                payload,
+                Value.of("MERGE").bytes());
+    }
+
+    @Test
+    void mergeAddsFieldsWithTheirExpiryTimesAndCanBeRetried() {
+        jedis.hpexpireAt("hash", FAR_OFF - 1, "field");
+        merge("hash", expiringHash(Map.of("old", 1L)));
+        for (int attempt = 0; attempt < 2; attempt++) {
+            merge("hash", expiringHash(Map.of("old", 1L, "later", FAR_OFF - 2, "lasting", -1L)));
+            assertEquals(
+                    List.of(FAR_OFF - 1, -1L, -2L, FAR_OFF - 2, -1L),
+                    jedis.hpexpireTime("hash", "field", "count", "old", "later", "lasting"));
+            assertEquals(FAR_OFF, jedis.pexpireTime("hash"));
+        }
+    }
+
+    @Test
+    void writesNoExpiringFieldDuringAnUpgrade() {
+        jedis.hpexpireAt("hash", FAR_OFF - 1, "field");
+        byte[] dump = jedis.dump("hash");
+        fixture.contentWrites(false);
+        fixture.leaderlessCommands(false);
+        assertFails(
+                "NOTSUPPORTED not all members", () -> jedis.restore("text", 0, dump, new RestoreParams().replace()));
+        assertFails("NOTSUPPORTED not all members", () -> jedis.rename("hash", "text"));
+        assertFails("ERR syntax error", () -> merge("text", dump));
+        assertEquals("value", jedis.get("text"));
+        assertTrue(jedis.exists("hash"));
+
+        jedis.restore("new", 0, expiringHash(Map.of("old", 1L, "lasting", -1L)));
+        assertEquals(Map.of("lasting", "v"), jedis.hgetAll("new"));
     }
 
     @Test

@@ -82,8 +82,14 @@ public record WriteContent(Content content, long end) implements Mutation {
                 : elements.entries().entrySet().stream()
                         .mapToLong(entry -> Element.OVERHEAD_BYTES
                                 + entry.getKey().length()
-                                + entry.getValue().length())
+                                + entry.getValue().length()
+                                + lifetimeBytesOf(entry.getKey()))
                         .sum();
+    }
+
+    /// A lifetime repeats the name of its field, and has a causal context.
+    private long lifetimeBytesOf(Value field) {
+        return fieldExpiries().containsKey(field) ? 2 * Element.OVERHEAD_BYTES + field.length() : 0;
     }
 
     private Value text() {

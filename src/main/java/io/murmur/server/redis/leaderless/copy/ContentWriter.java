@@ -18,6 +18,7 @@ import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
+import io.murmur.server.redis.leaderless.execution.EngineCommands;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -72,6 +73,11 @@ final class ContentWriter {
         KeyContent keyContent = target.keyContent();
         switch (keyContent.content()) {
             case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
+            case Content.ExpiringHash _
+            when !dependencies.expiryOptions().cluster().hasLeaderlessCommands() -> {
+                call.answer(EngineCommands.UPGRADE_REQUIRED);
+                return;
+            }
             case Content.ExpiringHash hash -> writer.steps.add(new WriteContent(hash, keyContent.expiry()));
             case Content.Elements elements
             when dependencies.expiryOptions().cluster().hasContentWrites() ->

@@ -61,6 +61,9 @@ final class DumpCommands {
         long expiry =
                 options.expiryOf(call.request(), dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().bytesAt(3), limits);
+        if (content instanceof Content.ExpiringHash hash) {
+            content = hash.withoutExpired(dependencies.expiryOptions().now());
+        }
         // The payload is valid, but has a type that leaderless keys cannot hold.
         if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
@@ -93,6 +96,10 @@ final class DumpCommands {
     /// Handles `RESTORE key time payload MERGE`, with which `bin/murmur restore` adds elements or a sibling beyond the
     /// limits of a key. The time is absolute, and 0 keeps the key's expiry time.
     private void merge(Call call, Key key, Content content, long expiry) {
+        if (hasNoFieldLeft(content)) {
+            call.answer(Replies.OK);
+            return;
+        }
         var write = new WriteContent(content, expiry == Lifetime.PLAIN ? Lifetime.KEPT : expiry);
         call.submit(
                 dependencies.newWrite(key, write, CausalPast.EMPTY),
@@ -104,8 +111,9 @@ final class DumpCommands {
     /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
     ///     value
     private void write(Call call, Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {
-        boolean hasExpired = keyContent.expiry() != Lifetime.PLAIN
-                && keyContent.expiry() <= dependencies.expiryOptions().now();
+        boolean hasExpired = hasNoFieldLeft(keyContent.content())
+                || (keyContent.expiry() != Lifetime.PLAIN
+                        && keyContent.expiry() <= dependencies.expiryOptions().now());
         if (!hasExpired) {
             ContentWriter.write(
                     call,
@@ -121,5 +129,9 @@ final class DumpCommands {
                     outcome ->
                             call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
         }
+    }
+
+    private static boolean hasNoFieldLeft(Content content) {
+        return content instanceof Content.Elements(_, var entries) && entries.isEmpty();
     }
 }

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /// - A command that stores a result from other slots runs on this node, and then writes its target.
 public final class EngineCommands {
 
-    static final Reply.Failure UPGRADE_REQUIRED = new Reply.Failure(
+    public static final Reply.Failure UPGRADE_REQUIRED = new Reply.Failure(
             "NOTSUPPORTED",
             "not all members of the cluster run a version that has this for leaderless keys; not executed. Upgrade all"
                     + " of them first, or use a namespace with protocol = raft");
