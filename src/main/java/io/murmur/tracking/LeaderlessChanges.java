@@ -36,6 +36,9 @@ public final class LeaderlessChanges {
     /// Returns the writer id of the single operation that caused the change, if its client can know the resulting
     /// value. Returns 0 if a value has an expiry, or if concurrent values compete with the written ones.
     private static long writerOf(RowChange row) {
+        if (row.after().hasFieldExpiry()) {
+            return 0;
+        }
         OperationId operation = null;
         Set<@Nullable Element> writtenElements = new LinkedHashSet<>();
         List<@Nullable Element> keptElements = new ArrayList<>();

@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.leaderless.execution.MemoryReplica;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -238,6 +241,30 @@ final class TrackingTest {
         assertEquals(List.of(), client.take());
         nodes[0].changed(Key.of("a"), 0);
         assertEquals(List.of("a"), client.take());
+    }
+
+    @Test
+    void invalidatesALeaderlessHashWhenAFieldExpires() {
+        Connection client = new Connection(false, "k");
+        StoredObject hash = MemoryReplica.objectAfter(millis, "HSET k a 1 b 2", "HPEXPIRE k 3000 FIELDS 1 b");
+        LeaderlessChanges.onObjectRead(Key.of("k"), hash, nodes[0]);
+        pass(2_900);
+        assertEquals(List.of(), client.take());
+        pass(100 + Tracking.TICK_MILLIS);
+        assertEquals(List.of("k"), client.take());
+    }
+
+    /// The writer must read the hash again, because only a read schedules the invalidation for its expiry.
+    @Test
+    void doesNotSkipAnOwnWriteThatMakesAFieldExpire() {
+        Connection client = new Connection(true, "k");
+        for (String command : List.of("HSET k f v", "HSETEX k EX 60 FIELDS 1 f v")) {
+            StoredObject hash = MemoryReplica.objectAfter(millis, command);
+            client.reader.beginWrite(
+                    LeaderlessChanges.writerOf(hash.siblings().getFirst().operation()));
+            LeaderlessChanges.onRowStored(new RowChange(0, Key.of("k"), StoredObject.ABSENT, hash), nodes[0]);
+            assertEquals(hash.hasFieldExpiry() ? List.of("k") : List.of(), client.take(), command);
+        }
     }
 
     @Test

@@ -125,7 +125,7 @@ final class Sweep {
 
     private boolean isCandidate(Key key, IndexRow row, Namespaces namespaces, Evictable allowed) {
         return row.expiresAt() != IndexRow.DELETED_AT
-                && allowed.includes(row.expiresAt() != Expiry.NEVER)
+                && allowed.includes(row.hasKeyExpiry())
                 && key.database() == database
                 && namespaces.indexOf(key) == namespace.index();
     }

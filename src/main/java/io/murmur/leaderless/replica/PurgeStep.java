@@ -244,8 +244,10 @@ final class PurgeStep {
         }
     }
 
+    /// An expiry time that a count has inherited from its field is part of that count, and so is not separate.
     private static boolean hasSeparateExpiry(StoredObject object) {
-        return object.isAlive() && object.siblings().stream().anyMatch(Sibling::isExpiry);
+        return object.isAlive()
+                && (object.hasFieldLifetimes() || object.siblings().stream().anyMatch(Sibling::isExpiry));
     }
 
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the

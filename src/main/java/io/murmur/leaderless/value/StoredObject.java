@@ -192,6 +192,17 @@ public final class StoredObject {
         return lifetimes != null;
     }
 
+    /// Returns whether a field may expire by itself, because of a [FieldLifetime] or a time that a count has inherited.
+    public boolean hasFieldExpiry() {
+        for (int i = 0; i < siblings.size() && lifetimes == null; i++) {
+            Part part = siblings.get(i).part();
+            if (part != null && part.inheritedFieldExpiry() != Expiry.NEVER) {
+                return true;
+            }
+        }
+        return lifetimes != null;
+    }
+
     /// Returns the latest expiry time that one of the selected values has with its key, or [Long#MIN_VALUE] if readers
     /// see none of them.
     public long keyExpiryTime(Predicate<Sibling> selector, long wallMillis) {

@@ -4,8 +4,10 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.Part;
@@ -18,6 +20,7 @@ import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.server.http.status.Explanation;
+import java.math.BigDecimal;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HexFormat;
@@ -193,7 +196,7 @@ final class ExplanationReport {
     private Explanation.Version describeVersion(Sibling sibling) {
         RunningTotal amount = sibling.part() instanceof RunningTotal total ? total : null;
         Element element = sibling.element();
-        Value value = amount == null ? sibling.value() : Value.of(Long.toString(amount.total()));
+        Value value = amount == null ? sibling.value() : sumOf(amount);
         List<String> held = new ArrayList<>();
         List<String> superseded = new ArrayList<>();
         List<String> missing = new ArrayList<>();
@@ -228,16 +231,26 @@ final class ExplanationReport {
                 effectOf(sibling));
     }
 
+    private static Value sumOf(RunningTotal count) {
+        return Decimals.format(Decimals.add(count.fraction(), BigDecimal.valueOf(count.total())));
+    }
+
     private String kind(Sibling sibling) {
+        if (sibling.part() instanceof FieldLifetime lifetime) {
+            return describeExpiry(lifetime.atMillis()) + " for field "
+                    + Preview.of(lifetime.field().bytes());
+        }
         Expiry expiry = sibling.expiry();
         if (sibling.isExpiry() && expiry != null) {
-            return expiry.atMillis() == Expiry.NEVER
-                    ? "no expiry any more"
-                    : "expiry at " + Instant.ofEpochMilli(expiry.atMillis());
+            return describeExpiry(expiry.atMillis());
         }
         long expiresAt = sibling.isValue() && merged.holds(sibling.dot()) ? merged.expiryTimeOf(sibling) : Expiry.NEVER;
         String expirySuffix = expiresAt == Expiry.NEVER ? "" : " until " + Instant.ofEpochMilli(expiresAt);
         return describeWrite(sibling) + expirySuffix;
+    }
+
+    private static String describeExpiry(long atMillis) {
+        return atMillis == Expiry.NEVER ? "no expiry any more" : "expiry at " + Instant.ofEpochMilli(atMillis);
     }
 
     private static String describeWrite(Sibling sibling) {
@@ -256,11 +269,11 @@ final class ExplanationReport {
         if (!merged.holds(sibling.dot())) {
             return "superseded";
         }
+        if (sibling.isExpiry() || sibling.part() instanceof FieldLifetime) {
+            return "says when a value ends";
+        }
         if (element != null) {
             return elements.effectOf(sibling, element);
-        }
-        if (sibling.isExpiry()) {
-            return "says when a value ends";
         }
         if (sibling.isValue() && merged.expiryTimeOf(sibling) <= now.toEpochMilli()) {
             return "expired";

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.capacity.Evictable;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.execution.MemoryReplica;
+import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
@@ -115,6 +117,19 @@ class LaneEvictorTest {
         cache.bytesMax = 1_000;
         assertEquals(List.of(expiring), run());
         assertTrue(cache.hasNothingToEvict);
+    }
+
+    @Test
+    void expiringFieldsDoNotMakeAKeyAnExpiringKey() {
+        String field = "HSETEX k EX 60 FIELDS 1 f v";
+        Key expiring = Key.of("cache:expiring");
+        lane.store(0, Key.of("cache:fields"), MemoryReplica.objectAfter(lane.millis, field), Provenance.Source.SENT);
+        lane.store(0, expiring, MemoryReplica.objectAfter(lane.millis, field, "EXPIRE k 90"), Provenance.Source.SENT);
+        cache.evictable = Evictable.EXPIRING;
+        cache.bytesMax = 1;
+        assertEquals(List.of(expiring), run());
+        cache.evictable = Evictable.ALL;
+        assertEquals(List.of(Key.of("cache:fields")), run());
     }
 
     @Test

@@ -54,6 +54,13 @@ public final class MemoryReplica {
         this.rules = new Terms.Rules(100, 10_000, new ObjectMerge(safeguards), safeguards);
     }
 
+    /// Returns the object of the key `k` after these commands.
+    public static StoredObject objectAfter(long wallMillis, String... commands) {
+        MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
+        replica.run(wallMillis, commands);
+        return replica.objectOf(Key.of("k"));
+    }
+
     /// Returns the objects, which the caller may change.
     public SortedMap<Key, StoredObject> objects() {
         return objects;

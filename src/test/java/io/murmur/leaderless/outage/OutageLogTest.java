@@ -7,7 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.RandomHistory;
@@ -287,5 +290,23 @@ final class OutageLogTest {
         return (one.isDelete() && other.isValue())
                 || (one.isValue() && other.isDelete())
                 || (one.value() != null && other.value() != null && Objects.equals(one.element(), other.element()));
+    }
+
+    @Test
+    void theLifetimeOfAFieldConflictsWithNoWrite() {
+        settle();
+        log.recordUnreachable(PEER, 1_000, 0);
+        var lifetime = new FieldLifetime(Value.of("f"), 9_000, 1_000, VersionVector.EMPTY);
+        Sibling field = sibling(SELF, 1, "v").with(Value.of("v"), null, new Element(KeyType.HASH, Value.of("f")));
+        Sibling ownLifetime = sibling(SELF, 2, null).with(null, null, lifetime);
+        Sibling otherLifetime = sibling(PEER, 1, null).with(null, null, lifetime);
+        Sibling otherField = sibling(PEER, 2, "w").with(Value.of("w"), null, new Element(KeyType.HASH, Value.of("f")));
+        for (Sibling own : List.of(field, ownLifetime, sibling(SELF, 3, null))) {
+            log.checkForConflicts(change(object(own), object(own, otherLifetime)));
+        }
+        log.checkForConflicts(change(object(ownLifetime), object(ownLifetime, otherField)));
+        assertEquals(0, newest().conflictCount());
+        log.checkForConflicts(change(object(field, ownLifetime), object(field, ownLifetime, otherField)));
+        assertEquals(1, newest().conflictCount());
     }
 }

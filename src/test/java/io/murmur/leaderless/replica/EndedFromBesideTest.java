@@ -5,16 +5,22 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.CountedElement;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Decision;
@@ -23,6 +29,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -33,6 +40,7 @@ class EndedFromBesideTest {
 
     private static final String KEY = "k";
     private static final long END = TestLane.WALL + 1_000;
+    private static final Element FIELD = new Element(KeyType.HASH, Value.of("f"));
 
     private TestLane first = new TestLane(0xA);
     private TestLane second = new TestLane(0xB);
@@ -130,6 +138,39 @@ class EndedFromBesideTest {
                         new ReplicaNotice.KeyDeleted(0, Key.of(KEY), ObjectDigest.contentOf(first.row(KEY))),
                         new ReplicaNotice.KeyExpired(Key.of(KEY))),
                 TestLane.notices(decision.afterDurable()));
+    }
+
+    /// Purges a hash whose only field expires at [#END], and returns what remains.
+    private StoredObject purgeHashOf(Part field, @Nullable Value value, boolean hasLifetime) {
+        first = new TestLane(0xA);
+        first.requestsFrom(first.self().node());
+        Dot written = new Dot(second.self(), 1);
+        Dot expired = new Dot(second.self(), 2);
+        var lifetime = new FieldLifetime(Value.of("f"), END, TestLane.WALL, VersionVector.of(written));
+        List<Sibling> events = List.of(
+                new Sibling(written, 1, second.operation(), value, null, field),
+                new Sibling(expired, 2, second.operation(), null, null, lifetime));
+        StoredObject hash = StoredObject.of(VersionVector.of(expired), events.subList(0, hasLifetime ? 2 : 1));
+        first.handle(first.merge(KEY, hash, written, expired));
+        purge(first);
+        assertEquals(hash, first.row(KEY), "the field has not expired yet");
+        first.wallClock(END);
+        purge(first);
+        return first.row(KEY);
+    }
+
+    @Test
+    void deletesAHashWhoseFieldsHaveExpiredBeforeItsPurge() {
+        assertTrue(purgeHashOf(FIELD, Value.of("v"), true).siblings().getFirst().isDelete());
+        purge(first);
+        assertEquals(StoredObject.ABSENT, first.row(KEY));
+    }
+
+    /// Such a count cannot come back without its expiry time.
+    @Test
+    void purgesACountWithAnInheritedExpiryTimeAtOnce() {
+        Part count = new CountedElement(FIELD, new Amount(1, 1, TestLane.WALL), END);
+        assertEquals(StoredObject.ABSENT, purgeHashOf(count, null, false));
     }
 
     /// The delete comes from the purge, not from a client.

@@ -13,7 +13,9 @@ import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -29,6 +31,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.server.http.status.Explanation;
 import io.murmur.server.http.status.StatusJson;
+import java.math.BigDecimal;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -242,6 +245,37 @@ final class ExplainPageTest {
                         .map(version -> version.kind() + "/" + version.fate() + "/" + version.preview())
                         .toList());
         assertEquals(0, explained.more());
+    }
+
+    private static Sibling part(Dot dot, Part part) {
+        return new Sibling(dot, HybridTime.atMillis(2_000), new OperationId(1, 2_000), null, null, part);
+    }
+
+    private List<String> explainedVersions(Sibling... siblings) throws Exception {
+        view.know(report(shown(0, object(siblings))));
+        return explained().versions().stream()
+                .map(version -> version.kind() + "/" + version.fate() + "/" + version.preview())
+                .toList();
+    }
+
+    @Test
+    void explainsFractionsAndTheLifetimesOfFields() throws Exception {
+        Amount amount = new Amount(2, 1, 0, new BigDecimal("0.25"));
+        assertEquals(List.of("added in all/is counted/2.25"), explainedVersions(part(OF_A, amount)));
+        assertEquals("2.25", explained().shown());
+
+        VersionVector seen = VersionVector.of(after(OF_A));
+        assertEquals(
+                List.of(
+                        "field city until 1970-01-01T00:00:03Z/expired/rome",
+                        "field sum, added in all/is counted/2.25",
+                        "expiry at 1970-01-01T00:00:03Z for field city/says when a value ends/",
+                        "no expiry any more for field sum/says when a value ends/"),
+                explainedVersions(
+                        element(OF_A, 1_000, KeyType.HASH, "city", Value.of("rome")),
+                        part(after(OF_A), new CountedElement(new Element(KeyType.HASH, Value.of("sum")), amount)),
+                        part(OF_B, new FieldLifetime(Value.of("city"), 3_000, 2_000, seen)),
+                        part(after(OF_B), new FieldLifetime(Value.of("sum"), Expiry.NEVER, 2_000, seen))));
     }
 
     @Test

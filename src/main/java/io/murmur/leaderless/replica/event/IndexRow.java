@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param valueBytes the size of the values ([StoredObject#valueBytes]), or [#UNMEASURED]
 /// @param provenance how the object reached this replica, or null if that was not recorded. Replicas with the same
 ///     object may differ in this field and in whether they have measured the values
+/// @param onlyFieldsExpire whether the key has no expiry time, and ends only because all its fields have one
 public record IndexRow(
         long expiresAt,
         ObjectDigest digest,
         int size,
         int valueBytes,
-        @Nullable Provenance provenance) {
+        @Nullable Provenance provenance,
+        boolean onlyFieldsExpire) {
 
     /// The value of `expiresAt` for a key without a value.
     public static final long DELETED_AT = Long.MIN_VALUE;
@@ -37,6 +39,9 @@ public record IndexRow(
     /// Is added to the first byte if the row has the size of the values.
     private static final int FLAG_MEASURED = 4;
 
+    /// Is added to the first byte for [#onlyFieldsExpire]. Fields can expire only from feature level 16 on.
+    private static final int FLAG_ONLY_FIELDS_EXPIRE = 8;
+
     /// Creates a row that does not record how the object arrived.
     public IndexRow(long expiresAt, ObjectDigest digest, int size) {
         this(expiresAt, digest, size, null);
@@ -44,7 +49,7 @@ public record IndexRow(
 
     /// Creates a row without the size of the values.
     public IndexRow(long expiresAt, ObjectDigest digest, int size, @Nullable Provenance provenance) {
-        this(expiresAt, digest, size, UNMEASURED, provenance);
+        this(expiresAt, digest, size, UNMEASURED, provenance, false);
     }
 
     public static IndexRow of(StoredObject object) {
@@ -53,14 +58,21 @@ public record IndexRow(
 
     /// Returns the index row of `object`, which has reached this replica as `provenance` says.
     public static IndexRow of(StoredObject object, @Nullable Provenance provenance) {
-        return new IndexRow(expiryOf(object), ObjectDigest.of(object), object.encoded().length, provenance);
+        return of(object, UNMEASURED, provenance);
     }
 
     /// Like [#of(StoredObject, Provenance)], but with the size of the values, which earlier releases cannot read.
     public static IndexRow measured(StoredObject object, @Nullable Provenance provenance) {
+        return of(object, object.isAlive() ? object.valueBytes() : UNMEASURED, provenance);
+    }
+
+    private static IndexRow of(StoredObject object, int valueBytes, @Nullable Provenance provenance) {
         long expiresAt = expiryOf(object);
-        int valueBytes = expiresAt == DELETED_AT ? UNMEASURED : object.valueBytes();
-        return new IndexRow(expiresAt, ObjectDigest.of(object), object.encoded().length, valueBytes, provenance);
+        boolean onlyFieldsExpire = expiresAt != Expiry.NEVER
+                && object.hasFieldExpiry()
+                && object.keyExpiryTime(_ -> true, Long.MIN_VALUE) == Expiry.NEVER;
+        return new IndexRow(
+                expiresAt, ObjectDigest.of(object), object.encoded().length, valueBytes, provenance, onlyFieldsExpire);
     }
 
     /// Returns the field `expiresAt` of the index row of `object`.
@@ -73,11 +85,18 @@ public record IndexRow(
         return expiresAt > wallMillis;
     }
 
+    /// Returns whether the key itself has an expiry time, as `TTL` reports it.
+    public boolean hasKeyExpiry() {
+        return expiresAt != DELETED_AT && expiresAt != Expiry.NEVER && !onlyFieldsExpire;
+    }
+
     public byte[] encode() {
         boolean expires = expiresAt != DELETED_AT && expiresAt != Expiry.NEVER;
         int state = expiresAt == DELETED_AT ? DELETED : expires ? EXPIRING : LIVING;
         BytesWriter out = new BytesWriter(expires ? 40 : 32)
-                .u8(valueBytes == UNMEASURED ? state : state | FLAG_MEASURED)
+                .u8(state
+                        | (valueBytes == UNMEASURED ? 0 : FLAG_MEASURED)
+                        | (onlyFieldsExpire ? FLAG_ONLY_FIELDS_EXPIRE : 0))
                 .i64(digest.version())
                 .i64(digest.content())
                 .varint(size);
@@ -99,17 +118,18 @@ public record IndexRow(
     public static IndexRow decode(byte[] row) {
         BytesReader in = new BytesReader(row);
         int first = in.u8();
-        int state = first & ~FLAG_MEASURED;
-        if (state > EXPIRING) {
+        int state = first & ~(FLAG_MEASURED | FLAG_ONLY_FIELDS_EXPIRE);
+        boolean onlyFieldsExpire = (first & FLAG_ONLY_FIELDS_EXPIRE) != 0;
+        if (state > EXPIRING || (onlyFieldsExpire && state != EXPIRING)) {
             throw new MalformedBytes("index rows of state " + first + " are not known to this version");
         }
         ObjectDigest digest = new ObjectDigest(in.i64(), in.i64());
         int size = in.count(Integer.MAX_VALUE);
-        int valueBytes = first == state ? UNMEASURED : in.count(Integer.MAX_VALUE);
+        int valueBytes = (first & FLAG_MEASURED) == 0 ? UNMEASURED : in.count(Integer.MAX_VALUE);
         long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
         // The provenance is optional, and comes last.
         Provenance provenance = in.remaining() > 0 ? Provenance.readFrom(in) : null;
-        IndexRow decoded = new IndexRow(expiresAt, digest, size, valueBytes, provenance);
+        IndexRow decoded = new IndexRow(expiresAt, digest, size, valueBytes, provenance, onlyFieldsExpire);
         in.expectEnd();
         return decoded;
     }

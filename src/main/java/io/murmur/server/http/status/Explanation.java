@@ -107,8 +107,8 @@ public record Explanation(
     /// @param time the time of the event, by the writer's clock
     /// @param operation the id of the client's operation
     /// @param kind what was written: "value", "delete", "added in all" or an expiry. In a collection it is "member"
-    ///     or "field" with the name, or "removal of elements". If the value expires, "until" and the expiry time
-    ///     follow.
+    ///     or "field" with the name, an expiry "for field" with the name, or "removal of elements". If the value
+    ///     expires, "until" and the expiry time follow.
     /// @param bytes the length of the value
     /// @param preview the first bytes of the value, or the score of a member
     /// @param heldBy the replicas that hold this event as a current version
