@@ -253,6 +253,18 @@ final class JavaClientPathTest {
         assertNull(carts.get("17"));
     }
 
+    /// The context of the read contains the fraction that the write supersedes.
+    @Test
+    void updateKeepsAConcurrentFractionalIncrement() {
+        Keys<Double> sums = db.keys("active:sum-", Codec.json(Double.class), Math::max);
+        db.call("INCRBYFLOAT", "active:sum-1", "1.25");
+        sums.update("1", sum -> {
+            db.call("INCRBYFLOAT", "active:sum-1", "0.5");
+            return 10 * Objects.requireNonNull(sum);
+        });
+        assertEquals(13.0, sums.get("1"));
+    }
+
     @Test
     void needsAMergeFunctionWhereThereAreSiblings() {
         assertThrows(IllegalArgumentException.class, () -> db.keys("active:", Codec.json(Cart.class)));

@@ -5,6 +5,7 @@ import io.murmur.bytes.ByteSlice;
 import io.murmur.cluster.gossip.message.GossipSamples;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
+import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.BrokerFrame;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -23,6 +24,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -31,6 +33,7 @@ import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.CountedElement;
 import io.murmur.leaderless.value.type.collection.PutElements;
@@ -53,6 +56,7 @@ import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.StopReason;
 import io.murmur.machine.transfer.message.TransferId;
 import java.io.IOException;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,6 +66,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -130,6 +135,7 @@ final class GoldenSamples {
         dialogues().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         counters().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         collections().forEach((name, message) -> samples.put(name, List.of(asked(message))));
+        executions().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         hyperLogLogs().forEach((name, message) -> samples.put(name, List.of(asked(message))));
         chunks().forEach((name, message) -> samples.put(name, List.of(answered(message))));
         SyncSamples.golden().forEach((name, message) -> samples.put(name, List.of(answered(message))));
@@ -320,6 +326,42 @@ final class GoldenSamples {
         named.put(
                 "forward-remove",
                 forward(new ClientOperation.Put(KEY, removal, null, OPERATION, AttemptCount.ONLY, 2)));
+        return named;
+    }
+
+    /// The messages and parts of objects that begin with feature level 16.
+    private static Map<String, Message> executions() {
+        Value name = Value.of("name");
+        Element field = new Element(KeyType.HASH, name);
+        Amount amount = new Amount(3, 2, 5, new BigDecimal("-1.25"));
+        Totals totals = new Totals(
+                List.of(new Totals.Entry(FIRST, 1, new BigDecimal("1E+3")), new Totals.Entry(SECOND, 2)),
+                new ElementTotals(List.of(new ElementTotals.Entry(field, FIRST, 4, SECOND, new BigDecimal("0.5")))));
+        StoredObject counter =
+                StoredObject.of(CONTEXT, List.of(new Sibling(FIRST, 7, OPERATION, null, Expiry.at(9), amount)), totals);
+        StoredObject hash = StoredObject.of(
+                CONTEXT,
+                List.of(
+                        new Sibling(FIRST, 7, OPERATION, null, null, new CountedElement(field, amount, 11)),
+                        new Sibling(
+                                SECOND,
+                                8,
+                                OPERATION,
+                                null,
+                                null,
+                                new FieldLifetime(name, 12, 10, VersionVector.of(FIRST)))));
+        var fields = new TreeMap<>(Map.of(name, Value.of("value"), Value.of("other"), Value.EMPTY));
+        var write = new WriteContent(new Content.ExpiringHash(fields, Map.of(name, 12L)), Lifetime.PLAIN);
+        Map<String, Message> named = new LinkedHashMap<>();
+        named.put("merge-fraction", new ReplicaRequest.Merge(ROUTING, KEY, counter, List.of(FIRST)));
+        named.put("merge-field-lifetime", new ReplicaRequest.Merge(ROUTING, KEY, hash, List.of(SECOND)));
+        named.put(
+                "forward-expiring-hash",
+                forward(new ClientOperation.Put(KEY, write, null, OPERATION, AttemptCount.ONLY, 0)));
+        named.put(
+                "forward-execute",
+                forward(new ClientOperation.Execute(List.of(KEY, Key.of("{42}")), Value.of("program"), OPERATION)));
+        named.put("forwarded-executed", forwarded(new Outcome.Executed(Value.of("result"), CONTEXT, true)));
         return named;
     }
 

@@ -21,6 +21,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -50,9 +51,11 @@ import io.murmur.machine.trace.Stage;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.machine.transfer.message.StopReason;
 import io.murmur.machine.transfer.message.TransferId;
+import java.math.BigDecimal;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -160,10 +163,19 @@ final class RandomMessages {
                     operationId(),
                     null,
                     partExpiry,
-                    new Amount(random.nextLong(), dot.counter(), number()));
+                    new Amount(random.nextLong(), dot.counter(), number(), maybe(this::fraction)));
         }
         if (random.nextInt(4) == 0) {
             return element(dot);
+        }
+        if (random.nextInt(8) == 0) {
+            return new Sibling(
+                    dot,
+                    number(),
+                    operationId(),
+                    null,
+                    null,
+                    new FieldLifetime(value(), number(), number(), context()));
         }
         if (random.nextInt(8) == 0) {
             Expiry partExpiry = random.nextBoolean() ? null : Expiry.at(number());
@@ -178,11 +190,17 @@ final class RandomMessages {
         Value value = name == null || type == KeyType.SET ? null : value();
         Expiry partExpiry = name == null || random.nextBoolean() ? null : Expiry.at(number());
         if (value != null && random.nextInt(3) == 0) {
-            var added =
-                    new CountedElement(new Element(type, name), new Amount(random.nextLong(), dot.counter(), number()));
+            var added = new CountedElement(
+                    new Element(type, name),
+                    new Amount(random.nextLong(), dot.counter(), number(), maybe(this::fraction)),
+                    random.nextBoolean() ? Expiry.NEVER : number());
             return new Sibling(dot, number(), operationId(), null, partExpiry, added);
         }
         return new Sibling(dot, number(), operationId(), value, partExpiry, new Element(type, name));
+    }
+
+    private BigDecimal fraction() {
+        return BigDecimal.valueOf(number(), random.nextInt(-20, 40));
     }
 
     private KeyType collection() {
@@ -206,9 +224,11 @@ final class RandomMessages {
         if (random.nextInt(4) == 0) {
             TreeMap<Value, Value> entries = new TreeMap<>();
             names.forEach(name -> entries.put(name, value()));
+            Content collection = random.nextBoolean()
+                    ? new Content.Elements(type, entries)
+                    : new Content.ExpiringHash(entries, Map.of(names.getLast(), number()));
             return new WriteContent(
-                    random.nextBoolean() ? new Content.Text(value()) : new Content.Elements(type, entries),
-                    random.nextLong(Lifetime.KEPT, 3));
+                    random.nextBoolean() ? new Content.Text(value()) : collection, random.nextLong(Lifetime.KEPT, 3));
         }
         return random.nextBoolean()
                 ? new RemoveElements(type, names)
@@ -258,7 +278,7 @@ final class RandomMessages {
     }
 
     private ClientOperation operation() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 -> {
                 var get = new ClientOperation.Get(key(), amount());
                 yield random.nextBoolean() ? get : new ClientOperation.InSession(get, context());
@@ -266,6 +286,11 @@ final class RandomMessages {
             case 1 -> put();
             case 2 -> new ClientOperation.List(partition(), number(), amount(), database());
             case 3 -> new ClientOperation.Confirm(partition(), context(), amount(), amount());
+            case 4 ->
+                new ClientOperation.Execute(
+                        List.of(Key.of("{tag}" + number()), Key.of("{tag}")).subList(0, 1 + random.nextInt(2)),
+                        value(),
+                        operationId());
             default -> new ClientOperation.Count(partition());
         };
     }
@@ -313,22 +338,24 @@ final class RandomMessages {
     private Totals totals(List<Dot> dots) {
         Totals totals = Totals.EMPTY;
         for (Dot dot : dots) {
-            totals = totals.with(new Totals.Entry(dot, random.nextLong()));
+            totals = totals.with(new Totals.Entry(dot, random.nextLong(), random.nextInt(4) == 0 ? fraction() : null));
         }
         if (!dots.isEmpty() && random.nextBoolean()) {
             Element element = new Element(collection(), value());
-            var entry = new ElementTotals.Entry(element, dots.getFirst(), random.nextLong(), dots.getLast());
+            var entry = new ElementTotals.Entry(
+                    element, dots.getFirst(), random.nextLong(), dots.getLast(), maybe(this::fraction));
             return new Totals(random.nextBoolean() ? List.of() : totals.entries(), new ElementTotals(List.of(entry)));
         }
         return totals;
     }
 
     private Outcome outcome() {
-        return switch (random.nextInt(5)) {
+        return switch (random.nextInt(6)) {
             case 0 -> new Outcome.Read(object());
             case 1 -> new Outcome.Written(past(), random.nextBoolean(), random.nextInt(3) - 1);
             case 2 -> new Outcome.Listed(keys(), number(), random.nextBoolean());
             case 3 -> new Outcome.Counted(counts());
+            case 4 -> new Outcome.Executed(value(), context(), random.nextBoolean());
             default -> new Outcome.Failed(one(Failure.values()));
         };
     }

@@ -73,6 +73,10 @@ public final class Decimals {
         if (digits.length > SCALE_MAX || Math.abs((long) scale) > SCALE_MAX) {
             throw new MalformedBytes("a sum of fractional increments has too many digits");
         }
-        return new BigDecimal(new BigInteger(digits), scale);
+        BigInteger unscaled = new BigInteger(digits);
+        if (unscaled.bitLength() / Byte.SIZE + 1 != digits.length) {
+            throw new MalformedBytes("a sum of fractional increments is not in its shortest form");
+        }
+        return new BigDecimal(unscaled, scale);
     }
 }

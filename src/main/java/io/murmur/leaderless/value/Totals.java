@@ -96,10 +96,14 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return new Totals(merged, ofElements);
     }
 
+    private boolean hasFractions() {
+        return ofElements.hasFractions() || entries.stream().anyMatch(entry -> entry.fraction != null);
+    }
+
     /// Writes the binary form. The totals of elements are preceded by a 0, and totals with fractions by two. A 0 is
     /// otherwise never written in these positions.
     public void writeTo(BytesWriter out) {
-        boolean hasFractions = ofElements.hasFractions() || entries.stream().anyMatch(entry -> entry.fraction != null);
+        boolean hasFractions = hasFractions();
         if (hasFractions) {
             ofElements.writeTo(out.u8(0).u8(0), true);
         } else if (!ofElements.isEmpty()) {
@@ -135,6 +139,10 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
             }
             entries.add(entry);
         }
-        return new Totals(entries, ofElements);
+        Totals totals = new Totals(entries, ofElements);
+        if (hasFractions && !totals.hasFractions()) {
+            throw new MalformedBytes("totals announce fractions, but have none");
+        }
+        return totals;
     }
 }

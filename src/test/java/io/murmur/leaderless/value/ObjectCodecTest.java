@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.leaderless.value.type.collection.CountedElement;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.Foreign;
@@ -19,7 +21,10 @@ import io.murmur.testing.Tier;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -104,6 +109,51 @@ class ObjectCodecTest {
                     in -> DataTypes.readObject(in.raw(in.remaining())),
                     read -> ObjectCodec.encode(read));
         }
+    }
+
+    /// In an object, a checksum hides these decoders from most changed bytes. Clients also send totals in contexts.
+    @Test
+    void refusesChangedPartsAndTotalsUnlessTheyAreCanonical() {
+        Random random = new Random(1);
+        Set<Integer> kinds = new TreeSet<>();
+        for (int seed = 0; seed < 1_000; seed++) {
+            StoredObject object =
+                    new RandomHistory(seed, 12).reached().getLast().object();
+            for (Sibling sibling : object.siblings()) {
+                if (sibling.part() instanceof RunningTotal || sibling.part() instanceof FieldLifetime) {
+                    kinds.add(changePart(sibling, random));
+                }
+            }
+            Totals totals = object.past().totals();
+            if (!totals.isEmpty()) {
+                Foreign.assertRefusedOrCanonical(
+                        Foreign.bytesOf(totals::writeTo),
+                        random,
+                        Totals::readFrom,
+                        read -> Foreign.bytesOf(read::writeTo));
+            }
+        }
+        assertEquals(Set.of(4, 5, 8, 9, 10, 11), kinds);
+    }
+
+    /// Changes the bytes that follow the kind of a part, and returns that kind.
+    private static int changePart(Sibling sibling, Random random) {
+        byte[] bytes = partBytesOf(sibling);
+        int kind = bytes[0];
+        Foreign.assertRefusedOrCanonical(
+                Arrays.copyOfRange(bytes, 1, bytes.length),
+                random,
+                in -> kind == FieldLifetime.KIND
+                        ? FieldLifetime.read(sibling, in)
+                        : sibling.part() instanceof Amount
+                                ? Amount.read(kind, sibling, in)
+                                : CountedElement.read(kind, sibling, in),
+                read -> Arrays.copyOfRange(partBytesOf(read), 1, partBytesOf(read).length));
+        return kind;
+    }
+
+    private static byte[] partBytesOf(Sibling sibling) {
+        return Foreign.bytesOf(out -> Objects.requireNonNull(sibling.part()).writeTo(sibling, out));
     }
 
     private static void assertRefused(String sentence, String hex) {

@@ -6,7 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.RandomHistory.Reached;
-import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -14,9 +15,12 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.testing.Tier;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -84,7 +88,7 @@ class ObjectMergeTest {
             RandomHistory history = new RandomHistory(seed, STEPS);
             for (Reached reached : history.reached()) {
                 String at = "seed " + seed + ": " + reached;
-                assertEquals(history.sum(reached.known(), null), CounterView.sum(reached.object(), Long.MIN_VALUE), at);
+                assertEquals(history.sum(reached.known(), null), sumOfKey(reached.object()), at);
                 for (String name : List.of("x", "y", "z")) {
                     Element element = new Element(KeyType.HASH, Value.of(name));
                     assertEquals(history.sum(reached.known(), name), sumOf(reached.object(), element), at);
@@ -93,17 +97,21 @@ class ObjectMergeTest {
         }
     }
 
-    private static long sumOf(StoredObject object, Element element) {
-        ElementTotals superseded = object.superseded().ofElements();
-        long sum = 0;
-        for (Sibling sibling : object.siblings()) {
-            RunningTotal amount = sibling.elementTotal();
-            if (amount != null && element.equals(sibling.element())) {
-                var part = superseded.supersededPart(element, sibling.dot().actor(), amount.since());
-                sum += amount.total() - (part == null ? 0 : part.total());
-            }
-        }
-        return sum;
+    private static BigDecimal sumOfKey(StoredObject object) {
+        return numberIn(new Amount(0, 1, 0).combineWith(null, object, Long.MIN_VALUE));
+    }
+
+    /// Returns what readers see of the increments of an element, without its value.
+    private static BigDecimal sumOf(StoredObject object, Element element) {
+        List<Sibling> counts = object.siblings().stream()
+                .filter(sibling -> sibling.elementTotal() != null)
+                .toList();
+        Sibling visible = CollectionView.find(object.withSiblings(counts), element, Long.MIN_VALUE);
+        return visible == null ? BigDecimal.ZERO : numberIn(visible.value());
+    }
+
+    private static BigDecimal numberIn(@Nullable Value value) {
+        return Objects.requireNonNull(Decimals.parse(value)).stripTrailingZeros();
     }
 
     @Test

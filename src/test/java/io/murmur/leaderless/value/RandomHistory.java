@@ -12,6 +12,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -47,7 +48,8 @@ public final class RandomHistory {
     private final TreeMap<ActorId, Long> counters = new TreeMap<>();
     private final TreeMap<Dot, TreeSet<Dot>> knownBy = new TreeMap<>();
     private final TreeSet<Dot> expiries = new TreeSet<>();
-    private final TreeMap<Dot, Long> increments = new TreeMap<>();
+    private final TreeMap<Dot, BigDecimal> increments = new TreeMap<>();
+    private final TreeMap<Dot, String> lifetimes = new TreeMap<>();
     private final TreeMap<Dot, String> elements = new TreeMap<>();
     private final TreeSet<Dot> deletes = new TreeSet<>();
     private final TreeSet<Dot> additions = new TreeSet<>();
@@ -70,7 +72,7 @@ public final class RandomHistory {
     }
 
     private void step(int replica) {
-        switch (random.nextInt(22)) {
+        switch (random.nextInt(24)) {
             case 0, 1, 2 -> write(replica, replicas.get(replica));
             case 3, 4 -> write(replica, anyReached());
             case 5 -> write(replica, mergeReached(anyReached(), anyReached()));
@@ -81,6 +83,7 @@ public final class RandomHistory {
             case 13, 14, 15 -> change(replica);
             case 16, 17 -> addToHyperLogLog(replica);
             case 18, 19, 20 -> addToElement(replica);
+            case 21, 22 -> expireField(replica);
             default -> {
                 if (random.nextInt(4) == 0) {
                     become(replica, anyReached());
@@ -139,16 +142,14 @@ public final class RandomHistory {
                 || elements.containsKey(known)
                 || !known.actor().equals(actor));
         knownBy.put(dot, superseded);
-        long added = random.nextInt(9) - 4L;
+        BigDecimal added = increment();
         increments.put(dot, added);
         TreeSet<Dot> known = new TreeSet<>(current.known());
         known.add(dot);
         OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
         Expiry expiry = random.nextInt(3) == 0 ? Expiry.at(1 + random.nextInt(9)) : null;
         RunningTotal before = amountOf(current.object(), actor);
-        Amount amount = before == null
-                ? new Amount(added, dot.counter(), random.nextInt(9))
-                : new Amount(before.total() + added, before.since(), before.sinceMillis());
+        Amount amount = amountAfter(before, added, dot, random.nextInt(9));
         Sibling written = new Sibling(dot, random.nextInt(4), operation, null, expiry, amount);
         create(replica, new Reached(merge.applyIncrement(current.object(), written, Long.MIN_VALUE), known));
     }
@@ -198,24 +199,57 @@ public final class RandomHistory {
         superseded.removeIf(known ->
                 !increments.containsKey(known) || !known.actor().equals(actor) || !name.equals(elements.get(known)));
         knownBy.put(dot, superseded);
-        long added = random.nextInt(9) - 4L;
+        BigDecimal added = increment();
         increments.put(dot, added);
         elements.put(dot, name);
         TreeSet<Dot> known = new TreeSet<>(current.known());
         known.add(dot);
         RunningTotal before = ElementSum.currentTotalOf(current.object(), element, actor, Long.MIN_VALUE);
-        Amount amount = before == null
-                ? new Amount(added, dot.counter(), 0)
-                : new Amount(before.total() + added, before.since(), 0);
+        Amount amount = amountAfter(before, added, dot, 0);
+        long inheritedExpiry = random.nextInt(3) == 0 ? 1 + random.nextInt(9) : Expiry.NEVER;
         OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
-        Sibling written =
-                new Sibling(dot, random.nextInt(4), operation, null, null, new CountedElement(element, amount));
+        Sibling written = new Sibling(
+                dot, random.nextInt(4), operation, null, null, new CountedElement(element, amount, inheritedExpiry));
         StoredObject after = merge.applyElementChange(
                 current.object(),
                 sibling -> sibling.isWrittenBy(actor)
                         && sibling.elementTotal() != null
                         && element.equals(sibling.element()),
                 List.of(written));
+        create(replica, new Reached(after, known));
+    }
+
+    /// Returns a whole number, or a number with up to two decimal places.
+    private BigDecimal increment() {
+        return BigDecimal.valueOf(random.nextInt(9) - 4L, random.nextBoolean() ? 0 : 1 + random.nextInt(2));
+    }
+
+    private static Amount amountAfter(@Nullable RunningTotal before, BigDecimal added, Dot dot, long wallMillis) {
+        return added.scale() == 0
+                ? Amount.afterIncrement(before, added.longValueExact(), dot, wallMillis)
+                : Amount.afterIncrement(before, 0, dot, wallMillis).plusFraction(added);
+    }
+
+    /// A change of a field's expiry at `replica`. It supersedes the lifetimes of that field that are known there, and
+    /// nothing else.
+    private void expireField(int replica) {
+        Reached current = replicas.get(replica);
+        ActorId actor = actors.get(replica);
+        Dot dot = new Dot(actor, counters.merge(actor, 1L, Long::sum));
+        String name = List.of("x", "y", "z").get(random.nextInt(3));
+        TreeSet<Dot> superseded = new TreeSet<>(current.known());
+        superseded.removeIf(known -> !name.equals(lifetimes.get(known)));
+        knownBy.put(dot, superseded);
+        lifetimes.put(dot, name);
+        TreeSet<Dot> known = new TreeSet<>(current.known());
+        known.add(dot);
+        long atMillis = random.nextInt(4) == 0 ? Expiry.NEVER : 1 + random.nextInt(9);
+        var lifetime = new FieldLifetime(
+                Value.of(name), atMillis, random.nextInt(9), current.object().context());
+        OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
+        Sibling written = new Sibling(dot, random.nextInt(4), operation, null, null, lifetime);
+        StoredObject after = merge.applyElementChange(
+                current.object(), sibling -> superseded.contains(sibling.dot()), List.of(written));
         create(replica, new Reached(after, known));
     }
 
@@ -302,8 +336,8 @@ public final class RandomHistory {
     /// its context.
     ///
     /// @param element of which element; null for the key itself
-    long sum(Set<Dot> known, @Nullable String element) {
-        long sum = 0;
+    BigDecimal sum(Set<Dot> known, @Nullable String element) {
+        BigDecimal sum = BigDecimal.ZERO;
         for (Dot dot : known) {
             if (!Objects.equals(element, elements.get(dot))) {
                 continue;
@@ -311,9 +345,9 @@ public final class RandomHistory {
             boolean isOver = known.stream()
                     .anyMatch(later -> !increments.containsKey(later)
                             && knownBy.getOrDefault(later, new TreeSet<>()).contains(dot));
-            sum += isOver ? 0 : increments.getOrDefault(dot, 0L);
+            sum = isOver ? sum : sum.add(increments.getOrDefault(dot, BigDecimal.ZERO));
         }
-        return sum;
+        return sum.stripTrailingZeros();
     }
 
     /// The context that covers exactly `known`.

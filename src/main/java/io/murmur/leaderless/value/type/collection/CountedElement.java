@@ -85,6 +85,9 @@ public record CountedElement(Element element, Amount amount, long inheritedField
         Element element = new Element(type, Value.ofOwned(in.bytes()));
         long fieldExpiry = kind == KIND ? Expiry.NEVER : in.i64();
         Amount amount = Amount.readFrom(event.dot(), kind != KIND && in.count(1) == 1, in);
+        if (kind != KIND && amount.fraction() == null && fieldExpiry == Expiry.NEVER) {
+            throw new MalformedBytes("increment " + event.dot() + " is not in its shortest form");
+        }
         return event.with(null, expiry, new CountedElement(element, amount, fieldExpiry));
     }
 }

@@ -93,6 +93,8 @@ public record Amount(
         if (amount.since == 0 || amount.since > event.counter()) {
             throw new MalformedBytes(
                     "increment " + event + " belongs to a count with the invalid start " + amount.since);
+        } else if (hasFraction && amount.fraction == null) {
+            throw new MalformedBytes("increment " + event + " announces a fraction, but has none");
         }
         return amount;
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.RandomHistory;
 import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -39,6 +40,14 @@ class ContextTokenTest {
         Dot dot = new Dot(new ActorId(new NodeId(1), 2), 300);
         CausalPast counted = new CausalPast(CONTEXT, Totals.EMPTY.with(new Totals.Entry(dot, -7)));
         assertEquals(counted, ContextToken.decode(KEY, ContextToken.encode(KEY, counted)));
+    }
+
+    @Test
+    void carriesThePastOfEveryKindOfEvent() {
+        for (int seed = 0; seed < 50; seed++) {
+            CausalPast past = new RandomHistory(seed, 30).anyReached().object().past();
+            assertEquals(past, ContextToken.decode(KEY, ContextToken.encode(KEY, past)), "seed " + seed);
+        }
     }
 
     @Test
