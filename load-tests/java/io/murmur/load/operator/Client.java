@@ -5,6 +5,7 @@ import io.murmur.load.target.Fleet;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.RespClient;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,11 +41,23 @@ final class Client implements AutoCloseable {
             return NO_CONNECTION;
         }
         Ledger.Write write = ledger.beginIncrement();
+        IncrementForm form = IncrementForm.of(kind, write.field());
         try {
-            caller.call("HINCRBY", keyOf(write.page()), Integer.toString(write.field()), "1");
+            for (List<String> command : form.commands(keyOf(write.page()), write.field())) {
+                caller.call(command.toArray(String[]::new));
+            }
             ledger.end(write, Ledger.Outcome.ACKNOWLEDGED);
             return "";
         } catch (IOException failed) {
+            if (form != IncrementForm.PLAIN) {
+                // The connection may still be inside MULTI.
+                caller.close();
+            }
+            // A pause of the node or a busy machine can take a program beyond its time limit.
+            if (String.valueOf(failed.getMessage()).contains("murmur.commands.leaderless.time-max")) {
+                ledger.end(write, Ledger.Outcome.REFUSED);
+                return failed.toString();
+            }
             return fail(write, failed);
         }
     }
@@ -82,14 +95,42 @@ final class Client implements AutoCloseable {
         try {
             List<String> words =
                     String.valueOf(caller.call("HGETALL", keyOf(page))).lines().toList();
+            String reader = "through " + MurmurFleet.name(node) + " at " + OperatorDrill.timeOfDay();
             Map<Integer, Long> shown = new HashMap<>();
             for (int index = 0; index < words.size(); index += 2) {
-                shown.put(Integer.valueOf(words.get(index)), Long.valueOf(words.get(index + 1)));
+                int field = Integer.parseInt(words.get(index));
+                String value = words.get(index + 1);
+                if (value.contains(".")) {
+                    ledger.note(field, "took effect in part, as " + value + ", read " + reader);
+                } else {
+                    shown.put(field, Long.valueOf(value));
+                }
             }
-            ledger.judge(page, began, shown, "through " + MurmurFleet.name(node) + " at " + OperatorDrill.timeOfDay());
+            ledger.judge(page, began, shown, reader);
+            if (!kind.hasLog() && !shown.isEmpty()) {
+                checkExpiryTimes(page, List.copyOf(shown.keySet()), reader);
+            }
             return "";
         } catch (IOException failed) {
             return count(failed);
+        }
+    }
+
+    /// A field and its expiry time are written together, so no replica may have one without the other.
+    private void checkExpiryTimes(int page, List<Integer> fields, String reader) throws IOException {
+        List<String> command =
+                new ArrayList<>(List.of("HPEXPIRETIME", keyOf(page), "FIELDS", Integer.toString(fields.size())));
+        fields.forEach(field -> command.add(field.toString()));
+        List<String> times = String.valueOf(caller.call(command.toArray(String[]::new)))
+                .lines()
+                .toList();
+        for (int index = 0; index < fields.size(); index++) {
+            int field = fields.get(index);
+            String time = times.get(index);
+            // With -2, the field was deleted after the page was read.
+            if (!time.equals("-2") && !time.equals(IncrementForm.of(kind, field).expiryOf(field))) {
+                ledger.note(field, "has the expiry time " + time + ", read " + reader);
+            }
         }
     }
 

@@ -225,7 +225,23 @@ final class Inspection {
                 String left = questions.ask(node, "PTTL", key);
                 return left.equals("-2") ? "" : "PTTL is " + left;
             });
+            if (!kind.hasLog()) {
+                awaitExpiryOfField(node, kind.key("lease-" + leases++));
+            }
         }
+    }
+
+    private void awaitExpiryOfField(int node, String key) throws IOException {
+        AdminClient questions = cluster.questions();
+        cluster.await("the field of " + key + " is set", () -> {
+            String answer =
+                    questions.ask(node, "HSETEX", key, "PX", Integer.toString(LEASE_MILLIS), "FIELDS", "1", "f", "v");
+            return answer.equals("1") ? "" : answer;
+        });
+        cluster.await(key + " ends with its only field", () -> {
+            String answer = questions.ask(node, "EXISTS", key);
+            return answer.equals("0") ? "" : "EXISTS replies " + answer;
+        });
     }
 
     /// Waits until the logs of all members are within their limit. Sends no command, because that could wake an

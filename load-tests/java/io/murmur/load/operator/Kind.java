@@ -7,8 +7,8 @@ import java.util.stream.Collectors;
 
 /// The kinds of namespace in the drill's cluster. To test a new protocol, add a constant.
 enum Kind {
-    ACTIVE("protocol = active", true, false),
-    PASSIVE("protocol = passive", false, false),
+    ACTIVE("protocol = active, conditions = best-effort", true, false),
+    PASSIVE("protocol = passive, conditions = best-effort", false, false),
     TOGETHER("protocol = raft", true, true),
     SPREAD("protocol = raft, together = off", true, true),
     PAXOS("protocol = paxos", true, true);

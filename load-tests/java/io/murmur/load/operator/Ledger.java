@@ -177,7 +177,8 @@ final class Ledger {
         return isDeleted ? "is back after its acknowledged delete" : null;
     }
 
-    private void note(int field, String violation) {
+    /// Records a violation, unless the field has one already.
+    synchronized void note(int field, String violation) {
         if (violations.size() < VIOLATIONS_MAX) {
             violations.putIfAbsent(field, "write " + field + " of page " + pageOf(field) + " " + violation);
         }

@@ -68,7 +68,12 @@ record Samples(List<Kind> kinds, int run, int version) {
     private void write(Caller caller, Kind kind, int number) throws IOException {
         String key = key(kind, number);
         for (int field = 0; field < fields(number); field++) {
-            caller.call("HSET", key, "f" + field, value(number, field));
+            // In `passive`, a separate HPEXPIREAT could reach a replica that does not have the field yet.
+            if (field == 1 && !kind.hasLog()) {
+                caller.call("HSETEX", key, "PXAT", fieldExpiry(number), "FIELDS", "1", "f1", value(number, field));
+            } else {
+                caller.call("HSET", key, "f" + field, value(number, field));
+            }
         }
         if (!expiry(number).equals("-1")) {
             caller.call("PEXPIREAT", key, expiry(number));
@@ -126,9 +131,7 @@ record Samples(List<Kind> kinds, int run, int version) {
         if (!expiry(number).equals(caller.call("PEXPIRETIME", key))) {
             faults.add("the expiry time of " + key);
         }
-        if (kind.hasLog()
-                && !("-1\n" + fieldExpiry(number))
-                        .equals(caller.call("HPEXPIRETIME", key, "FIELDS", "2", "f0", "f1"))) {
+        if (!("-1\n" + fieldExpiry(number)).equals(caller.call("HPEXPIRETIME", key, "FIELDS", "2", "f0", "f1"))) {
             faults.add("the expiry times of the fields of " + key);
         }
     }

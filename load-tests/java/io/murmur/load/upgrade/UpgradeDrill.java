@@ -13,6 +13,7 @@ import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.regex.Pattern;
 
 /// Runs the steps of the upgrade drill:
 ///
@@ -31,7 +33,8 @@ import java.util.function.Consumer;
 /// 2. Stops each node in turn, and starts this build on its data directory, under load.
 /// 3. Enables numbered databases, under load.
 /// 4. Adds a fourth node and a `raft` namespace, under load.
-/// 5. Reads every key through every node, and restores the cluster from [Backups].
+/// 5. Allows conditions in leaderless namespaces. [LeaderlessCommands] are checked here and in step 2.
+/// 6. Reads every key through every node, and restores the cluster from [Backups].
 ///
 /// After each step, all nodes must be ready and must have the same data and the same users.
 ///
@@ -52,6 +55,7 @@ final class UpgradeDrill {
 
     private static final String RAFT = "led";
     private static final String OFF = "ERR DB index is out of range";
+    private static final Pattern NO_MALFORMED_FRAMES = Pattern.compile("\"malformed\"\\s*:\\s*0\\b");
     private static final int LARGE_ROWS = 8;
     private static final long ASK_AGAIN_MILLIS = 200;
     private static final List<String[]> DECIDED_BY_ONE = List.of(
@@ -69,6 +73,7 @@ final class UpgradeDrill {
     private final Findings findings = new Findings();
     private final List<Integer> all = new ArrayList<>(FIRST);
     private final Backups backups;
+    private final LeaderlessCommands commands;
     private final List<Event> history = new ArrayList<>();
     private final List<Event> raftHistory = new ArrayList<>();
     private final List<Event> oldRaftHistory = new ArrayList<>();
@@ -90,6 +95,8 @@ final class UpgradeDrill {
         this.progress = progress;
         this.released = released;
         this.backups = new Backups(questions, findings);
+        this.commands =
+                new LeaderlessCommands(questions::askPlainly, List.of("", "passive:"), plan.readyMillis(), findings);
     }
 
     /// Runs the whole upgrade.
@@ -112,6 +119,10 @@ final class UpgradeDrill {
             if (node == 0) {
                 stage("release started again", () -> startRelease(node, plan.allowsRollback()));
             }
+            if (node < all.getLast()) {
+                commands.checkDuringUpgrade(all, all.subList(0, node + 1));
+                checkNothingWasMalformed(name);
+            }
             if (!plan.hasPlans()) {
                 checkDatabases(node, name);
                 checkPlansAreRefused(node, name);
@@ -122,6 +133,10 @@ final class UpgradeDrill {
         stage("grown", this::grow);
         stage("namespace added", this::addRaftNamespace);
         stage("namespace used", this::useRaftNamespace);
+        commands.checkAfterUpgrade(all);
+        stage("conditions allowed", this::allowConditions);
+        commands.checkConditions(all);
+        checkNothingWasMalformed("conditions allowed");
         readEverything();
         restoreBackups();
         return findings;
@@ -368,6 +383,26 @@ final class UpgradeDrill {
         long millis = questions.await(
                 "the plan is done", () -> questions.succeed(0, "plan").contains(Steps.DONE));
         findings.say(String.join(" ", draft) + ": executed in " + millis + " ms");
+    }
+
+    private void allowConditions() throws IOException {
+        questions.succeed(0, "plan", "namespace", "default", "conditions=best-effort");
+        carryOut("plan", "namespace", "passive", "conditions=best-effort");
+    }
+
+    /// Checks that no node has received a message that its version cannot read.
+    private void checkNothingWasMalformed(String stage) throws IOException {
+        for (int node : all) {
+            String status = questions.command(node, "status", "--json").output();
+            if (!NO_MALFORMED_FRAMES.matcher(status).find()) {
+                findings.fault(stage + ": node " + node + " counts malformed frames, or has no status: " + status);
+            }
+            Files.readString(fleet.logFile(node), StandardCharsets.ISO_8859_1)
+                    .lines()
+                    .filter(line -> line.toLowerCase(Locale.ROOT).contains("malformed"))
+                    .findFirst()
+                    .ifPresent(line -> findings.fault(stage + ": node " + node + " has logged " + line));
+        }
     }
 
     private void addRaftNamespace() throws IOException {
