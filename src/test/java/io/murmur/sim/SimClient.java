@@ -459,6 +459,7 @@ final class SimClient {
                 && !cluster.options().sessions()
                 && operation instanceof ClientOperation.OfKey ofKey
                 && isOwedWhileMoving(at, began)
+                && isOwedByFirstReplica(ofKey, needed, began)
                 && cluster.conditions()
                         .owes(new Conditions.Request(
                                 at,
@@ -467,6 +468,18 @@ final class SimClient {
                                 operation instanceof ClientOperation.Put,
                                 began,
                                 cluster.world().nanos()));
+    }
+
+    /// A write whose reply depends on the order is executed by the first replica. If that replica needs more than
+    /// itself and the client's node, it must know which replicas it reaches, or it starts a write that cannot finish.
+    private boolean isOwedByFirstReplica(ClientOperation.OfKey operation, int needed, long began) {
+        return !operation.replyDependsOnOrder()
+                || needed <= 2
+                || cluster.conditions()
+                        .areLinksSteady(
+                                cluster.replicasOf(operation.key()),
+                                began,
+                                cluster.world().nanos());
     }
 
     /// Returns whether a request must succeed in a run with moves. The replicas of a key change, so all nodes must

@@ -142,6 +142,14 @@ public final class Conditions {
         return true;
     }
 
+    /// Returns whether no link between these nodes went down or came up, for long enough that all nodes knew it.
+    public boolean areLinksSteady(List<Integer> nodes, long first, long last) {
+        long from = first - SETTLE_NANOS;
+        return nodes.stream()
+                .flatMap(one -> nodes.stream().map(other -> linkDown[one][other]))
+                .allMatch(trouble -> !trouble.meets(from, last) || trouble.lasts(from, last));
+    }
+
     /// A client request, from its start to its end.
     ///
     /// @param replicas the replicas of the request's key

@@ -39,6 +39,14 @@ class ConditionsTest {
     }
 
     @Test
+    void findsLinksSteadyOnlyIfNoneHasChangedRecently() {
+        conditions.linkDown(1, 2, true, 5 * SECOND);
+        conditions.linkDown(3, 1, true, 10 * SECOND);
+        assertTrue(conditions.areLinksSteady(List.of(0, 1, 2), 10 * SECOND, 11 * SECOND));
+        assertFalse(conditions.areLinksSteady(List.of(0, 1, 3), 10 * SECOND, 11 * SECOND));
+    }
+
+    @Test
     void requiresNoReplyRightAfterNodeReturned() {
         conditions.away(2, true, 2 * SECOND);
         conditions.away(2, false, 9 * SECOND + 1);
