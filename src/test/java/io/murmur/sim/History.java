@@ -7,6 +7,7 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Element;
@@ -395,6 +396,7 @@ public final class History {
         private final World world;
         private final History history;
         private final TreeMap<Long, ReplicaRequest.CreateEvent> creates = new TreeMap<>();
+        private final TreeMap<Long, OperationId> programs = new TreeMap<>();
         private final TreeMap<Long, Long> triesNanos = new TreeMap<>();
 
         Witness(World world, History history) {
@@ -409,6 +411,10 @@ public final class History {
             }
             if (message instanceof ReplicaRequest.CreateEvent create) {
                 creates.put(create.routing().correlation(), create);
+            } else if (message instanceof ReplicaRequest.Execute execute) {
+                programs.put(execute.routing().correlation(), execute.operation());
+            } else if (message instanceof ReplicaReply.Postponed) {
+                history.judged("calls.postponed");
             }
         }
 
@@ -422,6 +428,9 @@ public final class History {
             if (output instanceof Output.Publish<ReplicaReply>(ReplicaNotice.EventsLost events)) {
                 history.lost(events);
             }
+            if (output instanceof Output.Send<ReplicaReply>(_, ReplicaReply.Executed executed, _)) {
+                executed.keys().forEach(key -> noteExecuted(key, programs.get(executed.correlation())));
+            }
             if (output instanceof Output.Send<ReplicaReply>(_, ReplicaReply.EventCreated created, _)) {
                 ReplicaRequest.CreateEvent asked = Objects.requireNonNull(creates.get(created.correlation()));
                 long tryNanos = Objects.requireNonNull(triesNanos.get(tryOf(created.correlation())));
@@ -431,6 +440,13 @@ public final class History {
                         .forEach(dot -> history.created(new Creating(
                                 dot, asked.key(), asked.operation(), created.object(), asked.attempt(), tryNanos)));
             }
+        }
+
+        private void noteExecuted(ExecutedKey key, OperationId program) {
+            key.applied().stream()
+                    .filter(dot -> !key.before().covers(dot))
+                    .forEach(dot -> history.created(
+                            new Creating(dot, key.key(), program, key.object(), Attempt.FIRST, world.nanos())));
         }
 
         void note(Recorded durable) {

@@ -343,13 +343,9 @@ final class SimClient {
 
     private void noteTold(History.Operation operation, ClientOperation.Put put, Outcome outcome) {
         // While the first replica of a key changes, two replicas may execute the key's writes.
-        SimEpochs epochs = cluster.epochs();
         if (outcome instanceof Outcome.Written written
-                && (epochs == null || !epochs.hasChangedSince(operation.startNanos() - Conditions.SETTLE_NANOS))
                 && put.replyDependsOnOrder()
-                && cluster.options().isTimely()
-                && cluster.conditions()
-                        .areGood(operation.startNanos(), cluster.world().nanos())) {
+                && cluster.isCalm(operation.startNanos(), cluster.world().nanos())) {
             cluster.history().note(new Fact.Told(operation, put, written));
         }
     }
@@ -470,8 +466,8 @@ final class SimClient {
                                 cluster.world().nanos()));
     }
 
-    /// A write whose reply depends on the order is executed by the first replica. If that replica needs more than
-    /// itself and the client's node, it must know which replicas it reaches, or it starts a write that cannot finish.
+    /// A write whose reply depends on the order is executed by the first replica. If it needs more than
+    /// itself and the client's node, it must know which replicas it reaches, or its write cannot finish.
     private boolean isOwedByFirstReplica(ClientOperation.OfKey operation, int needed, long began) {
         return !operation.replyDependsOnOrder()
                 || needed <= 2

@@ -16,6 +16,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.check.Conditions;
 import io.murmur.sim.epochs.SimEpochs;
+import io.murmur.sim.execution.Workload;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// @param batchesPurges whether the nodes purge keys in batches, as they do from feature level 13 on
 /// @param epochs the stewards and the operator; null if no replica moves
 /// @param limit the size limit; null if no key is evicted
+/// @param workload the commands, transactions and scripts; null if clients send only plain operations
 record SimCluster(
         World world,
         Options options,
@@ -40,7 +42,8 @@ record SimCluster(
         Namespaces namespaces,
         boolean batchesPurges,
         @Nullable SimEpochs epochs,
-        @Nullable SimLimit limit) {
+        @Nullable SimLimit limit,
+        @Nullable Workload workload) {
 
     /// The time for which a request may still run after its outcome was reported as unknown. It is the longest
     /// pause of a node plus the timeout of a client.
@@ -73,6 +76,7 @@ record SimCluster(
                 new Namespaces(namespace, List.of()),
                 batchesPurges,
                 null,
+                null,
                 null);
     }
 
@@ -91,7 +95,8 @@ record SimCluster(
                 namespaces,
                 batchesPurges,
                 stewards,
-                limit);
+                limit,
+                workload);
     }
 
     /// Returns the same cluster with a size limit, and with a second namespace that has none.
@@ -108,11 +113,39 @@ record SimCluster(
                 both,
                 batchesPurges,
                 epochs,
-                new SimLimit(world, options));
+                new SimLimit(world, options),
+                workload);
+    }
+
+    /// Returns the same cluster with clients that send commands, transactions and scripts.
+    SimCluster executing() {
+        return new SimCluster(
+                world,
+                options,
+                safeguards,
+                history,
+                conditions,
+                ids,
+                first,
+                namespaces,
+                batchesPurges,
+                epochs,
+                limit,
+                new Workload(world, options.keys(), options.setsExpiries(), safeguards));
+    }
+
+    /// Returns whether all nodes were healthy and agreed on the replicas from `firstNanos` to `lastNanos`.
+    boolean isCalm(long firstNanos, long lastNanos) {
+        return options.isTimely()
+                && (epochs == null || !epochs.hasChangedSince(firstNanos - Conditions.SETTLE_NANOS))
+                && conditions.areGood(firstNanos, lastNanos);
     }
 
     /// Returns the key with this number. In a run with a size limit, every third key is in the namespace without one.
     Key key(int number) {
+        if (workload != null) {
+            return workload.key(number);
+        }
         return Key.of((limit != null && number % 3 == 2 ? SimLimit.KEPT + ":key" : "key") + number);
     }
 

@@ -12,6 +12,7 @@ import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
@@ -44,6 +45,10 @@ final class SimLane {
 
         /// Returns the live parts of the events that are about to become void, or null if there are none.
         Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote vote);
+
+        /// Returns the runner of programs, or null if clients send none.
+        @Nullable
+        CommandRunner runner();
 
         /// Returns whether rows can be read.
         boolean reads();
@@ -184,7 +189,12 @@ final class SimLane {
             }
         }
         waiting.clear();
-        carryOut(decider.decide(state, new LaneCommand.Handle(shell.known(), batch, shell.closed()), shell.now()));
+        CommandRunner runner = shell.runner();
+        if (runner != null) {
+            runner.beginBatch();
+        }
+        var handle = new LaneCommand.Handle(shell.known(), batch, shell.closed(), List.of(), false, runner);
+        carryOut(decider.decide(state, handle, shell.now()));
     }
 
     private @Nullable Loaded load(Waiting next) {
@@ -199,6 +209,9 @@ final class SimLane {
         }
         if (next.request() instanceof ReplicaRequest.BatchChange keys) {
             return Loaded.ofBatch(next.from(), keys, shell::load);
+        }
+        if (next.request() instanceof ReplicaRequest.Execute program) {
+            return Loaded.ofProgram(next.from(), program, shell::load);
         }
         if (next.request() instanceof ReplicaRequest.VoidVote vote) {
             return shell.reads() ? new Loaded(next.from(), vote, StoredObject.ABSENT, shell.remainsOf(vote)) : null;

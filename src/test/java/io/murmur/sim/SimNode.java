@@ -33,6 +33,7 @@ import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Key;
@@ -47,6 +48,7 @@ import io.murmur.machine.dialogue.DialogueTable;
 import io.murmur.machine.trace.OperationTrace;
 import io.murmur.sim.epochs.SimEpochs;
 import io.murmur.sim.epochs.SimSteward;
+import io.murmur.sim.execution.Workload;
 import io.murmur.sim.trace.LatencyChecks;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -657,6 +659,12 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             lostData = !isRebuilt();
             noteAbilities();
         }
+    }
+
+    @Override
+    public @Nullable CommandRunner runner() {
+        Workload workload = cluster.workload();
+        return workload == null ? null : workload.runner();
     }
 
     @Override

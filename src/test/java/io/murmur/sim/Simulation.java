@@ -33,6 +33,11 @@ import io.murmur.sim.check.SupersededStaysSuperseded;
 import io.murmur.sim.check.eviction.EvictionsAreExact;
 import io.murmur.sim.check.eviction.RemovalsKnowAcknowledgedWrites;
 import io.murmur.sim.check.eviction.SizesFitRows;
+import io.murmur.sim.check.execution.CallOrder;
+import io.murmur.sim.check.execution.CellsMatchWrites;
+import io.murmur.sim.check.execution.DecisionsHaveOneWinner;
+import io.murmur.sim.check.execution.IncrementsCountOnce;
+import io.murmur.sim.check.execution.KeysChangeTogether;
 import io.murmur.sim.check.listing.CountsAreExact;
 import io.murmur.sim.check.listing.PagesAreInOrder;
 import io.murmur.sim.check.listing.PagesShowWhatReadsWould;
@@ -50,9 +55,14 @@ import io.murmur.sim.check.replica.ReplicasConverge;
 import io.murmur.sim.check.replica.SyncedBeforeAnswer;
 import io.murmur.sim.check.replica.TreesFitRows;
 import io.murmur.sim.epochs.SimEpochs;
+import io.murmur.sim.execution.Access;
+import io.murmur.sim.execution.AccessLog;
+import io.murmur.sim.execution.Call;
+import io.murmur.sim.execution.Workload;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -92,7 +102,9 @@ public final class Simulation {
         }
 
         private String testName() {
-            if (options.contains(EVICTING)) {
+            if (options.contains(EXECUTING)) {
+                return "ProgramSimulationTest";
+            } else if (options.contains(EVICTING)) {
                 return "LeaderlessEvictionSimulationTest";
             } else if (options.contains(ACROSS_REGIONS)) {
                 return "RegionsSimulationTest";
@@ -107,8 +119,11 @@ public final class Simulation {
     private static final String MOVING = ", with moves";
     private static final String ACROSS_REGIONS = ", across regions";
     private static final String EVICTING = ", with eviction";
+    private static final String EXECUTING = ", with programs";
     /// One in this many runs with eviction also moves replicas.
     private static final int SEEDS_PER_MOVING_EVICTION = 8;
+    /// One in this many runs with programs also moves replicas.
+    private static final int SEEDS_PER_MOVING_PROGRAMS = 7;
     private static final int RETURNS_TO_FULL_CACHE = 2;
     /// One in this many runs across regions also moves replicas.
     private static final int SEEDS_PER_MOVING_RUN = 10;
@@ -135,19 +150,24 @@ public final class Simulation {
     private final List<SimScan> scans = new ArrayList<>();
     private final SplittableRandom random;
     private final @Nullable SimRegions regions;
+    /// What the calls have done; null if clients send only plain operations.
+    private final @Nullable AccessLog log;
+
     private boolean writesContent;
 
+    private enum Load {
+        PLAIN,
+        EVICTED,
+        PROGRAMS
+    }
+
     private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions) {
-        this(seed, safeguards, moves, hasRegions, false, false);
+        this(seed, safeguards, moves, hasRegions, false, Load.PLAIN);
     }
 
     private Simulation(
-            long seed,
-            Safeguards safeguards,
-            boolean moves,
-            boolean hasRegions,
-            boolean batchesPurges,
-            boolean evicts) {
+            long seed, Safeguards safeguards, boolean moves, boolean hasRegions, boolean batchesPurges, Load load) {
+        boolean evicts = load == Load.EVICTED;
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
@@ -156,10 +176,20 @@ public final class Simulation {
                 .filter(drawn -> !moves || drawn.allowsMoves())
                 .filter(drawn -> !evicts || SimLimit.suits(seed, drawn))
                 .map(drawn -> evicts && drawn.passive() && draws.nextInt(3) == 0 ? drawn.readingOneReplica() : drawn)
+                .filter(drawn -> load != Load.PROGRAMS || suitsPrograms(seed, drawn))
+                .map(drawn -> load == Load.PROGRAMS && drawn.passive() && draws.nextInt(3) != 0
+                        ? drawn.readingOneReplica()
+                        : drawn)
                 .findFirst()
                 .orElseThrow();
         SimCluster unlimited = SimCluster.draw(world, options, safeguards, batchesPurges);
-        SimCluster drawn = evicts ? unlimited.evicting() : unlimited;
+        SimCluster drawn = switch (load) {
+            case PLAIN -> unlimited;
+            case EVICTED -> unlimited.evicting();
+            case PROGRAMS -> unlimited.executing();
+        };
+        Workload workload = drawn.workload();
+        this.log = workload == null ? null : new AccessLog(workload, drawn.history(), options.conflict());
         this.network = new SimNetwork(
                 world,
                 options,
@@ -170,6 +200,15 @@ public final class Simulation {
             nodes.add(new SimNode(cluster, network, node));
         }
         this.regions = hasRegions ? new SimRegions(cluster.ids(), world.stream()) : null;
+    }
+
+    /// Few options have expiry, are passive, or leave all nodes healthy for long. So some seeds insist on them.
+    private static boolean suitsPrograms(long seed, Options drawn) {
+        boolean isMostlyCalm = drawn.isTimely() && drawn.crashes() + drawn.partitionsOfNetwork() + drawn.pauses() <= 1;
+        return drawn.keys() > 1
+                && (seed % 3 != 0 || drawn.setsExpiries())
+                && (seed % 5 != 0 || drawn.passive())
+                && (seed % 4 != 1 || isMostlyCalm);
     }
 
     /// Runs `seed`.
@@ -185,12 +224,18 @@ public final class Simulation {
     /// Runs `seed` with nodes that purge keys in batches. In the other runs they purge each key separately, as they do
     /// during an upgrade.
     static Result runWithPurgeBatches(long seed, Safeguards safeguards, boolean moves) {
-        return new Simulation(seed, safeguards, moves, false, true, false).run();
+        return new Simulation(seed, safeguards, moves, false, true, Load.PLAIN).run();
     }
 
     /// Runs `seed` with a size limit that evicts keys.
     static Result runWithEviction(long seed, Safeguards safeguards) {
-        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_EVICTION == 0, false, true, true).run();
+        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_EVICTION == 0, false, true, Load.EVICTED).run();
+    }
+
+    /// Runs `seed` with commands, transactions and scripts that the engine executes.
+    static Result runWithPrograms(long seed, Safeguards safeguards) {
+        return new Simulation(seed, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, Load.PROGRAMS)
+                .run();
     }
 
     /// Runs a simulation with collections, which clients also replace as a whole.
@@ -217,9 +262,13 @@ public final class Simulation {
         nodes.forEach(SimNode::start);
         world.runUntil(500 * World.MILLI);
         for (int client = 0; client < options.clients(); client++) {
-            new SimClient(cluster, nodes, client + 1)
-                    .writingContent(writesContent)
-                    .next();
+            if (log == null) {
+                new SimClient(cluster, nodes, client + 1)
+                        .writingContent(writesContent)
+                        .next();
+            } else {
+                new ProgramClient(cluster, nodes, log, client + 1).next();
+            }
         }
         scheduleFaults();
         scheduleScans();
@@ -258,7 +307,8 @@ public final class Simulation {
                 options
                         + (epochs == null ? "" : MOVING)
                         + (regions == null ? "" : ACROSS_REGIONS)
-                        + (cluster.limit() == null ? "" : EVICTING),
+                        + (cluster.limit() == null ? "" : EVICTING)
+                        + (log == null ? "" : EXECUTING),
                 world.traceHash(),
                 world.resultHash(),
                 world.steps(),
@@ -410,7 +460,7 @@ public final class Simulation {
     private void endFaults() {
         network.endFaults();
         nodes.forEach(this::restart);
-        if (options.hidesSkippedCounters()) {
+        if (options.hidesSkippedCounters() && log == null) {
             SimClient last = new SimClient(cluster, nodes, options.clients() + 1);
             world.after(1_000 * World.MILLI, last::deleteAll);
         }
@@ -561,8 +611,18 @@ public final class Simulation {
             cluster.history().add(operation);
             SimScan.patiently(world, reader, new ClientOperation.Get(key, replicas.size()), 4000, outcome -> {
                 operation.end(outcome, world.nanos());
-                if (!(outcome instanceof Outcome.Read)) {
+                if (!(outcome instanceof Outcome.Read(var object))) {
                     cluster.history().violate("not available after the heal: " + operation);
+                } else if (log != null) {
+                    var call = new Call(
+                            0,
+                            Call.NO_REPLICA,
+                            Call.Kind.FINAL,
+                            operation.startNanos(),
+                            world.nanos(),
+                            true,
+                            "read " + object);
+                    log.addRead(call, key, object);
                 }
             });
         }
@@ -664,6 +724,11 @@ public final class Simulation {
         if (cluster.history().hasLostUnsyncedWrites() || (options.passive() && options.losesDataDirectory())) {
             return checkers;
         }
+        if (log != null) {
+            checkers.addAll(List.of(new ClocksMatchRows(), new QuorumsAreServed()));
+            checkers.addAll(checkersOfCalls(log.accesses()));
+            return checkers;
+        }
         checkers.addAll(List.of(
                 new ClocksMatchRows(),
                 new AcknowledgedWritesSurvive(options.readsMeetWrites()),
@@ -683,8 +748,7 @@ public final class Simulation {
             checkers.add(new RemovalsKnowAcknowledgedWrites());
         }
         // A value that only one replica had shown may be lost with its data directory.
-        if (!options.losesDataDirectory()
-                && cluster.history().all(Fact.DeclaredLost.class).isEmpty()) {
+        if (keepsAllDataDirectories()) {
             checkers.add(new SessionsAreMonotonic());
         }
         if (!options.passive()) {
@@ -694,11 +758,41 @@ public final class Simulation {
                     new ElementsMatchWrites(!options.clocksWrong()),
                     new AdditionsAreCounted(options.conflict(), !options.clocksWrong())));
         }
-        SimEpochs epochs = cluster.epochs();
-        if (options.readsGoForward() && (epochs == null || 2 * options.readQuorum() > epochs.replicasMax())) {
+        if (readsGoForward()) {
             checkers.addAll(List.of(new ReadsNeverGoBack(), new SupersededStaysSuperseded()));
         }
         return checkers;
+    }
+
+    private boolean keepsAllDataDirectories() {
+        return !options.losesDataDirectory()
+                && cluster.history().all(Fact.DeclaredLost.class).isEmpty();
+    }
+
+    private boolean readsGoForward() {
+        SimEpochs epochs = cluster.epochs();
+        return options.readsGoForward() && (epochs == null || 2 * options.readQuorum() > epochs.replicasMax());
+    }
+
+    private List<Checker> checkersOfCalls(List<Access> accesses) {
+        CallOrder.Visibility visibility;
+        if (options.sloppy() || (options.passive() && options.sessions())) {
+            visibility = CallOrder.Visibility.FIRST_REPLICA;
+        } else if (options.passive()) {
+            visibility = CallOrder.Visibility.OWN_REPLICA;
+        } else {
+            visibility = readsGoForward() ? CallOrder.Visibility.WRITES_AND_READS : CallOrder.Visibility.WRITES;
+        }
+        boolean hasSessions = options.sessions() && keepsAllDataDirectories();
+        var order = new CallOrder(visibility, hasSessions, cluster::isCalm);
+        return List.of(
+                new IncrementsCountOnce(accesses, order),
+                new CellsMatchWrites(
+                        accesses,
+                        order,
+                        Objects.requireNonNull(cluster.workload()).hyperLogLogs()),
+                new DecisionsHaveOneWinner(accesses, order),
+                new KeysChangeTogether(accesses, order));
     }
 
     /// Records what every node holds at the end of the run.

@@ -21,6 +21,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
@@ -96,6 +97,7 @@ final class TestLane {
     private NodeId sender = PEER;
     private long correlations;
     private long sequence;
+    private @Nullable CommandRunner runner;
 
     TestLane(long node) {
         this(node, Safeguards.ALL);
@@ -158,6 +160,10 @@ final class TestLane {
         sender = node;
     }
 
+    void executeWith(CommandRunner programs) {
+        runner = programs;
+    }
+
     void wallClock(long millis) {
         wallMillis = millis;
     }
@@ -213,12 +219,17 @@ final class TestLane {
                 batch.add(Loaded.ofBatch(sender, keys, key -> disk.rows().getOrDefault(key, StoredObject.ABSENT)));
                 continue;
             }
+            if (request instanceof ReplicaRequest.Execute program) {
+                batch.add(Loaded.ofProgram(sender, program, key -> disk.rows().getOrDefault(key, StoredObject.ABSENT)));
+                continue;
+            }
             StoredObject object = request instanceof ReplicaRequest.KeyChange ofKey
                     ? disk.rows().getOrDefault(ofKey.key(), StoredObject.ABSENT)
                     : StoredObject.ABSENT;
             batch.add(new Loaded(sender, request, object));
         }
-        return decider.decide(state, new LaneCommand.Handle(cluster, batch, closed, List.of(), takesRemovals), now());
+        return decider.decide(
+                state, new LaneCommand.Handle(cluster, batch, closed, List.of(), takesRemovals, runner), now());
     }
 
     /// Decides, and stores the decision.

@@ -1,0 +1,429 @@
+package io.murmur.leaderless.operation;
+
+import static io.murmur.leaderless.operation.OperationHarness.A;
+import static io.murmur.leaderless.operation.OperationHarness.B;
+import static io.murmur.leaderless.operation.OperationHarness.C;
+import static io.murmur.leaderless.operation.OperationHarness.TICKET;
+import static io.murmur.leaderless.operation.OperationHarness.dot;
+import static io.murmur.leaderless.operation.OperationHarness.object;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.operation.message.PeerMessage;
+import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Output;
+import io.murmur.machine.RecordedOutputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.machine.trace.ServiceTime;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.LongFunction;
+import org.junit.jupiter.api.Test;
+
+/// Plays the messages of a program to the coordinator on node A. A, B and C are the replicas, and R = W = 2.
+class ExecuteMachineTest {
+
+    private static final Namespaces NAMESPACES =
+            new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.passive("passive", 1)));
+    private static final Key KEY = Key.of("{k}1");
+    private static final Key OTHER = Key.of("{k}2");
+    private static final Key PASSIVE = Key.of("passive:k");
+    private static final Value RESULT = Value.of("result");
+    private static final StoredObject OLD = object(B, 1, "old");
+    private static final StoredObject NEW = object(A, 1, "new");
+    private static final Outcome WRITTEN = new Outcome.Executed(RESULT, NEW.context(), true);
+
+    private record Sent(NodeId to, Message message) {}
+
+    private final Set<NodeId> reachable = new TreeSet<>(List.of(A, B, C));
+    /// The messages that have no reply yet.
+    private final List<Sent> pending = new ArrayList<>();
+    private final List<Outcome> outcomes = new ArrayList<>();
+    private List<NodeId> replicas = List.of(A, B, C);
+    private long epoch = 7;
+    private long millis;
+    private int executions;
+    private CoordinatorMachine coordinator = coordinatorWith(Safeguards.ALL);
+
+    @Test
+    void readsEveryKeyExecutesAndRepliesWhenEveryChangeIsStored() {
+        submit(KEY, OTHER);
+        assertEquals(List.of(A, B, A, B), receivers(ReplicaRequest.Read.class));
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        assertEquals(0, executions);
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+
+        executed(changed(KEY), changed(OTHER));
+        assertEquals(List.of(B, C, B, C), receivers(ReplicaRequest.Merge.class));
+        stored(C);
+        assertEquals(List.of(), outcomes);
+        stored(C);
+
+        assertEquals(List.of(WRITTEN), outcomes);
+        assertEquals(1, executions);
+        assertFalse(coordinator.hasWork());
+    }
+
+    @Test
+    void bringsLocalReplicaUpToDateBeforeExecuting() {
+        beginMerging();
+        assertEquals(List.of(A), receivers(ReplicaRequest.Merge.class));
+        assertEquals(0, executions);
+
+        stored(A);
+        assertEquals(1, executions);
+    }
+
+    @Test
+    void readsAgainIfLocalReplicaHasPurgedWhatWasRead() {
+        beginMerging();
+        refuse(ReplicaRequest.Merge.class, A, Refusal.SEEN_BEFORE);
+        tick(20);
+        assertEquals(0, executions);
+
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        assertEquals(1, executions);
+    }
+
+    @Test
+    void replicatesKeyThatWasOnlyReadUnlessTheQuorumHeldIt() {
+        submit(KEY);
+        answerReads(OLD, OLD);
+        executed(unchanged(KEY, OLD));
+        assertEquals(List.of(new Outcome.Executed(RESULT, OLD.context(), false)), outcomes);
+
+        assertEquals(List.of(B, C), receiversOfNewerState(Safeguards.ALL));
+        assertEquals(List.of(), receiversOfNewerState(Safeguards.without(Safeguard.REPLICATE_WHAT_WAS_READ)));
+    }
+
+    /// A plain write reaches the local replica between the read and the program.
+    private List<NodeId> receiversOfNewerState(Safeguards safeguards) {
+        restart(safeguards);
+        beginExecuting();
+        executed(unchanged(KEY, NEW));
+        return receivers(ReplicaRequest.Merge.class);
+    }
+
+    @Test
+    void failsAtOnceWithoutAQuorum() {
+        reachable.removeAll(List.of(B, C));
+        submit(KEY);
+        assertEquals(List.of(), pending);
+        assertFailed(Failure.TOO_FEW_OWNERS);
+    }
+
+    @Test
+    void timeoutLeavesOutcomeUnknownOnlyIfProgramMayHaveWritten() {
+        submit(KEY);
+        assertTimesOut(Failure.TRY_AGAIN);
+
+        beginExecuting();
+        assertTimesOut(Failure.UNKNOWN);
+
+        beginExecuting();
+        answerProgram(ReplicaReply.Postponed::new);
+        assertTimesOut(Failure.TRY_AGAIN);
+
+        beginReplicating();
+        assertTimesOut(Failure.UNKNOWN);
+
+        beginExecuting();
+        executed(unchanged(KEY, NEW));
+        assertTimesOut(Failure.TRY_AGAIN);
+    }
+
+    private void assertTimesOut(Failure failure) {
+        tick(1000);
+        assertFailed(failure);
+        tick(20);
+        assertFalse(coordinator.hasWork());
+        restart(Safeguards.ALL);
+    }
+
+    @Test
+    void sendsPostponedProgramAgainAtTheNextTick() {
+        beginExecuting();
+        tick(300);
+        assertEquals(1, executions, "a program without a reply may be running");
+
+        answerProgram(ReplicaReply.Postponed::new);
+        assertEquals(1, executions);
+        tick(20);
+        executed(changed(KEY));
+        stored(B);
+        assertEquals(List.of(WRITTEN), outcomes);
+    }
+
+    @Test
+    void reportsDuplicateAsUnknown() {
+        beginExecuting();
+        answerProgram(correlation -> new ReplicaReply.Repeated(correlation, StoredObject.ABSENT, false));
+        assertFailed(Failure.UNKNOWN);
+    }
+
+    @Test
+    void forwardsProgramThatOnlyThisNodeRefuses() {
+        beginExecuting();
+        refuse(ReplicaRequest.Execute.class, A, Refusal.DISK_FULL);
+        assertEquals(List.of(B), receivers(PeerMessage.Forward.class));
+
+        restart(Safeguards.ALL);
+        beginMerging();
+        refuse(ReplicaRequest.Merge.class, A, Refusal.DISK_FULL);
+        assertEquals(List.of(B), receivers(PeerMessage.Forward.class));
+        assertEquals(List.of(), outcomes);
+    }
+
+    @Test
+    void failsProgramThatEveryReplicaWouldRefuse() {
+        beginExecuting();
+        refuse(ReplicaRequest.Execute.class, A, Refusal.TOO_MANY_ELEMENTS);
+        assertFailed(Failure.TOO_MANY_ELEMENTS);
+    }
+
+    @Test
+    void doesNotForwardProgramWhoseEffectsAreRefused() {
+        beginReplicating();
+        refuse(ReplicaRequest.Merge.class, B, Refusal.DISK_FULL);
+        assertEquals(List.of(), outcomes);
+        refuse(ReplicaRequest.Merge.class, C, Refusal.DISK_FULL);
+
+        assertFailed(Failure.UNKNOWN);
+        assertEquals(List.of(), receivers(PeerMessage.Forward.class));
+    }
+
+    @Test
+    void forwardsToFirstReplicaAndNeverExecutesAfterItsSilence() {
+        replicas = List.of(B, A, C);
+        submit(KEY);
+        assertEquals(List.of(B), receivers(PeerMessage.Forward.class));
+
+        reachable.remove(B);
+        tick(20);
+        assertFailed(Failure.UNKNOWN);
+        assertEquals(1, pending.size());
+    }
+
+    @Test
+    void startsAgainInANewEpochWhileReading() {
+        submit(KEY);
+        epoch++;
+        tick(20);
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        assertEquals(0, executions, "the replies are from the old epoch");
+
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        assertEquals(epoch, take(ReplicaRequest.Execute.class, A).routing().epoch());
+        assertEquals(1, executions);
+    }
+
+    @Test
+    void readsAgainIfLocalReplicaHasRefusedTheOldEpoch() {
+        beginExecuting();
+        epoch++;
+        answerProgram(correlation -> new ReplicaReply.StaleEpoch(correlation, 0, epoch));
+
+        assertEquals(List.of(A, B), receivers(ReplicaRequest.Read.class));
+        assertEquals(1, executions);
+    }
+
+    @Test
+    void waitsForRunningProgramBeforeItChangesTheEpoch() {
+        beginExecuting();
+        epoch++;
+        tick(20);
+        assertEquals(List.of(), receivers(ReplicaRequest.Read.class));
+
+        executed(changed(KEY));
+        assertFinishesInNewEpoch();
+    }
+
+    @Test
+    void replicatesInANewEpochWithoutExecutingAgain() {
+        beginReplicating();
+        epoch++;
+        assertFinishesInNewEpoch();
+
+        restart(Safeguards.without(Safeguard.EXECUTE_ONCE));
+        beginReplicating();
+        epoch++;
+        tick(20);
+        answerReads(NEW, NEW);
+        assertEquals(2, executions);
+    }
+
+    /// The acknowledgements of the old epoch do not count, not even that of the local replica.
+    private void assertFinishesInNewEpoch() {
+        tick(20);
+        stored(B);
+        stored(C);
+        assertEquals(List.of(A, B, C), receivers(ReplicaRequest.Merge.class));
+        stored(B);
+        assertEquals(List.of(), outcomes);
+        stored(A);
+
+        assertEquals(List.of(WRITTEN), outcomes);
+        assertEquals(1, executions);
+    }
+
+    @Test
+    void passiveProgramOfLocalClientNeedsNoOtherNode() {
+        submit(PASSIVE);
+        executed(changed(PASSIVE));
+        assertEquals(List.of(), pending);
+        assertEquals(List.of(WRITTEN), outcomes);
+    }
+
+    /// The client's node names its own recent writes in the same way as a session.
+    @Test
+    void forwardedPassiveProgramFetchesWhatItsClientHasSeen() {
+        var inSession = new ClientOperation.InSession(program(PASSIVE), OLD.context());
+        var forward = new PeerMessage.Forward(1, new PeerMessage.Serial(0xB, 0), inSession, 1000, false);
+        tell(new CoordinatorInput.PeerMessageReceived(B, forward, ServiceTime.unknown(0)));
+        answer(
+                ReplicaRequest.ReadAfter.class,
+                A,
+                correlation -> new ReplicaReply.HeldBehind(correlation, StoredObject.ABSENT));
+        answer(ReplicaRequest.ReadAfter.class, B, correlation -> new ReplicaReply.Held(correlation, OLD));
+        assertEquals(0, executions);
+
+        stored(A);
+        executed(changed(PASSIVE));
+        assertEquals(WRITTEN, take(PeerMessage.Forwarded.class, B).outcome());
+    }
+
+    /// The read finds a value that the local replica lacks. It therefore also asks the third replica.
+    private void beginMerging() {
+        submit(KEY);
+        answerReads(StoredObject.ABSENT, OLD);
+        answer(ReplicaRequest.Read.class, C, correlation -> new ReplicaReply.Held(correlation, OLD));
+    }
+
+    private void beginExecuting() {
+        submit(KEY);
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+    }
+
+    private void beginReplicating() {
+        beginExecuting();
+        executed(changed(KEY));
+    }
+
+    private static ExecutedKey changed(Key key) {
+        return new ExecutedKey(key, NEW, List.of(dot(A, 1)), VersionVector.EMPTY);
+    }
+
+    private static ExecutedKey unchanged(Key key, StoredObject object) {
+        return new ExecutedKey(key, object, List.of(), object.context());
+    }
+
+    private static ClientOperation.Execute program(Key... keys) {
+        return new ClientOperation.Execute(List.of(keys), Value.of("program"), OperationHarness.operation(1));
+    }
+
+    private void submit(Key... keys) {
+        tell(new CoordinatorInput.Submitted(TICKET, program(keys), 1000, OperationHarness.trace()));
+    }
+
+    private void answerReads(StoredObject atA, StoredObject atB) {
+        answer(ReplicaRequest.Read.class, A, correlation -> new ReplicaReply.Held(correlation, atA));
+        answer(ReplicaRequest.Read.class, B, correlation -> new ReplicaReply.Held(correlation, atB));
+    }
+
+    private void executed(ExecutedKey... keys) {
+        answerProgram(correlation -> new ReplicaReply.Executed(correlation, RESULT, List.of(keys)));
+    }
+
+    private void answerProgram(LongFunction<ReplicaReply> reply) {
+        answer(ReplicaRequest.Execute.class, A, reply);
+    }
+
+    private void stored(NodeId replica) {
+        answer(ReplicaRequest.Merge.class, replica, ReplicaReply.Stored::new);
+    }
+
+    private void refuse(Class<? extends ReplicaRequest> kind, NodeId replica, Refusal reason) {
+        answer(kind, replica, correlation -> new ReplicaReply.Refused(correlation, reason));
+    }
+
+    private void answer(Class<? extends ReplicaRequest> kind, NodeId replica, LongFunction<ReplicaReply> reply) {
+        long correlation = take(kind, replica).routing().correlation();
+        tell(new CoordinatorInput.Replied(replica, reply.apply(correlation), ServiceTime.unknown(0)));
+    }
+
+    /// Removes the oldest pending message of a kind to a node.
+    private <M> M take(Class<M> kind, NodeId to) {
+        Sent first = pending.stream()
+                .filter(sent -> sent.to().equals(to) && kind.isInstance(sent.message()))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no " + kind.getSimpleName() + " to " + to + " in " + pending));
+        pending.remove(first);
+        return kind.cast(first.message());
+    }
+
+    private List<NodeId> receivers(Class<?> kind) {
+        return pending.stream()
+                .filter(sent -> kind.isInstance(sent.message()))
+                .map(Sent::to)
+                .toList();
+    }
+
+    private void assertFailed(Failure failure) {
+        assertEquals(List.of(new Outcome.Failed(failure)), outcomes);
+    }
+
+    private void tick(long passedMillis) {
+        millis += passedMillis;
+        tell(new CoordinatorInput.Ticked());
+    }
+
+    private void tell(CoordinatorInput input) {
+        RecordedOutputs<Outcome> out = new RecordedOutputs<>();
+        coordinator.on(input, cluster(), new Now(millis * 1_000_000, 0), out);
+        coordinator.messagesSent(millis * 1_000_000);
+        for (Output<Outcome> output : out.drain()) {
+            if (output instanceof Output.Send<Outcome>(var to, var message, _)) {
+                pending.add(new Sent(to, message));
+                executions += message instanceof ReplicaRequest.Execute ? 1 : 0;
+            } else if (output instanceof Output.Answer<Outcome>(_, var outcome)) {
+                outcomes.add(outcome);
+            }
+        }
+    }
+
+    private ClusterState cluster() {
+        return TestCluster.of(A, TestCluster.map(epoch, replicas), reachable::contains);
+    }
+
+    private CoordinatorMachine coordinatorWith(Safeguards safeguards) {
+        return new CoordinatorMachine(
+                cluster(), NAMESPACES, new CoordinatorSettings(OperationHarness.LIMITS, safeguards), 5);
+    }
+
+    private void restart(Safeguards safeguards) {
+        coordinator = coordinatorWith(safeguards);
+        pending.clear();
+        outcomes.clear();
+        executions = 0;
+    }
+}
