@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /// Runs the comparison. Fills the stores and warms them up, then measures the closed loops and finally the open
 /// loops. The stores take turns.
@@ -37,9 +38,11 @@ final class Bench {
             turns.warmUp(
                     target,
                     settings.warmUpSeconds(),
-                    settings.readPercents().stream().map(this::atFullLoad).toList());
+                    Stream.concat(settings.readPercents().stream().map(this::atFullLoad), commandScenarios().stream())
+                            .toList());
         }
         measure(closedScenarios());
+        measure(commandScenarios());
         measure(openScenarios());
         return results;
     }
@@ -84,6 +87,13 @@ final class Bench {
             settings.connections().forEach(connections -> scenarios.add(new Scenario(100, true, connections, 0)));
         }
         return scenarios;
+    }
+
+    private List<Scenario> commandScenarios() {
+        return settings.commands().stream()
+                .flatMap(command ->
+                        settings.connections().stream().map(connections -> Scenario.ofCommand(command, connections)))
+                .toList();
     }
 
     /// Returns the open-loop scenarios. All stores get the same rate, because latencies at different rates cannot

@@ -117,6 +117,13 @@ public final class Compare implements Callable<Integer> {
     private List<Integer> readPercents = List.of(0, 100);
 
     @Option(
+            names = "--commands",
+            split = ",",
+            description = "Also measures these commands, on targets that speak the Redis protocol without TLS. In each,"
+                    + " # stands for the number of a key, as in 'INCR n:#'.")
+    private List<String> commands = List.of();
+
+    @Option(
             names = "--loose",
             description =
                     "Also measures reads from a single server: R = 1 in Murmur, and serializable reads in" + " etcd.")
@@ -186,8 +193,8 @@ public final class Compare implements Callable<Integer> {
     }
 
     private List<Workload> rows(String names) {
-        for (String option :
-                List.of("--targets", "--attach", "--connections", "--reads", "--loose", "--open", "--rates")) {
+        for (String option : List.of(
+                "--targets", "--attach", "--connections", "--reads", "--commands", "--loose", "--open", "--rates")) {
             if (spec.commandLine().getParseResult().hasMatchedOption(option)) {
                 throw new ParameterException(spec.commandLine(), option + " cannot be combined with --workloads");
             }
@@ -377,7 +384,8 @@ public final class Compare implements Callable<Integer> {
                 readPercents,
                 looseReads,
                 openShares.stream().filter(share -> share > 0).toList(),
-                openRates);
+                openRates,
+                commands);
     }
 
     private List<String> conditions(Settings settings) throws IOException {

@@ -12,6 +12,7 @@ import java.util.List;
 /// @param looseReads whether reads from a single server are measured too
 /// @param openShares the rates of open loops, as fractions of the slowest store's closed-loop rate
 /// @param openRates the rates of open loops, in requests per second
+/// @param commands further Redis commands, each of which gets closed loops
 record Settings(
         long keys,
         long largeKeys,
@@ -24,4 +25,5 @@ record Settings(
         List<Integer> readPercents,
         boolean looseReads,
         List<Double> openShares,
-        List<Double> openRates) {}
+        List<Double> openRates,
+        List<String> commands) {}

@@ -1,5 +1,7 @@
 package io.murmur.load.bench;
 
+import io.murmur.load.codec.Codec;
+import io.murmur.load.codec.CommandCodec;
 import io.murmur.load.codec.KeySpace;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.generator.Round;
@@ -8,6 +10,7 @@ import io.murmur.load.generator.Tally;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.target.Target;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.Consumer;
@@ -127,7 +130,7 @@ public final class Turns {
                 target.addresses(),
                 address -> aim == Round.Purpose.FILL
                         ? target.fillingCodec(address, space)
-                        : scenario.loose() ? target.looseCodec(address, space) : target.codec(address, space),
+                        : codecOf(scenario, target, address),
                 space,
                 Math.min(threads, scenario.connections()),
                 scenario.connections(),
@@ -137,5 +140,12 @@ public final class Turns {
                 aim == Round.Purpose.FILL ? 0 : leadMillis,
                 (long) (time * 1000),
                 aim);
+    }
+
+    private Codec codecOf(Scenario scenario, Target target, InetSocketAddress address) {
+        if (!scenario.command().isEmpty()) {
+            return new CommandCodec(scenario.command(), space);
+        }
+        return scenario.loose() ? target.looseCodec(address, space) : target.codec(address, space);
     }
 }

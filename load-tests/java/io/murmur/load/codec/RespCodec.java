@@ -31,6 +31,7 @@ public final class RespCodec implements Codec {
     private int repliesDue;
     private Reply worst = Reply.DONE;
     private String refusal = "";
+    private int errorCount;
 
     /// @param waitForReplicas the number of replicas for a WAIT after each SET, or 0 to send no WAIT
     /// @param waitMillis the timeout of the WAIT
@@ -129,8 +130,14 @@ public final class RespCodec implements Codec {
     private Reply refused(ByteBuffer in, int start, int end) {
         byte[] sentence = new byte[end - start];
         in.get(start, sentence);
+        errorCount++;
         refusal = new String(sentence, StandardCharsets.UTF_8);
         return Reply.REFUSED;
+    }
+
+    /// Returns the number of error replies so far.
+    int errorCount() {
+        return errorCount;
     }
 
     @Override
