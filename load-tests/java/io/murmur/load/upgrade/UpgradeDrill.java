@@ -386,7 +386,7 @@ final class UpgradeDrill {
     }
 
     private void allowConditions() throws IOException {
-        questions.succeed(0, "plan", "namespace", "default", "conditions=best-effort");
+        carryOut("plan", "namespace", "default", "conditions=best-effort");
         carryOut("plan", "namespace", "passive", "conditions=best-effort");
     }
 
