@@ -71,6 +71,7 @@ final class CellHistory {
     boolean isKnownTo(Access read, Access write) {
         return (isCertain(write) && order.knows(read, write))
                 || (order.visibility() == CallOrder.Visibility.WRITES_AND_READS
+                        && isComplete(write, read)
                         && reads.stream().anyMatch(earlier -> order.precedes(earlier, read) && shows(earlier, write)));
     }
 
@@ -168,7 +169,13 @@ final class CellHistory {
         return timeOf(other) > timeOf(expiry)
                 && order.mayPrecede(other, read)
                 && !order.knows(expiry, other)
-                && !(order.knows(other, expiry) && startMillis(other) > timeOf(expiry));
+                && !(order.knows(other, expiry) && startMillis(other) > timeOf(expiry) && isComplete(other, read));
+    }
+
+    /// A program reads a quorum before it writes. A plain write learns what its replica lacked only in its second
+    /// round, and until then it is concurrent with those earlier writes.
+    private boolean isComplete(Access write, Access read) {
+        return write.call().isExecuted() || order.precedes(write, read);
     }
 
     private static boolean isCertain(Access access) {

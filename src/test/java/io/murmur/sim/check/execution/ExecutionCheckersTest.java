@@ -165,6 +165,24 @@ class ExecutionCheckersTest {
     }
 
     @Test
+    void letsOnlyAnUnfinishedPlainPersistMissAnExpiry() {
+        call(0, 1, PUT, expireAt(10));
+        add(
+                new Call(1, 0, Call.Kind.PLAIN, 20 * World.MILLI, 21 * World.MILLI, false, ""),
+                FIELD,
+                expireAt(Long.MAX_VALUE));
+        call(30, 31, shows("50"));
+        assertAccepted();
+
+        accesses.removeIf(access -> !access.call().isExecuted());
+        add(
+                new Call(1, 0, Call.Kind.EXECUTED, 20 * World.MILLI, 21 * World.MILLI, false, ""),
+                FIELD,
+                expireAt(Long.MAX_VALUE));
+        assertRejected("shown though gone");
+    }
+
+    @Test
     void rejectsExpiryThatWasCleared() {
         for (Action clearing : List.of(expireAt(Long.MAX_VALUE), new Action.Put(2, true))) {
             accesses.clear();
