@@ -12,8 +12,9 @@ import java.util.List;
 
 /// Distributes client operations and replica replies among the [CoordinatorActor]s of a node. Thread-safe.
 ///
-/// All operations on a key go to the same coordinator, so that those from one connection keep their order. A reply is
-/// routed by its correlation id, which contains the index of the coordinator, see [DialogueTable#requesterOf].
+/// All operations on a slot go to the same coordinator, so that those from one connection keep their order, and a
+/// program follows the earlier writes of all its keys. A reply is routed by its correlation id, which contains the
+/// index of the coordinator, see [DialogueTable#requesterOf].
 public final class Coordinators implements ClientOperations {
 
     /// The maximum number of coordinators. In correlation ids, they use the sender indexes below this number.
@@ -89,7 +90,7 @@ public final class Coordinators implements ClientOperations {
 
     private int indexOf(ClientOperation operation) {
         return switch (operation) {
-            case ClientOperation.OfKey ofKey -> Math.floorMod(ofKey.key().hash(), inboxes.size());
+            case ClientOperation.OfKey ofKey -> ofKey.key().slot() % inboxes.size();
             case ClientOperation.List list -> list.partition() % inboxes.size();
             case ClientOperation.Count count -> count.partition() % inboxes.size();
             case ClientOperation.Confirm confirm -> confirm.partition() % inboxes.size();

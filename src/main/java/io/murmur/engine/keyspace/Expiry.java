@@ -46,7 +46,9 @@ public enum Expiry {
     /// the past.
     public long parseTime(Invocation call, int index) {
         long number = call.request().number(index);
-        long baseMillis = isFromNow ? call.workspace().relativeBaseMillis() : 0;
+        // A duration of 0 must have passed at once, also while another node's clock is ahead.
+        long nowMillis = !isFromNow ? 0 : call.workspace().wallMillis();
+        long baseMillis = isFromNow && number > 0 ? call.workspace().relativeBaseMillis() : nowMillis;
         // Reject a number for which the multiplication or the addition would overflow.
         if (number > Long.MAX_VALUE / unitMillis
                 || number < Long.MIN_VALUE / unitMillis

@@ -163,11 +163,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         boolean isWaiting = request instanceof ReadMachine
                 || (request instanceof WriteMachine write && write.isCatchingUp())
                 || (request instanceof ExecuteMachine program && program.isReading());
-        if (ticket == null || !isWaiting || !ticket.isOwnWriteOverdue(now) || !ticket.hasTimeLeft(now)) {
+        if (ticket == null
+                || !(isWaiting || request instanceof ForwardMachine)
+                || !ticket.isOwnWriteOverdue(now)
+                || !ticket.hasTimeLeft(now)) {
             return false;
         }
         ownWrites.giveUp(((ClientOperation.OfKey) ticket.operation()).key());
-        return !request.isDone();
+        // A forwarded operation may still be executed, so only later ones do without the write.
+        return isWaiting && !request.isDone();
     }
 
     /// Returns whether the operation must continue in another epoch than the one in which its request started. The
@@ -424,6 +428,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
         ClientOperation bound = ownWrites.bind(operation, route.replicas().getFirst(), targets, now);
+        if (bound instanceof ClientOperation.InSession && !(operation instanceof ClientOperation.InSession)) {
+            ticket.awaitOwnWrite(now);
+        }
         var message =
                 forwards.newMessage(target.correlation(), bound, ticket.trace().isDetailed());
         start(

@@ -30,10 +30,10 @@ final class PushMachine implements RequestMachine {
     private final Replication replication;
     private final long resendMillis;
     private long resendNanos;
+    private long heldBytes;
 
     /// @param resendMillis how long to wait for a replica before the object is sent again
     PushMachine(Target target, Ticket ticket, Push push, ReplicationLimits limits, long resendMillis) {
-
         this.ticket = ticket;
         this.push = push;
         this.resendMillis = Math.max(resendMillis, limits.resendMillis() + target.allowanceMillis());
@@ -61,6 +61,7 @@ final class PushMachine implements RequestMachine {
 
     @Override
     public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
+        heldBytes = Math.max(heldBytes, bytesNeededFor(reply));
         if (reply instanceof ReplicaReply.Stored) {
             replication.recordStored(from);
             finishIfStored(out);
@@ -74,6 +75,18 @@ final class PushMachine implements RequestMachine {
                 ticket.fail(Failure.fromCreateRefusal(reason), out);
             }
         }
+    }
+
+    @Override
+    public long bytesNeededFor(ReplicaReply reply) {
+        return reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.BEHIND
+                ? 2 * replication.object().encodedBytesMin()
+                : 0;
+    }
+
+    @Override
+    public long heldBytes() {
+        return heldBytes;
     }
 
     private void finishIfStored(Outputs<Outcome> out) {

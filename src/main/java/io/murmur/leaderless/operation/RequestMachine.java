@@ -65,6 +65,11 @@ sealed interface RequestMachine
         }
     }
 
+    /// Returns the memory that handling a reply takes: for an object that was read, or for one that must be sent whole.
+    default long bytesNeededFor(ReplicaReply reply) {
+        return reply.objectBytes();
+    }
+
     /// Returns the total size in bytes of the objects that this request has received. The number never decreases.
     default long heldBytes() {
         return 0;

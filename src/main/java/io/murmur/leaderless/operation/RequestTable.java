@@ -101,9 +101,7 @@ final class RequestTable {
             ReplicationLimits limits,
             Now now,
             Outputs<Outcome> out) {
-        long bytes = machine instanceof WriteMachine write
-                ? write.bytesNeededFor(replied.reply())
-                : replied.reply().objectBytes();
+        long bytes = machine.bytesNeededFor(replied.reply());
         boolean isOnlyHolder = heldBytes == machine.heldBytes();
         boolean fitsInMemory = bytes <= 2L * limits.inlineObjectBytesMax()
                 || isOnlyHolder
@@ -114,7 +112,8 @@ final class RequestTable {
         } else if (machine instanceof WriteMachine write && write.heldBytes() == 0 && !fitsInMemory) {
             // Writes that already hold memory continue, so that they finish and free it.
             write.onReplyDropped(out);
-        } else {
+        } else if (fitsInMemory || !(machine instanceof PushMachine) || machine.heldBytes() > 0) {
+            // A push that has to wait for memory gets the reply again after its next resend.
             long previousBytes = machine.heldBytes();
             machine.onReply(replied.from(), replied.reply(), now, out);
             heldBytes += machine.heldBytes() - previousBytes;

@@ -286,8 +286,8 @@ final class WriteMachine implements EventCreator {
         }
     }
 
-    /// Returns the memory that handling a reply takes: for an object that was read, or for one that must be sent whole.
-    long bytesNeededFor(ReplicaReply reply) {
+    @Override
+    public long bytesNeededFor(ReplicaReply reply) {
         if (!target.belongsToPhase(reply.correlation(), phase.number())) {
             return 0;
         }

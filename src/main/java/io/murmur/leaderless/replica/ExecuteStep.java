@@ -14,6 +14,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Key;
@@ -24,7 +25,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// Decides one [ReplicaRequest.Execute]. The [CommandRunner] executes the program on a private copy of its keys, and
@@ -40,6 +43,9 @@ final class ExecuteStep implements CommandRunner.Keys {
     private final Map<Key, StoredObject> objectsBefore = new TreeMap<>();
     private final Map<Key, StoredObject> changedObjects = new TreeMap<>();
     private final Map<Key, List<Dot>> newDots = new TreeMap<>();
+    /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
+    private final Set<Key> overfilled = new TreeSet<>();
+
     private long lastCounter;
     private long hybridTime;
     private @Nullable Refusal refusal;
@@ -72,12 +78,26 @@ final class ExecuteStep implements CommandRunner.Keys {
             objectsBefore.put(key, draft.objectOf(key, loaded.objects().get(i)));
         }
         Value result = runner.run(request.program(), this, context.now());
+        if (refusal == null && overfilled.stream().anyMatch(this::hasGrownTooLarge)) {
+            refusal = Refusal.TOO_MANY_ELEMENTS;
+        }
         if (refusal != null) {
             draft.refuse(loaded, refusal);
         } else {
             // Even a command without effects may have read changes of this batch, so its reply waits for the disk.
             draft.replyAfterDurable(loaded.from(), new ReplicaReply.Executed(correlation, result, recordChanges()));
         }
+    }
+
+    private boolean hasGrownTooLarge(Key key) {
+        return sizeOf(changedObjects.get(key))
+                > Math.max(context.rules().elementsMax(), sizeOf(objectsBefore.get(key)));
+    }
+
+    private int sizeOf(@Nullable StoredObject object) {
+        return object == null
+                ? 0
+                : CollectionView.namesOf(object, context.now().wallMillis()).size();
     }
 
     private List<ExecutedKey> recordChanges() {
@@ -122,10 +142,16 @@ final class ExecuteStep implements CommandRunner.Keys {
     public boolean apply(Key key, Mutation mutation) {
         StoredObject current = Objects.requireNonNull(objectOf(key));
         CausalPast past = CreateEventStep.localPast(current, mutation);
-        refusal = context.batch().refusalFor(mutation);
+        // A context cannot cover an event that this replica has not created yet. If it does, it belongs elsewhere.
+        refusal = past.context().counterOf(replica.self()) > lastCounter
+                ? Refusal.FOREIGN_CONTEXT
+                : context.batch().refusalFor(mutation);
         // The limits of a key are checked only in a first attempt.
         refusal = refusal == null ? mutation.refusalOf(current, termsOf(Attempt.FIRST, past)) : refusal;
-        if (refusal != null) {
+        if (refusal == Refusal.TOO_MANY_ELEMENTS) {
+            overfilled.add(key);
+            refusal = null;
+        } else if (refusal != null) {
             return false;
         }
         Attempt attempt = mutation.attemptAfterRead(current);

@@ -15,11 +15,13 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.ServiceTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Tests the inboxes of the coordinators, and the order in which they are processed.
@@ -60,5 +62,19 @@ final class CoordinatorsTest {
         assertTrue(coordinators.areBehind());
         coordinators.inbox(0).drain(2 * MANY, _ -> {});
         assertFalse(coordinators.areBehind());
+    }
+
+    /// A coordinator knows only the writes that it has seen, and a program must follow those of all its keys.
+    @Test
+    void keysOfOneSlotShareACoordinator() {
+        var several = new Coordinators(4, MANY, NodeClock.SYSTEM);
+        for (int i = 0; i < MANY; i++) {
+            several.submit(new ClientOperation.Get(Key.of("{tag}" + i), 0), 1_000, (_, _) -> {});
+        }
+        assertEquals(
+                1,
+                IntStream.range(0, 4)
+                        .filter(index -> several.inbox(index).size() > 0)
+                        .count());
     }
 }

@@ -4,13 +4,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.engine.keyspace.Client;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -29,6 +36,7 @@ class ConcurrentEffectsTest {
         SET k 1             | INCRBYFLOAT k 0.5          | INCR k                  | GET k      | 2.5
         INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | SET k 10                | GET k      | 10.25
         INCRBYFLOAT k 0.5   | INCRBYFLOAT k 0.25         | DEL k                   | GET k      | 0.25
+        DEL k               | SET k 1.5                  | INCRBY k 5              | INCRBYFLOAT k 1;GET k | 2.5
         DEL k               | SET k 0 NX;INCR k          | SET k 0 NX;INCR k       | GET k      | 2
         HINCRBYFLOAT k f .5 | HINCRBYFLOAT k f 0.25      | HSET k f 10             | HGET k f   | 10.25
         HSET k f 1          | HINCRBYFLOAT k f 0.1       | HINCRBYFLOAT k f 0.1    | HGET k f   | 1.2
@@ -51,6 +59,27 @@ class ConcurrentEffectsTest {
         """)
     void replicasAgreeOn(String shared, String left, String right, String read, String expected) {
         assertEquals(expected, readAfterMerge(Safeguards.ALL, shared, left, right, read));
+    }
+
+    @Test
+    void wholeIncrementsDoNotOverflowBesideFractionalOnes() {
+        String large = "9000000000000000000";
+        String history = "INCRBY k %s;INCRBYFLOAT k -%<s;INCRBY k %<s".formatted(large);
+
+        assertEquals(large, readAfterMerge(Safeguards.ALL, history, "GET k", "GET k", "GET k"));
+    }
+
+    @Test
+    void aDurationOfZeroDeletesAlthoughAnotherClockIsAhead() {
+        List<Request> commands =
+                List.of(Request.of("SADD", "k", "a"), Request.of("EXPIRE", "k", "0"), Request.of("SADD", "k", "b"));
+        var program = new Program(commands, true, Client.forDatabase(0), List.of(), new Program.Origin("", 50, 0));
+        MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
+
+        replica.execute(
+                new ClientOperation.Execute(List.of(Key.of("k")), program.encode(), new OperationId(1, 1)), START);
+
+        assertEquals(Set.of(Value.of("b")), CollectionView.namesOf(replica.objectOf(Key.of("k")), START + 100));
     }
 
     @Test

@@ -198,6 +198,17 @@ class OwnWritesTest {
     }
 
     @Test
+    void stopsAskingAnExecutorForAWriteThatItDoesNotGet() {
+        deleteAt(B, KEY);
+        assertInstanceOf(
+                ClientOperation.InSession.class,
+                first(PeerMessage.Forward.class, submit(delete(KEY))).operation());
+        millis += 1_000;
+        tell(new CoordinatorInput.Ticked());
+        assertEquals(VersionVector.EMPTY, deleteAt(C, KEY));
+    }
+
+    @Test
     void forwardsSetIfTheLocalReplicaCannotCatchUp() {
         deleteAt(C, KEY);
         long catchUp = correlation(ReplicaRequest.ReadAfter.class, submit(set()));

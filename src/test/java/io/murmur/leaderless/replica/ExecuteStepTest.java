@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -14,6 +15,9 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.counter.CounterView;
 import io.murmur.leaderless.version.Dot;
@@ -114,6 +118,29 @@ class ExecuteStepTest {
         };
         assertEquals(List.of(), lane.handle(program("a")).events());
         assertTrue(lane.write("a", "v", null).holds(dot(2)), "no counter is skipped");
+    }
+
+    @Test
+    void limitsOnlyTheFinalSizeOfACollection() {
+        runner.effects = keys -> keys.apply(A, members("1", "2", "3", "4", "5", "6"));
+        lane.handle(program("a"));
+        runner.effects = keys -> keys.apply(A, members("7"));
+        assertRefused(Refusal.TOO_MANY_ELEMENTS, lane.handle(program("a")));
+
+        runner.effects =
+                runner.effects.andThen(keys -> keys.apply(A, new RemoveElements(KeyType.SET, List.of(Value.of("1")))));
+        lane.handle(program("a"));
+        assertEquals(
+                Set.copyOf(members("2", "3", "4", "5", "6", "7").names()),
+                CollectionView.namesOf(lane.row("a"), TestLane.WALL));
+    }
+
+    private static PutElements members(String... names) {
+        return new PutElements(
+                KeyType.SET,
+                Stream.of(names)
+                        .map(name -> new PutElements.Entry(Value.of(name), null))
+                        .toList());
     }
 
     @Test

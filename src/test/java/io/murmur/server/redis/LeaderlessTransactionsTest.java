@@ -11,8 +11,10 @@ import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -152,7 +154,18 @@ class LeaderlessTransactionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"LPUSH best:l 1", "KV.SET best:k 1", "FLUSHALL", "SELECT 1", "MSETNX best:a 1 best:b 1"})
+    @ValueSource(
+            strings = {
+                "LPUSH best:l 1",
+                "KV.SET best:k 1",
+                "FLUSHALL",
+                "SELECT 1",
+                "MSETNX best:a 1 best:b 1",
+                "RENAME best:x best:y",
+                "MOVE best:x 1",
+                "COPY best:{t}1 best:{t}2 DB 1",
+                "EVAL return(1) 0"
+            })
     void aTransactionWithAnUnsupportedCommandChangesNothing(String command) throws IOException {
         assertRefused("EXECABORT", send("MULTI;SET best:x 1;" + command + ";EXEC"));
         assertEquals("0", send("DBSIZE"));
@@ -208,5 +221,22 @@ class LeaderlessTransactionsTest {
     @Test
     void theCursorOfAnEarlierReleaseStartsTheScanAgain() throws IOException {
         assertEquals("[\"0\", [\"a\"]]", send("SADD s a;SSCAN s 9006099743113216"));
+        assertEquals("[-ERR invalid cursor, 1]", send("MULTI;SSCAN s x;SCARD s;EXEC"));
+    }
+
+    @Test
+    void limitsTheNamesOfWatchedAndSortedKeys() throws IOException {
+        String name = "best:" + "x".repeat(1_000);
+        String names =
+                IntStream.range(0, 1_500).mapToObj(number -> name + number).collect(Collectors.joining(" "));
+
+        assertEquals("OK", send("WATCH " + names));
+        assertRefused("TOOLARGE", send("WATCH " + names), "2 MiB");
+        assertRefused("TOOLARGE", send("UNWATCH;SADD s " + names + ";SORT s BY nosort GET 1* GET 2* GET 3*"), "4 MiB");
+    }
+
+    @Test
+    void aTransactionMayHaveManyReads() throws IOException {
+        assertEquals(Collections.nCopies(7_000, 0).toString(), send("MULTI;" + "STRLEN k;".repeat(7_000) + "EXEC"));
     }
 }

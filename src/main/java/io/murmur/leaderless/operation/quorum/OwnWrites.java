@@ -10,7 +10,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnWrites {
 
     /// How long a write is remembered while all replicas can fetch it.
-    private static final long KEEP_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long KEEP_NANOS = 5_000_000_000L;
 
     private record Entry(VersionVector events, long writtenNanos) {}
 
@@ -116,7 +115,7 @@ public final class OwnWrites {
     }
 
     /// Returns the operation as it must be forwarded. The executor cannot give up waiting. So it gets the events of a
-    /// third node only while all nodes are reachable.
+    /// third node only while all nodes are reachable, and until one operation has waited too long.
     public ClientOperation.OfKey bind(ClientOperation.OfKey operation, NodeId executor, Targets targets, Now now) {
         if (local.length == 0
                 || operation instanceof ClientOperation.InSession

@@ -33,10 +33,12 @@ final class Completions {
     }
 
     /// Counts an operation as finished. Returns its outcome, or `OVERLOADED` if the outcome does not fit into the
-    /// memory budget.
+    /// memory budget. That means "not executed", so it never replaces the outcome of a write.
     Outcome admit(Outcome outcome) {
         budgetShare.end();
-        return budgetShare.tryAdmit(weightOf(outcome)) ? outcome : new Outcome.Failed(Failure.OVERLOADED);
+        return budgetShare.tryAdmit(weightOf(outcome)) || outcome.writtenContext() != null
+                ? outcome
+                : new Outcome.Failed(Failure.OVERLOADED);
     }
 
     /// Estimates the memory of an outcome.

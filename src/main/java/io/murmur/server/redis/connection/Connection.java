@@ -219,12 +219,16 @@ final class Connection implements Subscriber.Outlet {
         long weight = OutcomeWeight.of(outcome);
         // Rises at once to a larger outcome, and decays by a sixteenth with each smaller one.
         expectedOutcomeBytes = Math.max(weight, expectedOutcomeBytes - expectedOutcomeBytes / 16);
-        boolean fitsInMemory = operation.outcomeBytes() == 0
+        // The errors say "not executed", so they never replace the outcome of a write.
+        boolean hasWritten = outcome.writtenContext() != null;
+        boolean fitsInMemory = hasWritten
+                || operation.outcomeBytes() == 0
                 || (operation.command().admitOutcome(operation.outcomeBytes(), limits.memoryBytesHard())
                         && (heldBytes + weight <= limits.memoryBytesHard()
                                 || dependencies.budget().hasCapacityFor(weight)));
-        if (Completions.COPIES * operation.outcomeBytes()
-                > dependencies.budget().bytesMax()) {
+        if (!hasWritten
+                && Completions.COPIES * operation.outcomeBytes()
+                        > dependencies.budget().bytesMax()) {
             operation.command().markTooLarge();
         }
         adjustHeldBytes(operation.command(), fitsInMemory ? weight : 0);

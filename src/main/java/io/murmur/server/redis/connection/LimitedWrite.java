@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 
 /// A command or transaction that may add data under a size limit. [WriteGate] creates it.
 ///
-/// @param command the command without its wrappers
+/// @param command the command without its wrappers, or the largest command of the transaction
 /// @param targets the limited places that it writes to; not empty
 record LimitedWrite(Request command, long bytes, List<Target> targets) {
 

@@ -18,6 +18,7 @@ import io.murmur.server.redis.connection.LimitedWrite.Target;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -56,7 +57,7 @@ public final class WriteGate {
         try {
             Transaction transaction = session.transaction();
             if (transaction != null) {
-                return facts.name().equals("EXEC") ? examineExec(current, request, transaction, session) : null;
+                return facts.name().equals("EXEC") ? examineExec(current, transaction, session) : null;
             }
             Request command = facts.keys().hasKeys() ? request : WriteKind.unwrap(request);
             CommandFacts commandFacts = command.size() == request.size() ? facts : registry.factsOf(command);
@@ -72,8 +73,7 @@ public final class WriteGate {
         }
     }
 
-    private static @Nullable LimitedWrite examineExec(
-            Table table, Request exec, Transaction transaction, Session session) {
+    private static @Nullable LimitedWrite examineExec(Table table, Transaction transaction, Session session) {
         List<Target> targets = new ArrayList<>(1);
         int database = session.database();
         for (Transaction.Queued queued : transaction.commands()) {
@@ -82,7 +82,14 @@ public final class WriteGate {
             }
             addTargets(table, queued.facts(), queued.request(), database, targets);
         }
-        return targets.isEmpty() ? null : new LimitedWrite(exec, transaction.bytes(), targets);
+        if (targets.isEmpty()) {
+            return null;
+        }
+        Request largest = transaction.commands().stream()
+                .map(Transaction.Queued::request)
+                .max(Comparator.comparingLong(Request::weight))
+                .orElseThrow();
+        return new LimitedWrite(largest, transaction.bytes(), targets);
     }
 
     private static void addTargets(Table table, CommandFacts facts, Request command, int database, List<Target> found) {

@@ -166,7 +166,7 @@ public final class Transaction {
 
     /// Returns whether a leaderless transaction is more than one operation on one key.
     public boolean hasSeveralSteps() {
-        return hasSeveralSteps;
+        return hasSeveralSteps && isLeaderless();
     }
 
     /// Stores a command for `EXEC`.
@@ -182,6 +182,7 @@ public final class Transaction {
         } else {
             group = commandGroup == null ? group : commandGroup;
             commands.add(command);
+            hasSeveralSteps = true;
             mayFlush |= mayFlush(command.request());
             database = command.facts().name().equals("SELECT")
                     ? (int) command.request().number(1)

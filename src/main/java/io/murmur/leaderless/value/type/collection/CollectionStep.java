@@ -17,7 +17,6 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SortedSet;
@@ -162,14 +161,7 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         if (current.siblings().size() + names.size() <= elementsMax) {
             return null;
         }
-        Set<Value> liveNames = LinkedHashSet.newLinkedHashSet(current.siblings().size() + names.size());
-        for (Sibling sibling : current.siblings()) {
-            Element element = sibling.element();
-            Value name = element == null ? null : element.name();
-            if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
-                liveNames.add(name);
-            }
-        }
+        Set<Value> liveNames = CollectionView.namesOf(current, terms.wallMillis());
         int previousSize = liveNames.size();
         liveNames.addAll(names);
         // A change that adds no new name is allowed even if the collection already exceeds the limit.

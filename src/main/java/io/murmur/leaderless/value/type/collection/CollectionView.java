@@ -6,6 +6,8 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
 import java.math.BigDecimal;
+import java.util.LinkedHashSet;
+import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -80,6 +82,19 @@ public final class CollectionView {
             }
         }
         return found;
+    }
+
+    /// Returns a new, mutable set with the names of all elements that have not expired.
+    public static Set<Value> namesOf(StoredObject object, long wallMillis) {
+        Set<Value> names = LinkedHashSet.newLinkedHashSet(object.siblings().size());
+        for (Sibling sibling : object.siblings()) {
+            Element element = sibling.element();
+            Value name = element == null ? null : element.name();
+            if (name != null && object.expiryTimeOf(sibling) > wallMillis) {
+                names.add(name);
+            }
+        }
+        return names;
     }
 
     /// Returns the time at which a collection that exists expires as a whole, or [Expiry#NEVER].

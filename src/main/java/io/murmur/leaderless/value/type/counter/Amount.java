@@ -110,10 +110,14 @@ public record Amount(
     ///
     /// @param previous the count to continue, or null to start a new count
     public static Amount afterIncrement(@Nullable RunningTotal previous, long increment, Dot event, long wallMillis) {
-        return previous == null
-                ? new Amount(increment, event.counter(), wallMillis)
-                : new Amount(
-                        previous.total() + increment, previous.since(), previous.sinceMillis(), previous.fraction());
+        if (previous == null) {
+            return new Amount(increment, event.counter(), wallMillis);
+        }
+        Amount same = new Amount(previous.total(), previous.since(), previous.sinceMillis(), previous.fraction());
+        // A whole total may wrap around, which cancels out only in a sum of 64-bit integers.
+        return same.fraction == null
+                ? new Amount(same.total + increment, same.since, same.sinceMillis)
+                : same.plusFraction(BigDecimal.valueOf(increment));
     }
 
     /// Returns this running total after a fractional increment.

@@ -33,6 +33,15 @@ public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded
                 : Decimals.parse(visible.getFirst().value());
     }
 
+    /// Includes the whole increments that a fractional plain value has hidden so far. They count from now on.
+    private static BigDecimal sumIn(StoredObject current, Terms terms) {
+        BigDecimal visible = Objects.requireNonNull(numberIn(current, terms));
+        Increments increments = CounterView.incrementsOf(current, terms.wallMillis());
+        boolean areHidden = !increments.hasFraction()
+                && CounterView.visibleNumber(current, terms.conflict(), terms.wallMillis()) == null;
+        return areHidden ? increments.addedTo(visible) : visible;
+    }
+
     @Override
     public int events(Attempt attempt) {
         return 1;
@@ -43,7 +52,7 @@ public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded
         Sibling count = CounterAdd.currentCountOf(current, terms);
         Amount total = Amount.afterIncrement(
                         count == null ? null : count.keyTotal(), 0, events.first(), terms.wallMillis())
-                .plusFraction(result.subtract(Objects.requireNonNull(numberIn(current, terms))));
+                .plusFraction(result.subtract(sumIn(current, terms)));
         Sibling written = new Sibling(
                 events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), total);
         return new Changed(current, terms.merge().applyIncrement(current, written, terms.wallMillis()));

@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes `WATCH`, and decides whether a transaction on leaderless keys may run. [TransactionRun] executes it.
@@ -34,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 public final class LeaderlessTransactions {
 
     private static final int WATCHED_KEYS_MAX = 10_000;
+    private static final long WATCHED_BYTES_MAX = 2L << 20;
 
     /// The commands without keys that a transaction may contain. This node executes them after the others.
     private static final List<String> WITHOUT_KEYS = List.of("PING", "ECHO", "TIME", "PUBLISH", "SPUBLISH", "UNWATCH");
@@ -60,13 +62,20 @@ public final class LeaderlessTransactions {
                     (strict == null ? dependencies.namespace(keys.getFirst()) : strict).errorSuffix());
             session.watch(WatchedKeys.UNWATCHABLE);
             call.answer(Replies.OK);
-        } else if (earlier.leaderless().size() + keys.size() > WATCHED_KEYS_MAX) {
+        } else if (areTooMany(Stream.concat(earlier.leaderless().stream().map(WatchedKey::key), keys.stream())
+                .toList())) {
             call.answer(new Reply.Failure(
                     "TOOLARGE",
-                    "a connection may watch " + WATCHED_KEYS_MAX + " leaderless keys; these are not watched"));
+                    "a connection may watch " + WATCHED_KEYS_MAX + " leaderless keys with " + (WATCHED_BYTES_MAX >> 20)
+                            + " MiB of names; these are not watched"));
         } else {
             readWatched(call, keys);
         }
+    }
+
+    private static boolean areTooMany(List<Key> watched) {
+        return watched.size() > WATCHED_KEYS_MAX
+                || watched.stream().mapToLong(Key::length).sum() > WATCHED_BYTES_MAX;
     }
 
     /// The versions come from ordinary reads, like the values on which the client will decide.
@@ -105,7 +114,7 @@ public final class LeaderlessTransactions {
             var denial = user == null ? null : user.refusal(command.facts(), command.request());
             if (denial != null) {
                 return abort(": NOPERM " + denial.message());
-            } else if (!mayBeQueued(command.facts())) {
+            } else if (!mayBeQueued(command)) {
                 String where = withKeys(queued).isEmpty() ? "" : " on leaderless keys";
                 return abort(": " + command.facts().name() + " cannot be in a transaction" + where
                         + ". Send it without MULTI.");
@@ -115,11 +124,21 @@ public final class LeaderlessTransactions {
     }
 
     /// The engine has Murmur's own commands only in their form for Raft and Paxos.
-    private static boolean mayBeQueued(CommandFacts facts) {
+    private static boolean mayBeQueued(KeyedCommand command) {
+        CommandFacts facts = command.facts();
         return WITHOUT_KEYS.contains(facts.name())
-                || (facts.keys().hasKeys()
+                || (!command.keys().isEmpty()
                         && !facts.name().startsWith("KV.")
-                        && !facts.group().equals("pubsub"));
+                        && !facts.group().equals("pubsub")
+                        && !changesDatabase(command));
+    }
+
+    private static boolean changesDatabase(KeyedCommand command) {
+        String name = command.facts().name();
+        return name.equals("MOVE")
+                || (name.equals("COPY")
+                        && IntStream.range(3, command.request().size())
+                                .anyMatch(index -> command.request().is(index, "DB")));
     }
 
     private @Nullable Reply refusalOfKeys(List<KeyedCommand> queued, List<WatchedKey> watched) {
@@ -139,10 +158,15 @@ public final class LeaderlessTransactions {
         }
         boolean isSplit = watched.isEmpty()
                 ? queued.stream()
-                        .anyMatch(command ->
-                                command.kind() == CommandKind.DECISION && !dependencies.areTogether(command.keys()))
+                        .anyMatch(command -> !maySpanSlots(command) && !dependencies.areTogether(command.keys()))
                 : !dependencies.areTogether(keys);
         return isSplit ? abort(": " + Transaction.CROSS_SLOT.text()) : null;
+    }
+
+    private static boolean maySpanSlots(KeyedCommand command) {
+        return command.kind() == CommandKind.READ
+                || command.kind() == CommandKind.OVERWRITE
+                || CommandKind.isStore(command.facts());
     }
 
     private static boolean keepsMeaning(List<KeyedCommand> queued) {

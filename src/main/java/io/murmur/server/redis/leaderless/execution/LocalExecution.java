@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
@@ -30,6 +31,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -41,8 +43,12 @@ import org.jspecify.annotations.Nullable;
 /// ordinary write. Each key is read separately, so the keys are no atomic snapshot.
 final class LocalExecution implements VisibleKeys.Source {
 
-    /// The engine checks the time about every 65,000 steps, so this is about the work that Redis does in a second.
-    private static final int TIME_CHECKS_MAX = 6_000;
+    /// How long the engine may block the event loop.
+    private static final long NANOS_MAX = TimeUnit.SECONDS.toNanos(2);
+
+    /// The limits for the keys that the patterns of `SORT` name.
+    private static final int PATTERN_KEYS_MAX = 50_000;
+    private static final long PATTERN_BYTES_MAX = 4L << 20;
 
     /// The engine's cursors are below this number. Earlier releases had greater ones, in another order of elements.
     private static final long CURSOR_LIMIT = 1L << 33;
@@ -63,7 +69,9 @@ final class LocalExecution implements VisibleKeys.Source {
 
     private @Nullable Reply failure;
     private int pendingReads;
-    private int timeChecks;
+    private long startNanos;
+    private int patternKeys;
+    private long patternBytes;
 
     LocalExecution(
             Call call,
@@ -113,6 +121,7 @@ final class LocalExecution implements VisibleKeys.Source {
     }
 
     private void execute() {
+        startNanos = System.nanoTime();
         List<Request> requests =
                 commands.stream().map(LocalExecution::withCurrentCursor).toList();
         boolean writes = commands.getFirst().kind() != CommandKind.READ;
@@ -149,13 +158,21 @@ final class LocalExecution implements VisibleKeys.Source {
     /// Starts a scan again if an earlier release has returned its cursor. A scan may return an element twice.
     private static Request withCurrentCursor(KeyedCommand command) {
         Request request = command.request();
-        if (!SCANS.contains(command.facts().name())
-                || Long.compareUnsigned(HashedNames.parseCursor(request.text(CURSOR_INDEX)), CURSOR_LIMIT) < 0) {
+        if (!SCANS.contains(command.facts().name()) || !isEarlierCursor(request.text(CURSOR_INDEX))) {
             return request;
         }
         return Request.ofBytes(IntStream.range(0, request.size())
                 .mapToObj(index -> index == CURSOR_INDEX ? new byte[] {'0'} : request.bytesAt(index))
                 .toArray(byte[][]::new));
+    }
+
+    private static boolean isEarlierCursor(String text) {
+        try {
+            return Long.compareUnsigned(HashedNames.parseCursor(text), CURSOR_LIMIT) >= 0;
+        } catch (CommandError _) {
+            // The engine rejects the command.
+            return false;
+        }
     }
 
     /// If the target is also a source, the write supersedes only what was read, so that concurrent writes survive.
@@ -179,8 +196,14 @@ final class LocalExecution implements VisibleKeys.Source {
     @Override
     public StoredObject objectOf(Key key) {
         StoredObject object = objects.get(key);
-        if (object == null) {
-            missing.add(key);
+        if (object == null && missing.add(key)) {
+            patternBytes += key.length();
+            if (++patternKeys > PATTERN_KEYS_MAX || patternBytes > PATTERN_BYTES_MAX) {
+                throw new Aborted(
+                        "TOOLARGE",
+                        "the patterns name more than " + PATTERN_KEYS_MAX + " leaderless keys, or more than "
+                                + (PATTERN_BYTES_MAX >> 20) + " MiB of names; nothing was done");
+            }
         }
         return object == null ? StoredObject.ABSENT : object;
     }
@@ -192,7 +215,7 @@ final class LocalExecution implements VisibleKeys.Source {
 
     @Override
     public void checkTime() {
-        if (++timeChecks > TIME_CHECKS_MAX) {
+        if (System.nanoTime() - startNanos > NANOS_MAX) {
             throw new Aborted("TOOLARGE", "the command needs too much work for leaderless keys; nothing was done");
         }
     }
