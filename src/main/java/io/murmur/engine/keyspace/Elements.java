@@ -89,7 +89,7 @@ public final class Elements {
     /// An upper estimate of the memory of the attached inner pages.
     private long innerBytes;
 
-    /// Whether a later command could use the pages: they come from a save, and no change has begun since.
+    /// Whether a later command could use the pages: they match the row of the key, and no change has begun.
     private boolean isReusable;
 
     private Elements(Workspace workspace, Key key, CollectionType type, Page root) {
@@ -120,6 +120,8 @@ public final class Elements {
         if (tree != null) {
             elements.lastReadLeaf = tree.leaf();
             elements.innerBytes = tree.innerBytes();
+        }
+        if (tree != null || elements.root.isLeaf()) {
             elements.markReusable();
         }
         elements.attributes = elements.root.suffix();
@@ -151,7 +153,8 @@ public final class Elements {
     }
 
     private void markReusable() {
-        isReusable = !root.isLeaf();
+        // Reading a small leaf again is cheap. That of a `SinglePage` would cost each command the whole collection.
+        isReusable = !root.isLeaf() || root.isOverfullRoot();
         if (isReusable) {
             workspace.closeAfterCommand(this);
         }

@@ -47,8 +47,9 @@ public final class OpenTrees {
     /// Keeps a tree without unsaved changes, unless it is too large. Drops the oldest trees to make room.
     void keep(Key key, Tree tree) {
         Page leaf = tree.leaf();
-        long treeBytes =
-                key.length() + tree.root().memoryBytes() + tree.innerBytes() + (leaf == null ? 0 : leaf.memoryBytes());
+        // The row of a `SinglePage` stays in memory anyway.
+        long rootBytes = tree.root().memoryBytes() - (tree.root().isLeaf() ? tree.root().stored.length : 0);
+        long treeBytes = key.length() + rootBytes + tree.innerBytes() + (leaf == null ? 0 : leaf.memoryBytes());
         if (treeBytes <= BYTES_MAX) {
             KeptTree replaced = trees.put(key, new KeptTree(tree, treeBytes));
             bytes += treeBytes - (replaced == null ? 0 : replaced.bytes());

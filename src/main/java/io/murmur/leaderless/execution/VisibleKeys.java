@@ -8,6 +8,7 @@ import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.leaderless.value.StoredObject;
@@ -77,6 +78,7 @@ public final class VisibleKeys implements StoredKeys {
     private final EffectLog effects;
     private final Predicate<Value> isSelected;
     private final Map<Key, Optional<Item>> rows = new TreeMap<>();
+    private final OpenTrees openTrees = new OpenTrees();
 
     /// @param commands the commands that the workspace will execute
     public VisibleKeys(Source source, List<Request> commands, long wallMillis, EffectLog effects) {
@@ -156,6 +158,11 @@ public final class VisibleKeys implements StoredKeys {
     @Override
     public boolean mayAccess(Key key, CommandEnvironment environment) {
         return source.mayAccess(key);
+    }
+
+    @Override
+    public OpenTrees openTrees() {
+        return openTrees;
     }
 
     @Override
