@@ -1,5 +1,5 @@
-/// Measures the latency of small requests beside other work (`load-tests/run fairness`), and beside writes to a slow
-/// disk (`load-tests/run slow-disk`).
+/// Measures the latency of small requests beside other work (`load-tests/run fairness`), beside writes to a slow disk
+/// (`load-tests/run slow-disk`), and beside scripts that never end (`load-tests/run endless-scripts`).
 ///
 /// [SmallClient] defines the latency. Start reading at [Fairness] or [SlowDisk].
 @NullMarked

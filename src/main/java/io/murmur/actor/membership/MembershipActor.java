@@ -30,6 +30,8 @@ import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Tracks the other members of the cluster by heartbeats. It has no persistent state; a new actor learns everything
 /// again within a few heartbeats.
@@ -109,6 +111,8 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             BooleanSupplier mayBeAlone,
             Supplier<Now> clock) {}
 
+    private static final Logger LOG = LoggerFactory.getLogger(MembershipActor.class);
+
     private record TickDue() implements Command {}
 
     /// Sends the first heartbeats at once.
@@ -140,7 +144,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     public Behavior<Command> onMessage(Command command) {
         return switch (command) {
             case Command.HeartbeatReceived(var heartbeat, var senderWallMillis) ->
-                runMachine(new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
+                onHeartbeat(heartbeat, senderWallMillis);
             case Command.FramesReceived(var senders) -> runMachine(new MembershipInput.FramesHeard(senders));
             case Command.ProcessEnded(var node, var boot) -> runMachine(new MembershipInput.ProcessEnded(node, boot));
             case Command.EpochChanged(var formed) -> onEpochChanged(formed);
@@ -151,6 +155,11 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
                         dependencies.dataDirectory().get(),
                         dependencies.mayBeAlone().getAsBoolean()));
         };
+    }
+
+    private Behavior<Command> onHeartbeat(Heartbeat heartbeat, long senderWallMillis) {
+        LOG.debug("Received a heartbeat from {}", heartbeat.self().name());
+        return runMachine(new MembershipInput.HeartbeatHeard(heartbeat, senderWallMillis));
     }
 
     private Behavior<Command> onEpochChanged(FormedCluster formed) {
