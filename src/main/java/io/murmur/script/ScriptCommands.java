@@ -153,7 +153,7 @@ public final class ScriptCommands implements Engine.Extension {
         return Replies.OK;
     }
 
-    /// @throws CommandError if `SCRIPT FLUSH` has an invalid option
+    /// Throws a [CommandError] if `SCRIPT FLUSH` has an invalid option.
     public static void checkFlushOptions(Request request) {
         if (request.size() > 3 || (request.size() == 3 && !request.is(2, "SYNC") && !request.is(2, "ASYNC"))) {
             throw new CommandError("SCRIPT FLUSH only support SYNC|ASYNC option");

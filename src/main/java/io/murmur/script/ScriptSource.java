@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// @param digest the SHA-1 of the code, in lower-case hexadecimal
 public record ScriptSource(String digest, Value code) {
 
+    /// Computes the digest of some code, without compiling it.
+    ///
     /// @throws CommandError if the code is too long
     public static ScriptSource of(byte[] code) {
         if (isTooLong(code)) {
