@@ -29,11 +29,15 @@ final class Client implements AutoCloseable {
     private final Caller caller;
 
     Client(Fleet fleet, int node, Kind kind, Ledgers ledgers) {
+        this(fleet.caller(node, TIMEOUT_MILLIS), node, kind, ledgers);
+    }
+
+    Client(Caller caller, int node, Kind kind, Ledgers ledgers) {
         this.kind = kind;
         this.node = node;
         this.ledgers = ledgers;
         this.ledger = ledgers.of(kind);
-        this.caller = fleet.caller(node, TIMEOUT_MILLIS);
+        this.caller = caller;
     }
 
     String increment() {

@@ -10,10 +10,11 @@ import io.murmur.node.OperatedNodes;
 import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Checks on a real node that [Samples] detects each kind of wrong restore.
+/// Checks on a real node that [Samples] detects each kind of wrong restore, and a [Client] each wrong field.
 @Full
 final class SamplesTest {
 
@@ -43,6 +44,32 @@ final class SamplesTest {
                             "the fence of together:sample-7-6",
                             "the fence of together:sample-7-60"),
                     samples.faults(caller));
+        }
+    }
+
+    @Test
+    void clientFindsPartialIncrementsAndWrongExpiryTimes(@TempDir Path folder) throws Exception {
+        Ledgers ledgers = new Ledgers();
+        Ledger ledger = ledgers.of(Kind.ACTIVE);
+        try (OperatedNodes node = Targets.start(folder, "murmur.namespaces.active.conditions = best-effort");
+                Caller caller = new Caller(Ports.loopback(node.plainPort(1)), 60_000);
+                Client client =
+                        new Client(new Caller(Ports.loopback(node.plainPort(1)), 60_000), 0, Kind.ACTIVE, ledgers)) {
+            // On a busy machine, a command can exceed its time limit, and then has no effect.
+            while (ledger.acknowledged() < 40) {
+                client.increment();
+                assertEquals(Map.of(), ledgers.errors());
+            }
+            ledger.pagesChangedAfter(0).forEach(page -> assertEquals("", client.read(page)));
+            assertEquals(List.of(), ledger.violations());
+
+            assertTrue(caller.connect());
+            caller.call("HPEXPIREAT", "active:page-0", "4000000000000", "FIELDS", "1", "0");
+            caller.call("HSET", "active:page-0", "8", "0.1");
+            client.read(0);
+            String violations = ledger.violations().toString();
+            assertTrue(violations.contains("write 0 of page 0 has the expiry time 4000000000000"), violations);
+            assertTrue(violations.contains("write 8 of page 0 took effect in part"), violations);
         }
     }
 }

@@ -55,7 +55,7 @@ final class UpgradeDrill {
 
     private static final String RAFT = "led";
     private static final String OFF = "ERR DB index is out of range";
-    private static final Pattern NO_MALFORMED_FRAMES = Pattern.compile("\"malformed\"\\s*:\\s*0\\b");
+    private static final Pattern MALFORMED_FRAMES = Pattern.compile("\"malformed\"\\s*:\\s*[1-9]");
     private static final int LARGE_ROWS = 8;
     private static final long ASK_AGAIN_MILLIS = 200;
     private static final List<String[]> DECIDED_BY_ONE = List.of(
@@ -394,8 +394,9 @@ final class UpgradeDrill {
     private void checkNothingWasMalformed(String stage) throws IOException {
         for (int node : all) {
             String status = questions.command(node, "status", "--json").output();
-            if (!NO_MALFORMED_FRAMES.matcher(status).find()) {
-                findings.fault(stage + ": node " + node + " counts malformed frames, or has no status: " + status);
+            if (!status.contains("\"malformed\"")
+                    || MALFORMED_FRAMES.matcher(status).find()) {
+                findings.fault(stage + ": node " + node + " reports malformed frames, or no status: " + status);
             }
             Files.readString(fleet.logFile(node), StandardCharsets.ISO_8859_1)
                     .lines()
