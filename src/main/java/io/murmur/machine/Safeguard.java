@@ -630,6 +630,10 @@ public enum Safeguard {
     /// A command that creates a key first deletes the expiry events of the key's earlier life. Protects: a new key does
     /// not expire.
     DELETE_BEFORE_CREATING,
+
+    /// A removal that leaves a collection empty supersedes the key's expiry events in a second round. Protects: a new
+    /// key does not expire.
+    END_EXPIRY_WITH_LAST_ELEMENT,
     /// An increment of a hash field stores the field's expiry time. Protects: expired fields do not come back.
     COUNT_INHERITS_FIELD_EXPIRY
 }

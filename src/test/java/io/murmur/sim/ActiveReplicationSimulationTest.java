@@ -200,6 +200,7 @@ class ActiveReplicationSimulationTest {
                     EVICTION_HIDES_NO_NEWER_WRITE,
                     ADD_ONCE,
                     REDO_INCREMENT_OF_ENDED_KEY,
+                    END_EXPIRY_WITH_LAST_ELEMENT,
                     NEWEST_REPORT_WINS,
                     SUPERSEDE_OWN_OLD_REPORTS,
                     MERGE_USERS,

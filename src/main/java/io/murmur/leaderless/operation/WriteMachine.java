@@ -61,6 +61,7 @@ import org.jspecify.annotations.Nullable;
 /// - **Other replicas know that the value has expired, or know more about the changed elements** ([Effect]). In
 ///   [Learning], the local replica merges their state. A second [Replication] then executes the write again, or
 ///   reverts it if the key has another type.
+/// - **A removal leaves an empty collection that has an expiry time.** A second [Replication] supersedes the expiry.
 /// - **The local replica refuses because of the key's contents.** [RefusalCheck] asks other replicas. If they agree,
 ///   the write fails. If they know more, the local replica merges their state ([Correction]) and tries again.
 ///
@@ -110,6 +111,9 @@ final class WriteMachine implements EventCreator {
     private Attempt firstAttempt;
     /// Whether the second event must revert the first, because the key has another type.
     private boolean mustRevert;
+    /// The events that a second round may supersede if it only has to end an expiry; otherwise null.
+    private @Nullable CausalPast emptiedPast;
+
     private boolean hasCheckedRefusal;
     private @Nullable Failure localRefusal;
     /// The events of the partition that the write's session has seen. Empty without a session.
@@ -438,10 +442,16 @@ final class WriteMachine implements EventCreator {
         boolean isFirst = replication.number() == Replication.FIRST;
         clientReply.updateReplyNumber(effect, level.conflict(), isFirst);
         mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
+        boolean isComplete = !mustRevert && !needsSecondRound(effect);
+        if (isComplete && leavesExpiryBehind(effect)) {
+            // An element that another client adds between the rounds must stay.
+            emptiedPast = CausalPast.of(effect.mergedState().context());
+            isComplete = false;
+        }
         // The second event has reverted the first, so the client can be told that the type is wrong.
         if (mustRevert && replication.number() == Replication.SECOND) {
             ticket.fail(Failure.WRONG_TYPE, out);
-        } else if (!mustRevert && !needsSecondRound(effect)) {
+        } else if (isComplete) {
             ticket.answer(clientReply.outcome(effect.pastForClient()), out);
         } else if (extraState.isKnown()) {
             startPhase(new Learning(target, put.key(), extraState), now, out);
@@ -456,11 +466,18 @@ final class WriteMachine implements EventCreator {
                         || (effect.isIncomplete() && safeguards.has(Safeguard.REDO_STALE_ELEMENT_CHANGE)));
     }
 
+    private boolean leavesExpiryBehind(Effect effect) {
+        return replication.number() != Replication.SECOND
+                && effect.leavesExpiryBehind()
+                && safeguards.has(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT);
+    }
+
     private void createSecondEvent(Now now, Outputs<Outcome> out) {
         List<Dot> applied = replication.applied();
         Mutation secondMutation =
                 applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
-        requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), secondMutation, null, now, out);
+        requestEvent(
+                new Replication(Replication.SECOND, target, requiredAcks()), secondMutation, emptiedPast, now, out);
     }
 
     /// Creates a second event that supersedes the values that only other replicas hold.

@@ -188,6 +188,29 @@ class LaneElementTest {
     }
 
     @Test
+    void theSecondRoundOfRemovingTheLastElementEndsTheExpiry() {
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT));
+        for (TestLane each : List.of(lane, withoutSafeguard)) {
+            write(each, add("old"));
+            write(each, new Mutation.Expire(SOON));
+            write(each, remove("old"));
+            write(each, remove("old"), Attempt.SUPERSEDE);
+            write(each, add("new"));
+        }
+        assertEquals(List.of("new"), members(lane, LATER));
+        assertEquals(List.of(), members(withoutSafeguard, LATER));
+    }
+
+    @Test
+    void theExpiryStaysWhileAnElementIsLeft() {
+        write(lane, add("x", "y"));
+        write(lane, new Mutation.Expire(SOON));
+        write(lane, remove("x"), Attempt.SUPERSEDE);
+        assertEquals(List.of("y"), members(lane));
+        assertEquals(List.of(), members(lane, LATER));
+    }
+
+    @Test
     void reportsConcurrentEventsOfTheSameElementsOnly() {
         write(peer, add("x", "y"));
         assertEquals(StoredObject.ABSENT, beyond(peer, write(lane, add("z"))));

@@ -88,6 +88,11 @@ public final class Effect {
         return change.isIncomplete(this);
     }
 
+    /// Returns whether a removal has left an empty key with an expiry event, which would apply to its next elements.
+    public boolean leavesExpiryBehind() {
+        return change.isRemoval() && !mergedState.isAliveAt(wallMillis) && mergedState.hasPendingExpiry(wallMillis);
+    }
+
     /// Returns whether the key has another type, according to events that the coordinator's replica had not received.
     public boolean isOfWrongType(ConflictRule rule) {
         return extraState.isKnown()

@@ -43,6 +43,7 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         Predicate<Sibling> isHiddenByLastWriter = lostToLastWriter();
         Predicate<Sibling> endsWithLifetime =
                 isRevert || !current.hasFieldLifetimes() ? _ -> false : endedLifetimes(names, removesExpired);
+        boolean endsExpiry = removesLastElement(superseded);
         NewEvents adjustedEvents =
                 events.laterThan(current, sibling -> sibling.isValue() && !isElementOf(change.type(), sibling));
         StoredObject after = terms.merge()
@@ -51,9 +52,28 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                         sibling -> sibling.isRemoval()
                                 || superseded.test(sibling)
                                 || isHiddenByLastWriter.test(sibling)
-                                || endsWithLifetime.test(sibling),
+                                || endsWithLifetime.test(sibling)
+                                || (endsExpiry && isPendingExpiry(sibling)),
                         effectiveChange.createSiblings(current, adjustedEvents, terms));
         return new Changed(current, after, List.copyOf(existingElements(names)));
+    }
+
+    /// Returns whether the key ends with this change. Only a second round knows the elements of other replicas.
+    private boolean removesLastElement(Predicate<Sibling> superseded) {
+        return change instanceof RemoveElements
+                && terms.attempt() == Attempt.SUPERSEDE
+                && terms.isEnabled(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT)
+                && current.siblings().stream()
+                        .noneMatch(sibling -> sibling.isValue()
+                                && change.replaces(sibling, terms)
+                                && !superseded.test(sibling)
+                                && current.expiryTimeOf(sibling) > terms.wallMillis());
+    }
+
+    /// An expiry that has passed must stay, because it may hide values that other replicas hold.
+    private boolean isPendingExpiry(Sibling sibling) {
+        Expiry expiry = sibling.isExpiry() ? sibling.expiry() : null;
+        return expiry != null && !expiry.hasPassed(terms.wallMillis()) && change.replaces(sibling, terms);
     }
 
     /// Selects the lifetimes that the change replaces, and those whose field has no value any more. It also selects the
@@ -82,7 +102,8 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         SortedSet<Value> existingElements = new TreeSet<>();
         for (Sibling sibling : current.siblings()) {
             Value name = nameIn(names, change.type(), sibling);
-            if (name != null && current.expiryTimeOf(sibling) > terms.wallMillis()) {
+            boolean isSpared = change instanceof RemoveElements && !change.replaces(sibling, terms);
+            if (name != null && !isSpared && current.expiryTimeOf(sibling) > terms.wallMillis()) {
                 existingElements.add(name);
             }
         }

@@ -44,6 +44,12 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
         return null;
     }
 
+    /// A second round spares the events that are newer than its causal history.
+    @Override
+    public boolean replaces(Sibling sibling, Terms terms) {
+        return terms.attempt().isFirst() || terms.past().context().covers(sibling.dot());
+    }
+
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         // One event without a name stands for the removal of all the elements.
