@@ -234,6 +234,7 @@ final class JavaClientPathTest {
                     tx.set("account", 0);
                     tx.set("active:other", 0);
                 }));
+        assertThrows(NotExecutedException.class, () -> db.transaction(tx -> tx.set("active:other", 0)));
         assertEquals(List.of(), db.transaction(tx -> assertEquals("40", tx.get("account"))));
         assertEquals(List.of(Reply.integer(41)), db.transaction(tx -> tx.increment("account", 1)));
     }

@@ -52,7 +52,7 @@ public final class Words {
         return BigDecimal.valueOf(millis(duration), 3);
     }
 
-    /// Returns a whole number without a fraction, because leaderless namespaces add only integers to scores.
+    /// Returns a whole number without a fraction, because older nodes add only integers to leaderless scores.
     public static String number(double value) {
         long whole = (long) value;
         return Math.abs(value) < 1e15 && value == (double) whole ? Long.toString(whole) : Double.toString(value);
