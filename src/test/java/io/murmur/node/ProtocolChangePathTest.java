@@ -75,7 +75,7 @@ final class ProtocolChangePathTest {
             assertTrue(late.ask("EXEC").startsWith("-EXECABORT"));
             assertEquals("0", late.ask("EXISTS", "k"));
             assertEquals("OK", late.ask("MULTI"));
-            assertEquals("QUEUED", late.ask("SET", "k", "late"));
+            assertEquals("QUEUED", late.ask("SETNX", "k", "late"));
             assertTrue(late.ask("EXEC").endsWith(NO_LEADER));
         }
         restart();

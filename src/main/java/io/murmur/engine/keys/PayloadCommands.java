@@ -45,7 +45,7 @@ final class PayloadCommands {
         } else if (!options.replaces() && workspace.has(key)) {
             throw new CommandError("BUSYKEY", "Target key name already exists.");
         }
-        long expiresAt = options.expiryOf(call.request(), workspace.wallMillis(), Item.NEVER);
+        long expiresAt = options.expiryOf(call.request(), workspace.relativeBaseMillis(), Item.NEVER);
         int bytesMax = Math.clamp(workspace.availableMemoryBytes(), 0, Integer.MAX_VALUE);
         Content content = DumpReader.readAnyType(
                 call.request().bytesAt(3), new DumpLimits(bytesMax, bytesMax / Workspace.OVERHEAD_BYTES));

@@ -68,7 +68,8 @@ public record Invocation(Request request, Workspace workspace, Client client, in
             return "is in another namespace or slot than the command runs in; its namespace is " + namespace
                     + ". Keys with the same {tag} share a slot. " + ONE_NAMESPACE_ADVICE;
         } else if (name().startsWith("sort")) {
-            return "is in another slot; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
+            String cause = workspace.environment().hasOnlyDeclaredKeys() ? "was not declared" : "is in another slot";
+            return cause + "; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
         }
         return "of database " + key.database() + " was not declared; in the namespace " + namespace
                 + " a script must get its keys in KEYS, and cannot SELECT another database";

@@ -153,7 +153,7 @@ class DatabasesTest {
         client.ask("SELECT", "1");
         client.ask("MULTI");
         client.ask("SET", "a", "1");
-        client.ask("SET", "b", "1");
+        client.ask("INCR", "b");
         String refused = client.ask("EXEC");
         assertTrue(refused.matches("(?s)\\[-EXECABORT .*, -EXECABORT .*\\]"), refused);
         assertEquals("0", client.ask("DBSIZE"));

@@ -51,7 +51,6 @@ public final class Transaction {
     private final AtomicInteger queuedCount = new AtomicInteger();
     /// The first error of a queued command; null if there was none.
     private Reply.@Nullable Failure firstError;
-    /// The name of the first command without keys that no group has taken; empty if there is none.
     private String firstUnrouted = "";
 
     /// The name of the first leaderless key, or null if there is none.
@@ -157,6 +156,11 @@ public final class Transaction {
         hasSeveralSteps |= keyPositions.isEmpty()
                 || command.facts().name().startsWith("SORT")
                 || command.facts().name().startsWith("EVALSHA");
+    }
+
+    /// Returns the name of the first command without keys that no group has taken; empty if there is none.
+    public String firstUnrouted() {
+        return firstUnrouted;
     }
 
     /// Returns whether no group can execute the transaction.

@@ -172,13 +172,13 @@ final class ConditionalWritesTest {
             MSETEX 1 b 3 KEEPTTL -> 1
             PEXPIRETIME b -> 4102444800000
             DIGEST a -> "#"
-            SET a 1 IFEQ c -> use KV.GET and KV.SET with CONTEXT
+            SET a 1 IFEQ c -> or with conditions = best-effort
             SET a 1 IFEQ -> -ERR syntax error
-            MSETEX 1 a 1 XX -> use KV.GET and KV.SET with CONTEXT
+            MSETEX 1 a 1 XX -> or with conditions = best-effort
             MSETEX 1 a 1 GET -> -ERR syntax error
-            DELEX a IFEQ c -> use KV.GET and KV.DEL with CONTEXT
+            DELEX a IFEQ c -> or with conditions = best-effort
             DELEX a IFEQ -> -ERR wrong number of arguments
-            DELIFEQ a c -> use KV.DEL with the context from KV.GET
+            DELIFEQ a c -> or with conditions = best-effort
             XDELEX a IDS 1 1 -> needs keys of a namespace with protocol = raft
             MGET a b -> ["c", "3"]
             DELEX a -> 1

@@ -143,10 +143,12 @@ final class ExpiringFieldsTest {
     }
 
     @Test
-    void refusesLeaderlessKeys() throws IOException {
+    void leaderlessKeysHaveOnlyTheFormsWithoutACondition() throws IOException {
         ask("HSET plain a 1");
-        for (String command :
-                List.of("HEXPIRE plain 9 FIELDS 1 a", "HGETEX plain FIELDS 1 a", "HSETEX plain FIELDS 1 a 2")) {
+        assertEquals("[1]", ask("HEXPIRE plain 900 FIELDS 1 a"));
+        assertEquals("1", ask("HSETEX plain FIELDS 1 a 2"));
+        assertEquals("[\"2\"]", ask("HGETEX plain FIELDS 1 a"));
+        for (String command : List.of("HEXPIRE plain 9 NX FIELDS 1 a", "HSETEX plain FXX FIELDS 1 a 2")) {
             String reply = ask(command);
             assertTrue(reply.startsWith("-NOTSUPPORTED") && reply.contains("protocol = raft"), reply);
         }

@@ -97,7 +97,7 @@ final class GroupRouterTest {
             assertEquals("[OK, QUEUED, nil]", transact("SET raft:a mine"), stray);
         }
 
-        assertTrue(transact("SET plain 1").contains("EXECABORT"));
+        assertTrue(transact("GETDEL plain").contains("EXECABORT"));
         client.ask("WATCH", "raft:a");
         other.ask("SET", "raft:a", "theirs");
         assertEquals("OK", client.ask("DISCARD"), "accepted once after a refused EXEC");
@@ -317,7 +317,7 @@ final class GroupRouterTest {
         assertTrue(client.ask("SET", "plain", "1", "NX").contains(leaderless));
         assertTrue(client.ask("EXPIRE", "plain", "1", "NX").contains(leaderless));
         assertTrue(client.ask("ZADD", "plain", "NX", "1", "m").contains(leaderless));
-        assertTrue(transact("SET plain 1").contains(leaderless));
+        assertTrue(transact("GETDEL plain").contains(leaderless));
         assertEquals("OK", client.ask("WATCH", "plain"));
         assertTrue(transact("SET raft:a 1").contains(leaderless));
         assertTrue(client.ask("MGET", "raft:a", "plain")

@@ -95,14 +95,19 @@ final class KeyRoutingTest {
     }
 
     @Test
-    void runsScriptsWithoutKeysOnlyInRaftNamespaces() throws IOException {
+    void runsScriptsWithoutKeysInARaftNamespaceIfThereIsOne() throws IOException {
         assertEquals("OK", client.ask("EVAL", "return redis.call('set', 'raft:a', 1)", "0"));
         close();
         open("paxos", PAXOS);
-        assertSays("Declare the key", "EVAL return 0");
+        assertSays("or with conditions = best-effort", "EVAL return 0");
         ask("MULTI");
         ask("PING");
-        assertSays("PING cannot be in a transaction", "EXEC");
+        assertEquals("[PONG]", ask("EXEC"));
+        try (RaftServer paxosOnly = new RaftServer(
+                        folder.resolve("only"), new Namespaces(Namespace.paxos("default", 1), List.of()));
+                RawClient other = paxosOnly.connect()) {
+            assertTrue(other.ask("EVAL", "return", "0").contains("Declare the key"));
+        }
     }
 
     @Test

@@ -13,8 +13,10 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
@@ -54,10 +56,35 @@ final class DumpCommands {
 
     void restore(Call call) {
         Key key = dependencies.arguments().key(call, 1);
-        boolean merges = call.request().size() == OPTION_INDEX + 1
-                && call.request().is(OPTION_INDEX, "MERGE")
+        RestoreOptions options =
+                isMerge(call.request()) ? new RestoreOptions(true, true, false) : RestoreOptions.parse(call.request());
+        if (options.replaces()) {
+            restore(call, key, options, null);
+            return;
+        }
+        // As in Redis, an existing key is reported before a wrong time or payload.
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (!(outcome instanceof Outcome.Read(var object))) {
+                call.answer(FailureReplies.of(outcome));
+            } else if (dependencies.typeOf(key, object) != null) {
+                call.answer(KEY_EXISTS);
+            } else {
+                try {
+                    restore(call, key, options, object.past());
+                } catch (CommandError invalid) {
+                    call.answer(invalid.reply());
+                }
+            }
+        });
+    }
+
+    private boolean isMerge(Request request) {
+        return request.size() == OPTION_INDEX + 1
+                && request.is(OPTION_INDEX, "MERGE")
                 && dependencies.expiryOptions().cluster().hasContentWrites();
-        RestoreOptions options = merges ? new RestoreOptions(false, true, false) : RestoreOptions.parse(call.request());
+    }
+
+    private void restore(Call call, Key key, RestoreOptions options, @Nullable CausalPast pastWhenAbsent) {
         long expiry =
                 options.expiryOf(call.request(), dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().bytesAt(3), limits);
@@ -71,26 +98,11 @@ final class DumpCommands {
                     "the payload contains " + description + ", which the namespace "
                             + dependencies.namespaces().of(key).name()
                             + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
-            return;
-        }
-        if (merges) {
+        } else if (isMerge(call.request())) {
             merge(call, key, content, expiry);
-            return;
+        } else {
+            write(call, key, new KeyContent(content, expiry), pastWhenAbsent);
         }
-        KeyContent keyContent = new KeyContent(content, expiry);
-        if (options.replaces()) {
-            write(call, key, keyContent, null);
-            return;
-        }
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (!(outcome instanceof Outcome.Read(var object))) {
-                call.answer(FailureReplies.of(outcome));
-            } else if (dependencies.typeOf(key, object) != null) {
-                call.answer(KEY_EXISTS);
-            } else {
-                write(call, key, keyContent, object.past());
-            }
-        });
     }
 
     /// Handles `RESTORE key time payload MERGE`, with which `bin/murmur restore` adds elements or a sibling beyond the

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.AddToElement;
@@ -90,7 +91,19 @@ final class CollectionCommands {
 
     private void incrementField(Call call) {
         Request request = call.request();
-        submit(call, new AddToElement(KeyType.HASH, Arguments.value(request, 2), request.number(3)), Reply::number);
+        var increment = new AddToElement(KeyType.HASH, Arguments.value(request, 2), request.number(3));
+        call.submit(
+                dependencies.newWrite(dependencies.arguments().key(call, 1), increment),
+                outcome -> call.answer(
+                        outcome instanceof Outcome.Written written
+                                ? Reply.number(written.number())
+                                : incrementError(outcome)));
+    }
+
+    private static Reply incrementError(Outcome outcome) {
+        return outcome instanceof Outcome.Failed(var failure) && failure == Failure.NOT_A_NUMBER
+                ? Reply.error("hash value is not an integer")
+                : FailureReplies.of(outcome);
     }
 
     private void setScores(Call call) {

@@ -116,9 +116,7 @@ final class ExpiryCommands {
     void getEx(Call call) {
         Request request = call.request();
         Key key = arguments.key(call, 1);
-        boolean isPersist = request.size() == 3 && request.is(2, "PERSIST");
-        // KEPT leaves the expiry time unchanged, and ENDLESS removes it.
-        long expiry = request.size() == 2 ? Lifetime.KEPT : isPersist ? Lifetime.ENDLESS : parseExpiry(request);
+        int optionIndex = indexOfLastOption(request);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             ReadThenWrite steps = new ReadThenWrite(call);
             if (outcome instanceof Outcome.Read(var object) && dependencies.isCollection(key, object)) {
@@ -126,20 +124,37 @@ final class ExpiryCommands {
                 return;
             }
             steps.onRead(outcome, object -> value(key, object));
-            if (steps.keyExisted && expiry != Lifetime.KEPT) {
-                call.submit(newExpiryWrite(key, expiry), steps::onWritten);
-            } else {
+            if (!steps.keyExisted || optionIndex == 0) {
                 call.answer(steps.reply);
+                return;
+            }
+            // As in Redis, the time is checked only if the key exists.
+            try {
+                ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, optionIndex);
+                long expiry =
+                        unit == null ? Lifetime.ENDLESS : expiryOptions.parseForWrite(request, optionIndex + 1, unit);
+                call.submit(newExpiryWrite(key, expiry), steps::onWritten);
+            } catch (CommandError invalidTime) {
+                call.answer(invalidTime.reply());
             }
         });
     }
 
-    private long parseExpiry(Request request) {
-        ExpiryOptions.Unit unit = request.size() == 4 ? ExpiryOptions.unitAt(request, 2) : null;
-        if (unit == null) {
-            throw Arguments.syntaxError();
+    /// Returns the index of the last option of `GETEX`, or 0 if it has none. An option may be repeated, but not
+    /// combined with another one.
+    private static int indexOfLastOption(Request request) {
+        int last = 0;
+        int index = 2;
+        while (index < request.size()) {
+            ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, index);
+            boolean isComplete = unit == null ? request.is(index, "PERSIST") : index + 1 < request.size();
+            if (!isComplete || unit != ExpiryOptions.unitAt(request, 2)) {
+                throw Arguments.syntaxError();
+            }
+            last = index;
+            index += unit == null ? 1 : 2;
         }
-        return expiryOptions.parseForWrite(request, 3, unit);
+        return last;
     }
 
     private Reply value(Key key, StoredObject object) {

@@ -75,12 +75,13 @@ public record ExpiryOptions(ClusterView cluster) {
     long parse(Request request, int index, Unit unit) {
         long number = request.number(index);
         long baseMillis = unit.isRelative ? relativeBaseMillis() : 0;
-        // Rejects values for which the sum below would overflow, or reach Long.MAX_VALUE.
-        if (number > (Long.MAX_VALUE - 1 - baseMillis) / unit.millisPerUnit
-                || number < -(Long.MAX_VALUE / unit.millisPerUnit)) {
+        // Rejects values for which the sum below would overflow.
+        if (number > (Long.MAX_VALUE - baseMillis) / unit.millisPerUnit
+                || number < Long.MIN_VALUE / unit.millisPerUnit) {
             throw invalidExpiryError(request);
         }
-        return baseMillis + number * unit.millisPerUnit;
+        // The largest number is reserved for keys that do not expire.
+        return Math.min(baseMillis + number * unit.millisPerUnit, Lifetime.ENDLESS - 1);
     }
 
     /// Parses the expiry time of a write such as `SET`, and returns it in milliseconds since 1970. As in Redis, the

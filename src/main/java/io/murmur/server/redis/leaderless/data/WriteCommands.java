@@ -87,34 +87,39 @@ final class WriteCommands {
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 
-    /// The parsed options of `SET` or `MSETEX`. A request may have at most one expiry option.
+    /// The parsed options of `SET` or `MSETEX`. An expiry option may be repeated, but not combined with another one.
     private final class SetOptions {
 
-        private long expiry = Lifetime.PLAIN;
+        private final long expiry;
         /// Whether an option depends on the current value.
         private boolean hasCondition;
 
         /// @param isSet whether the options that only `SET` has are allowed
         SetOptions(Request request, int optionsIndex, boolean isSet) {
-            int index = optionsIndex;
-            while (index < request.size()) {
-                ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, index);
-                boolean isKeepTtl = request.is(index, "KEEPTTL");
+            ExpiryOptions.Unit unit = null;
+            int timeIndex = 0;
+            boolean keepsTtl = false;
+            for (int index = optionsIndex; index < request.size(); index++) {
+                ExpiryOptions.Unit option = ExpiryOptions.unitAt(request, index);
+                boolean hasOperand = index + 1 < request.size();
                 if (request.is(index, "NX") || request.is(index, "XX") || (isSet && request.is(index, "GET"))) {
                     hasCondition = true;
-                } else if (expiry == Lifetime.PLAIN && isKeepTtl) {
-                    expiry = Lifetime.KEPT;
-                } else if (expiry == Lifetime.PLAIN && unit != null && index + 1 < request.size()) {
-                    index++;
-                    expiry = dependencies.expiryOptions().parseForWrite(request, index, unit);
-                } else if (isSet && ValueCondition.parseOption(request, index) != null && index + 1 < request.size()) {
+                } else if (unit == null && request.is(index, "KEEPTTL")) {
+                    keepsTtl = true;
+                } else if (option != null && !keepsTtl && (unit == null || unit == option) && hasOperand) {
+                    unit = option;
+                    timeIndex = ++index;
+                } else if (isSet && ValueCondition.parseOption(request, index) != null && hasOperand) {
                     index++;
                     hasCondition = true;
                 } else {
                     throw Arguments.syntaxError();
                 }
-                index++;
             }
+            // With a condition, the engine parses the request again, and reports errors in the order of Redis.
+            expiry = unit != null && !hasCondition
+                    ? dependencies.expiryOptions().parseForWrite(request, timeIndex, unit)
+                    : keepsTtl ? Lifetime.KEPT : Lifetime.PLAIN;
         }
     }
 

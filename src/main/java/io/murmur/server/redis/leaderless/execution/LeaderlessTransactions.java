@@ -114,20 +114,29 @@ public final class LeaderlessTransactions {
             var denial = user == null ? null : user.refusal(command.facts(), command.request());
             if (denial != null) {
                 return abort(": NOPERM " + denial.message());
-            } else if (!mayBeQueued(command)) {
-                String where = withKeys(queued).isEmpty() ? "" : " on leaderless keys";
-                return abort(": " + command.facts().name() + " cannot be in a transaction" + where
-                        + ". Send it without MULTI.");
             }
         }
-        return refusalOfKeys(queued, watched);
+        List<String> misplaced = queued.stream()
+                .filter(command -> !mayBeQueued(command))
+                .map(command -> command.facts().name())
+                .toList();
+        if (misplaced.isEmpty()) {
+            return refusalOfKeys(queued, watched);
+        }
+        // The error prefers a command that a Raft group could not execute either.
+        String name =
+                misplaced.contains(transaction.firstUnrouted()) ? transaction.firstUnrouted() : misplaced.getFirst();
+        String where = withKeys(queued).isEmpty() ? "" : " on leaderless keys";
+        return abort(": " + name + " cannot be in a transaction" + where + ". Send it without MULTI.");
     }
 
     /// The engine has Murmur's own commands only in their form for Raft and Paxos.
     private static boolean mayBeQueued(KeyedCommand command) {
         CommandFacts facts = command.facts();
         return WITHOUT_KEYS.contains(facts.name())
-                || (!command.keys().isEmpty()
+                || ((command.isScript()
+                                ? !command.keys().isEmpty()
+                                : facts.keys().hasKeys())
                         && !facts.name().startsWith("KV.")
                         && !facts.group().equals("pubsub")
                         && !changesDatabase(command));
