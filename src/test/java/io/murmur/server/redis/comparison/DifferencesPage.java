@@ -9,12 +9,10 @@ final class DifferencesPage {
     private static final String HEAD = """
         # Differences from Redis
 
-        In a `raft` namespace, commands work as in Redis 7.4, except for the differences on this page. The later
-        additions that Murmur serves work as in Redis 8.8. A [test](testing.md#the-generated-comparison) compares
-        every command with both versions. It fails if it finds another difference, or if a listed one has disappeared.
-        The test cannot show the differences that are marked with †.
+        Commands work as in Redis 7.4, and later additions as in Redis 8.8, except as listed here. A
+        [test](testing.md#the-generated-comparison) checks this list, apart from the rows with †.
 
-        Other pages describe what changes with several nodes or groups, and with other protocols:
+        For several nodes or groups, and other protocols, see
         [blocking commands](collections.md#blocking-commands),
         [transactions](transactions.md#differences-from-one-redis),
         [client-side caching](client-side-caching.md#differences-from-redis),

@@ -1,7 +1,6 @@
 package io.murmur.server.redis.comparison;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
@@ -12,14 +11,9 @@ import io.murmur.server.redis.fixture.RealRedis.Release;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,17 +27,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class GeneratedComparisonTest {
 
-    private static final boolean IS_FULL = "full".equals(System.getProperty("murmur.compare"));
-    private static final String ALL = ".*";
-    private static final String SELECTED = System.getProperty("murmur.command", ALL);
-    private static final int PROBLEMS_SHOWN = 20;
-
     /// The commands that Redis refuses in the state in which the comparison sends them.
     private static final Pattern ALWAYS_REFUSED = Pattern.compile(
             "CLUSTER .*|ASKING|READONLY|READWRITE|EXEC|DISCARD|(SCRIPT|FUNCTION) KILL|CLIENT (CACHING|TRACKING)");
-
-    /// The commands of Redis 7.4 whose errors Murmur words as Redis 8 does.
-    private static final Pattern FOLLOWS_REDIS_8 = Pattern.compile("HP?(EXPIRE.*|TTL)|HPERSIST");
 
     @TempDir
     private Path folder;
@@ -58,16 +44,8 @@ final class GeneratedComparisonTest {
     /// Compares the commands and options that Redis 8 has added.
     @Test
     void differsFromRedis8OnlyAsListed() throws IOException {
-        try (RealRedis redis = new RealRedis(folder, Release.REDIS_8);
-                RealRedis older = new RealRedis(folder);
-                RawClient client = new RawClient(older.port())) {
-            compare(
-                    redis,
-                    Release.REDIS_8,
-                    Syntax.readAll(client).stream()
-                            .filter(command ->
-                                    !FOLLOWS_REDIS_8.matcher(command.name()).matches())
-                            .collect(Collectors.toMap(Syntax::name, Function.identity())));
+        try (RealRedis redis = new RealRedis(folder, Release.REDIS_8)) {
+            compare(redis, Release.REDIS_8, Catalog.commandsOfOlderRedis(folder));
         }
     }
 
@@ -85,49 +63,39 @@ final class GeneratedComparisonTest {
     private void compare(RealRedis redis, Release release, Map<String, Syntax> compared) throws IOException {
         try (RaftServer murmur =
                 new RaftServer(folder.resolve("node"), new Namespaces(Namespace.raft("default", 1, true), List.of()))) {
-            List<Syntax> commands;
-            Samples samples;
+            Catalog catalog = Catalog.of(redis, compared);
             String served;
             int port;
             // These connections must not stay open, because CLIENT KILL and CLIENT LIST would find them.
             try (RawClient theirs = new RawClient(redis.port());
                     RawClient ours = murmur.connect()) {
-                // Redis then ends blocked commands sooner after their timeout.
-                theirs.ask("CONFIG", "SET", "hz", "500");
-                commands = Syntax.readAll(theirs);
-                samples = new Samples(theirs);
                 theirs.ask(Samples.CREATE_USER.toArray(String[]::new));
                 assertEquals("OK", ours.ask(Samples.CREATE_USER.toArray(String[]::new)));
                 served = ours.ask("COMMAND", "LIST");
                 port = ours.socket().getPort();
             }
-            ServerComparison comparison = new ServerComparison(redis.port(), port, release == Release.REDIS_8, IS_FULL);
-            List<Syntax> selected = commands.stream()
-                    .filter(one -> one.name().matches(SELECTED))
-                    .toList();
-            for (Syntax command : selected) {
-                Syntax older = compared.get(command.name());
-                boolean isServed = isServed(command, served);
-                if (isServed && older == null) {
-                    compareAllVariants(command, isContainer(command, commands), samples, comparison);
-                } else if (isServed) {
-                    comparison.compare(variantsWithNewOptions(command, older, samples));
-                } else if (older == null) {
+            ServerComparison comparison = new ServerComparison(redis.port(), port, release);
+            for (Syntax command : catalog.selectedCommands()) {
+                if (isServed(command, served)) {
+                    compareVariants(command, catalog, comparison);
+                } else if (catalog.isNew(command)) {
                     comparison.recordMissing(command);
                 }
             }
-            report(comparison, release);
+            comparison.checkRulesAreNeeded(false);
+            comparison.report("raft");
         }
     }
 
-    private static void compareAllVariants(
-            Syntax command, boolean isContainer, Samples samples, ServerComparison comparison) throws IOException {
-        List<Variant> variants = Variants.of(command, samples);
-        if (!isContainer && !ALWAYS_REFUSED.matcher(command.name()).matches()) {
+    private static void compareVariants(Syntax command, Catalog catalog, ServerComparison comparison)
+            throws IOException {
+        List<Variant> variants = catalog.variantsOf(command, false);
+        if (catalog.isNew(command)
+                && !catalog.isContainer(command)
+                && !ALWAYS_REFUSED.matcher(command.name()).matches()) {
             comparison.checkAccepted(command, variants);
         }
-        comparison.compare(variants);
-        comparison.compare(examplesOf(command));
+        comparison.compare(variants, Placement.RAFT);
     }
 
     /// `COMMAND LIST` does not name the subcommand `HELP`, which every container has.
@@ -136,40 +104,5 @@ final class GeneratedComparisonTest {
         return Pattern.compile(Pattern.quote('"' + name + '"'), Pattern.CASE_INSENSITIVE)
                 .matcher(served)
                 .find();
-    }
-
-    private static boolean isContainer(Syntax command, List<Syntax> commands) {
-        return commands.stream().anyMatch(other -> other.name().startsWith(command.name() + " "));
-    }
-
-    private static List<Variant> variantsWithNewOptions(Syntax command, Syntax older, Samples samples) {
-        Set<String> added = new TreeSet<>(command.tokens());
-        added.removeAll(older.tokens());
-        return added.isEmpty()
-                ? List.of()
-                : Variants.of(command, samples).stream()
-                        .filter(variant -> !Collections.disjoint(variant.words(), added))
-                        .toList();
-    }
-
-    private static List<Variant> examplesOf(Syntax command) {
-        return RedisDifferences.ENTRIES.stream()
-                .flatMap(entry -> entry.examples().stream())
-                .filter(example -> (example + " ").startsWith(command.name() + " "))
-                .map(example -> new Variant(command, Variant.split(example), Variant.Kind.EXAMPLE))
-                .toList();
-    }
-
-    private static void report(ServerComparison comparison, Release release) throws IOException {
-        if (SELECTED.equals(ALL)) {
-            comparison.checkRulesAreNeeded();
-        }
-        System.out.println("Compared with " + release + ": " + comparison.figures());
-        List<String> problems = comparison.problems();
-        Path file = Files.write(Path.of("target", "differences-" + release + ".txt"), problems);
-        assertTrue(
-                problems.isEmpty(),
-                () -> problems.size() + " problems, which are all in " + file + ":\n"
-                        + problems.stream().limit(PROBLEMS_SHOWN).collect(Collectors.joining("\n")));
     }
 }

@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The intended differences between Murmur and Redis, from `differences.txt`. That file describes its format. All
@@ -53,22 +54,37 @@ public final class RedisDifferences {
     }
 
     /// @param examples commands that are compared in addition to the generated ones
-    record Entry(String section, String difference, String reason, List<Rule> rules, List<String> examples) {}
+    record Entry(String section, String difference, String reason, List<Rule> rules, List<String> examples) {
+
+        /// Returns whether the entry applies only to leaderless keys. The others apply to all keys.
+        boolean isLeaderless() {
+            return section.equals("Leaderless namespaces");
+        }
+    }
 
     private static final Pattern ANY = pattern(".*");
     private static final Pattern FIELD_SEPARATOR = Pattern.compile(" +\\| +");
 
     static final List<Entry> ENTRIES = parse(Resources.read("differences.txt"));
-    static final List<Rule> RULES =
-            ENTRIES.stream().flatMap(entry -> entry.rules().stream()).toList();
+    private static final List<Rule> COMMON_RULES = rulesOf(false);
+    private static final List<Rule> ALL_RULES =
+            Stream.concat(COMMON_RULES.stream(), rulesOf(true).stream()).toList();
 
     private RedisDifferences() {}
+
+    /// Returns the rules that apply only to leaderless keys, or the others.
+    static List<Rule> rulesOf(boolean isLeaderless) {
+        return ENTRIES.stream()
+                .filter(entry -> entry.isLeaderless() == isLeaderless)
+                .flatMap(entry -> entry.rules().stream())
+                .toList();
+    }
 
     /// Compares two replies in their wire format.
     public static void assertSameReply(List<String> command, String theirs, String ours, String context)
             throws IOException {
         Finding finding = findingIn(Way.ALONE.aspect(), Variant.lineOf(command), theirs, ours);
-        if (finding != null && rulesFor(finding, false).isEmpty()) {
+        if (finding != null && rulesFor(finding, false, false).isEmpty()) {
             fail(context + ": Redis replies " + finding.theirs() + ", but Murmur " + finding.ours());
         }
     }
@@ -77,7 +93,7 @@ public final class RedisDifferences {
     public static boolean mayBreakWatchAlone(List<String> command, boolean isHere) {
         Finding finding =
                 new Finding("watch", Variant.lineOf(command), isHere ? "kept" : "broken", isHere ? "broken" : "kept");
-        return !rulesFor(finding, false).isEmpty();
+        return !rulesFor(finding, false, false).isEmpty();
     }
 
     /// Returns whether only Murmur may publish an event for the command, because only Murmur treats it as a change.
@@ -95,10 +111,10 @@ public final class RedisDifferences {
     }
 
     /// Returns the rules that together explain a finding, or an empty list if the difference is not intended.
-    static List<Rule> rulesFor(Finding finding, boolean isRedis8) {
+    static List<Rule> rulesFor(Finding finding, boolean isRedis8, boolean isLeaderless) {
         List<Rule> used = new ArrayList<>();
         Finding rest = finding;
-        for (Rule rule : RULES) {
+        for (Rule rule : isLeaderless ? ALL_RULES : COMMON_RULES) {
             if ((rule.needsRedis8() && !isRedis8) || !rule.appliesTo(rest)) {
                 continue;
             }

@@ -36,7 +36,7 @@ final class Samples {
 
     /// @param redis creates the payloads for `RESTORE` and `FUNCTION RESTORE`
     Samples(RawClient redis) throws IOException {
-        redis.askExact("RPUSH", "dumped", "a", "b");
+        redis.askExact("ZADD", "dumped", "1", "a", "2", "b");
         redis.askExact(
                 "FUNCTION", "LOAD", LIBRARY.replace("library", "restored").replace("echo", "again"));
         Map<String, String> constants = Map.of(

@@ -1,5 +1,7 @@
 package io.murmur.server.redis.comparison;
 
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTables;
 import io.murmur.resp.RespVersion;
@@ -7,7 +9,10 @@ import io.murmur.server.redis.comparison.RedisDifferences.Finding;
 import io.murmur.server.redis.comparison.RedisDifferences.Rule;
 import io.murmur.server.redis.comparison.Trial.Outcome;
 import io.murmur.server.redis.comparison.Variant.Kind;
+import io.murmur.server.redis.fixture.RealRedis.Release;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -26,40 +31,46 @@ final class ServerComparison {
     /// Few enough that both servers run a trial within the time that [UndefinedParts] allows.
     private static final int TRIALS_PER_PIPELINE = 200;
 
+    /// Whether to run all trials of each variant, instead of a fixed selection.
+    static final boolean IS_FULL = "full".equals(System.getProperty("murmur.compare"));
+
+    private static final int PROBLEMS_SHOWN = 20;
+
     private final TrialRunner redis;
     private final TrialRunner murmur;
-    private final boolean isRedis8;
-    private final boolean isFull;
+    private final Release release;
 
     private final Set<String> problems = new LinkedHashSet<>();
     private final Set<Rule> usedRules = new HashSet<>();
     private final Set<String> commands = new HashSet<>();
+    private final Set<String> refusedCommands = new HashSet<>();
     private int missingCount;
     private int variantCount;
     private int trialCount;
     private int runCount;
     private int differingCount;
 
-    /// @param isFull whether to run all trials of each variant, instead of a fixed selection
-    ServerComparison(int redisPort, int murmurPort, boolean isRedis8, boolean isFull) {
+    ServerComparison(int redisPort, int murmurPort, Release release) {
         this.redis = new TrialRunner(redisPort);
         this.murmur = new TrialRunner(murmurPort);
-        this.isRedis8 = isRedis8;
-        this.isFull = isFull;
+        this.release = release;
     }
 
     /// Records that Murmur does not serve a command. Such commands, as `SHUTDOWN`, are never sent.
     void recordMissing(Syntax command) {
         missingCount++;
-        judge(new Finding("served", command.name(), "served", "missing"), "");
+        judge(new Finding("served", command.name(), "served", "missing"), false, "");
     }
 
-    void compare(List<Variant> variants) throws IOException {
+    void compare(List<Variant> all, Placement placement) throws IOException {
+        List<Variant> variants = all.stream()
+                .filter(variant -> Trial.aloneOf(variant, placement).isDistinct())
+                .toList();
         variants.forEach(variant -> commands.add(variant.command().name()));
         variantCount += variants.size();
-        Set<Variant> harmless = harmlessAmong(variants);
+        Set<Variant> harmless = harmlessAmong(variants, placement);
         Map<Boolean, List<Trial>> byHarmless = variants.stream()
-                .flatMap(variant -> trialsOf(variant).stream())
+                .flatMap(variant -> trialsOf(variant, placement).stream())
                 .collect(Collectors.partitioningBy(
                         trial -> trial.usesOnlyItsKeys() && harmless.contains(trial.variant())));
         List<Trial> shared = byHarmless.getOrDefault(true, List.of());
@@ -84,10 +95,10 @@ final class ServerComparison {
     }
 
     /// Returns the variants that should change no key, because they only read or Redis refuses them.
-    private Set<Variant> harmlessAmong(List<Variant> variants) throws IOException {
+    private Set<Variant> harmlessAmong(List<Variant> variants, Placement placement) throws IOException {
         List<Trial> probes = variants.stream()
                 .filter(variant -> variant.kind() != Kind.EXAMPLE)
-                .map(variant -> new Trial(variant, Way.ALONE, RespVersion.RESP2, ""))
+                .map(variant -> Trial.aloneOf(variant, placement))
                 .filter(Trial::usesOnlyItsKeys)
                 .toList();
         Set<Variant> harmless = new HashSet<>();
@@ -124,10 +135,10 @@ final class ServerComparison {
     }
 
     /// The selection depends only on the variant, so a new command does not change the trials of the others.
-    private List<Trial> trialsOf(Variant variant) {
-        List<Trial> all = Trial.allOf(variant);
+    private List<Trial> trialsOf(Variant variant, Placement placement) {
+        List<Trial> all = Trial.allOf(variant, placement);
         trialCount += all.size();
-        if (isFull || variant.kind() == Kind.EXAMPLE) {
+        if (IS_FULL || variant.kind() == Kind.EXAMPLE) {
             return all;
         }
         Random random = new Random(Variant.lineOf(variant.words()).hashCode());
@@ -163,12 +174,16 @@ final class ServerComparison {
             problems.add("inspect.lua fails after " + trial.variant().words() + ": " + theirs.data());
         }
         List<Finding> findings = findingsIn(trial, theirs, ours);
-        findings.forEach(finding -> judge(finding, (trial.protocol() + " " + trial.watched()).strip()));
+        String details = (trial.placement() + " " + trial.protocol() + " " + trial.watched()).strip();
+        findings.forEach(finding -> judge(finding, trial.placement().isLeaderless(), details));
+        if (trial.way() != Way.SCRIPT && !theirs.isError() && ours.reply().contains("NOTSUPPORTED")) {
+            refusedCommands.add(trial.variant().command().name());
+        }
         differingCount += findings.isEmpty() ? 0 : 1;
     }
 
-    private void judge(Finding finding, String details) {
-        List<Rule> rules = RedisDifferences.rulesFor(finding, isRedis8);
+    private void judge(Finding finding, boolean isLeaderless, String details) {
+        List<Rule> rules = RedisDifferences.rulesFor(finding, release == Release.REDIS_8, isLeaderless);
         usedRules.addAll(rules);
         if (rules.isEmpty()) {
             problems.add("%s (%s %s)\n  Redis:  %s\n  Murmur: %s"
@@ -180,8 +195,8 @@ final class ServerComparison {
     /// comparison would see nothing but errors.
     void checkAccepted(Syntax command, List<Variant> variants) throws IOException {
         List<Trial> trials = variants.stream()
-                .filter(variant -> variant.kind() != Kind.ALTERED)
-                .map(variant -> new Trial(variant, Way.ALONE, RespVersion.RESP2, ""))
+                .filter(variant -> variant.kind() == Kind.SIMPLE || variant.kind() == Kind.COMBINED)
+                .map(variant -> Trial.aloneOf(variant, Placement.RAFT))
                 .toList();
         List<Outcome> outcomes = redis.run(trials);
         Set<String> refused = new TreeSet<>(command.tokens());
@@ -197,19 +212,34 @@ final class ServerComparison {
     }
 
     /// Reports the rules of this version of Redis that have explained no finding.
-    void checkRulesAreNeeded() {
-        for (Rule rule : RedisDifferences.RULES) {
-            if (rule.needsRedis8() == isRedis8 && !usedRules.contains(rule)) {
+    ///
+    /// @param isLeaderless whether to check the rules for leaderless keys, or the others
+    void checkRulesAreNeeded(boolean isLeaderless) {
+        for (Rule rule : RedisDifferences.rulesOf(isLeaderless)) {
+            if (Catalog.HAS_ALL_COMMANDS
+                    && rule.needsRedis8() == (release == Release.REDIS_8)
+                    && !usedRules.contains(rule)) {
                 problems.add("this difference no longer occurs: " + rule.source());
             }
         }
     }
 
-    List<String> problems() {
-        return new ArrayList<>(problems);
+    /// Returns the commands of which Murmur has refused a variant that Redis accepts, outside of a script.
+    Set<String> refusedCommands() {
+        return refusedCommands;
     }
 
-    String figures() {
+    /// Prints the figures, and fails if there are problems.
+    void report(String name) throws IOException {
+        System.out.println("Compared " + name + " with " + release + ": " + figures());
+        Path file = Files.write(Path.of("target", "differences-" + name + "-" + release + ".txt"), problems);
+        assertTrue(
+                problems.isEmpty(),
+                () -> problems.size() + " problems, which are all in " + file + ":\n"
+                        + problems.stream().limit(PROBLEMS_SHOWN).collect(Collectors.joining("\n")));
+    }
+
+    private String figures() {
         return "%d commands, %d variants, %d trials, %d commands not served; ran %d trials, %d with a difference"
                 .formatted(commands.size(), variantCount, trialCount, missingCount, runCount, differingCount);
     }

@@ -1,18 +1,23 @@
 package io.murmur.server.redis.comparison;
 
+import io.murmur.resp.CommandFacts;
+import io.murmur.resp.CommandTables;
+import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.fixture.ReplyReader;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// One variant, sent in one way and one protocol. A trial creates the data that it needs, and afterwards reads and
 /// deletes all data that the command can have changed. Its outcome therefore does not depend on other trials.
 ///
 /// @param watched the key for [Way#WATCH]; empty for the other ways
-record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
+record Trial(Variant variant, Placement placement, Way way, RespVersion protocol, String watched) {
 
     /// The replies are in their wire format.
     ///
@@ -22,7 +27,7 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
     record Outcome(String reply, String watch, String data) {
 
         boolean isError() {
-            return reply.startsWith("-") || reply.contains("\n-EXECABORT");
+            return reply.startsWith("-") || reply.contains("\n-EXECABORT") || reply.startsWith("+QUEUED\r\n-");
         }
     }
 
@@ -41,16 +46,27 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
     }
 
     /// Returns the trials of a variant: each way in both protocols, and [Way#WATCH] for each key.
-    static List<Trial> allOf(Variant variant) {
+    static List<Trial> allOf(Variant variant, Placement placement) {
         List<String> keys = keysOf(variant);
         List<Trial> trials = new ArrayList<>();
         for (RespVersion protocol : RespVersion.values()) {
-            for (Way way : Way.values()) {
+            for (Way way : Stream.of(Way.values()).filter(placement::allows).toList()) {
                 List<String> watched = way == Way.WATCH ? keys : List.of("");
-                watched.forEach(key -> trials.add(new Trial(variant, way, protocol, key)));
+                watched.forEach(key -> trials.add(new Trial(variant, placement, way, protocol, key)));
             }
         }
         return trials;
+    }
+
+    static Trial aloneOf(Variant variant, Placement placement) {
+        return new Trial(variant, placement, Way.ALONE, RespVersion.RESP2, "");
+    }
+
+    /// Returns false if the trial would only repeat one on keys of one slot.
+    boolean isDistinct() {
+        return placement != Placement.SPREAD
+                || USES_ALL_KEYS.matcher(variant.command().name()).matches()
+                || usedKeys().distinct().count() > 1;
     }
 
     private static List<String> keysOf(Variant variant) {
@@ -82,18 +98,26 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
                 && !USES_ALL_KEYS.matcher(command.name()).matches();
     }
 
-    /// Returns the request that creates the keys of several trials.
-    static List<String> creationOf(List<Trial> trials) {
+    /// Returns the requests that create the keys of several trials.
+    static List<List<String>> creationOf(List<Trial> trials) {
         boolean isRandom =
                 RANDOM.matcher(trials.getFirst().variant().command().name()).matches();
-        return script(CREATE, trials.stream().flatMap(Trial::dataKeys), isRandom ? "single" : "several");
+        return trials.getFirst()
+                .scripts(CREATE, trials.stream().flatMap(Trial::dataKeys), isRandom ? "single" : "several");
     }
 
-    /// Returns the request that reads and deletes the keys of several trials. A wrong argument can make any word a key.
-    static List<String> inspectionOf(List<Trial> trials) {
-        Stream<String> words = trials.stream()
-                .flatMap(trial -> trial.variant().words().stream().skip(1));
-        return script(INSPECT, Stream.concat(trials.stream().flatMap(Trial::dataKeys), words), "");
+    /// Returns the requests that read and delete the keys of several trials.
+    static List<List<String>> inspectionOf(List<Trial> trials) {
+        Trial first = trials.getFirst();
+        List<List<String>> requests = first.scripts(INSPECT, trials.stream().flatMap(Trial::usedKeys), "");
+        if (!first.placement().isLeaderless()
+                || !List.of("COPY", "MOVE").contains(first.variant().command().name())) {
+            return requests;
+        }
+        // A script on leaderless keys cannot use those of another database.
+        return Stream.of(requests, lines("SELECT 1"), requests, lines("SELECT 0"))
+                .flatMap(List::stream)
+                .toList();
     }
 
     /// Returns the requests that create the data.
@@ -103,7 +127,7 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
         if (!way.executes()) {
             return requests;
         } else if (!needsOwnConnection()) {
-            requests.add(creationOf(List.of(this)));
+            requests.addAll(creationOf(List.of(this)));
         }
         if (name.matches("ACL .*|CLIENT KILL")) {
             requests.addAll(lines("ACL DELUSER ann x", "ACL SETUSER ann on nopass ~* &* +@all", "ACL LOG RESET"));
@@ -117,13 +141,14 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
 
     /// Returns the requests that send the variant in this way.
     List<List<String>> requests() {
-        List<String> words = variant.words();
-        String setProtocol = "redis.setresp(" + protocol.number() + ") ";
+        List<String> words = placedWords();
+        String script = "redis.setresp(" + protocol.number() + ") return redis.pcall(unpack(ARGV))";
         return switch (way) {
             case ALONE -> List.of(words);
             case MULTI -> List.of(List.of("MULTI"), words, List.of("EXEC"));
-            case SCRIPT -> List.of(join(List.of("EVAL", setProtocol + "return redis.pcall(unpack(ARGV))", "0"), words));
-            case WATCH -> List.of(List.of("WATCH", watched), words, List.of("MULTI"), List.of("EXEC"));
+            case SCRIPT -> List.of(script(script, placement.isLeaderless() ? usedKeys() : Stream.empty(), words));
+            case WATCH ->
+                List.of(List.of("WATCH", placement.nameOf(watched)), words, List.of("MULTI"), List.of("EXEC"));
             case GETKEYS, GETKEYSANDFLAGS -> List.of(join(List.of("COMMAND", way.name()), words));
         };
     }
@@ -134,7 +159,7 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
         if (!way.executes() || needsOwnConnection()) {
             return requests;
         }
-        requests.add(inspectionOf(List.of(this)));
+        requests.addAll(inspectionOf(List.of(this)));
         String name = variant.command().name();
         if (name.matches("ACL (SET|DEL)USER")) {
             requests.addAll(lines("ACL USERS", "ACL GETUSER ann", "ACL DELUSER x"));
@@ -174,9 +199,55 @@ record Trial(Variant variant, Way way, RespVersion protocol, String watched) {
         return join(keysOf(variant), usesWeights ? List.of("weight1", "weight2", "weight3") : List.of()).stream();
     }
 
-    private static List<String> script(String source, Stream<String> keys, String argument) {
-        List<String> distinct = keys.distinct().toList();
-        return join(join(List.of("EVAL", source, Integer.toString(distinct.size())), distinct), List.of(argument));
+    /// Returns the keys that the command may use. A wrong argument can make any word a key. For leaderless keys, each
+    /// key is a read of its own, so only the words that Murmur takes as keys count.
+    private Stream<String> usedKeys() {
+        List<String> words = variant.words();
+        return Stream.concat(
+                dataKeys(),
+                placement.isLeaderless()
+                        ? keyPositions().stream().map(words::get)
+                        : words.stream().skip(1));
+    }
+
+    private List<Integer> keyPositions() {
+        CommandFacts facts = CommandTables.ALL.find(variant.command().name());
+        Request request = Request.of(variant.words().toArray(String[]::new));
+        return facts != null && facts.acceptsArgumentCount(request.size())
+                ? CommandKeys.positionsOf(facts, request)
+                : List.of();
+    }
+
+    /// Returns the words of the variant, with the names that its keys and patterns have in this placement.
+    private List<String> placedWords() {
+        List<String> words = variant.words();
+        if (!placement.isLeaderless()
+                || USES_ALL_KEYS.matcher(variant.command().name()).matches()) {
+            return words;
+        }
+        List<Integer> positions = keyPositions();
+        return IntStream.range(0, words.size())
+                .mapToObj(i -> positions.contains(i)
+                                || KEY.matcher(words.get(i)).matches()
+                                || words.get(i).startsWith("weight*")
+                        ? placement.nameOf(words.get(i))
+                        : words.get(i))
+                .toList();
+    }
+
+    /// Returns the requests that run a script on these keys: one for all keys, or one for each if their slots differ.
+    private List<List<String>> scripts(String source, Stream<String> keys, String argument) {
+        List<String> arguments = List.of(argument, placement.isLeaderless() ? "leaderless" : "raft");
+        return placement == Placement.SPREAD
+                ? keys.distinct()
+                        .map(key -> script(source, Stream.of(key), arguments))
+                        .toList()
+                : List.of(script(source, keys, arguments));
+    }
+
+    private List<String> script(String source, Stream<String> keys, List<String> arguments) {
+        List<String> names = keys.distinct().map(placement::nameOf).toList();
+        return join(join(List.of("EVAL", source, Integer.toString(names.size())), names), arguments);
     }
 
     private static List<List<String>> lines(String... lines) {

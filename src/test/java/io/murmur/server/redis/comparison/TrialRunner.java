@@ -46,16 +46,17 @@ final class TrialRunner {
 
     /// Runs trials of one protocol on the same keys, which is much faster. Only the last outcome has the data.
     List<Outcome> runOnSameKeys(List<Trial> trials) throws IOException {
-        List<List<String>> requests = new ArrayList<>(List.of(Trial.creationOf(trials)));
+        List<List<String>> requests = new ArrayList<>(Trial.creationOf(trials));
+        int start = requests.size();
         trials.forEach(trial -> requests.addAll(trial.requests()));
-        requests.add(Trial.inspectionOf(trials));
+        int dataStart = requests.size();
+        requests.addAll(Trial.inspectionOf(trials));
         List<String> replies = exchange(trials.getFirst().protocol(), requests);
         assertEquals(requests.size(), replies.size(), () -> "the number of replies after " + trials.getFirst());
         List<Outcome> outcomes = new ArrayList<>();
-        int start = 1;
         for (Trial trial : trials) {
             int end = start + trial.requests().size();
-            List<String> data = end == replies.size() - 1 ? List.of(replies.getLast()) : List.of();
+            List<String> data = end == dataStart ? replies.subList(end, replies.size()) : List.of();
             outcomes.add(trial.outcomeOf(replies.subList(start, end), data));
             start = end;
         }

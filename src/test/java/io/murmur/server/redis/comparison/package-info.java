@@ -1,4 +1,5 @@
-/// Compares Murmur with a real Redis, command by command. The entry class is `GeneratedComparisonTest`.
+/// Compares Murmur with a real Redis, command by command. The entry classes are `GeneratedComparisonTest` and
+/// `LeaderlessComparisonTest`.
 ///
 /// `Syntax` reads the commands and their arguments from Redis. `Forms` and `Variants` turn them into valid and invalid
 /// requests, with the values of `Samples`. A `Trial` sends one variant in one `Way`. `UndefinedParts` removes what

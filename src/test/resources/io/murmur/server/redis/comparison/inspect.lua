@@ -1,7 +1,8 @@
 -- Returns the type, expiry time and content of those of KEYS that exist in databases 0 and 1, and deletes them.
-local call, found = redis.call, {}
-for database = 0, 1 do
-  call('SELECT', database)
+-- If ARGV[2] is 'leaderless', it uses only the selected database.
+local call, found, selects = redis.call, {}, ARGV[2] ~= 'leaderless'
+for database = 0, selects and 1 or 0 do
+  if selects then call('SELECT', database) end
   local left = call('EXISTS', unpack(KEYS))
   for _, key in ipairs(KEYS) do
     if left == 0 then break end
