@@ -184,6 +184,15 @@ class OwnWritesTest {
         assertEquals(VersionVector.EMPTY, deleteAt(B, KEY));
     }
 
+    /// Found by seed 101339 of `ProgramSimulationTest`.
+    @Test
+    void waitsForNoUnreachableNodeWithWhichItSharesNoPartition() {
+        cluster = TestCluster.of(A, TestCluster.map(70, List.of(C, B), List.of(A, new NodeId(0xD))), _ -> true);
+        deleteAt(C, KEY);
+        cluster = TestCluster.of(A, cluster.partitionMap(), node -> !node.equals(C));
+        assertEquals(VersionVector.EMPTY, deleteAt(B, KEY));
+    }
+
     @Test
     void givesUpOnASilentNodeAfterASecond() {
         deleteAt(C, KEY);

@@ -49,8 +49,9 @@ public final class OwnWrites {
         if (isNodeMissing) {
             completeSinceNanos = now.nanos();
         }
-        isNodeMissing =
-                cluster.countReachable(cluster.peers()) < cluster.peers().size();
+        // The peers are not enough, because this node also forwards to replicas with which it shares no partition.
+        isNodeMissing = cluster.partitionMap().nodes().stream()
+                .anyMatch(node -> !node.equals(cluster.self()) && !cluster.isReachable(node));
     }
 
     /// Records a write that this node has executed.
