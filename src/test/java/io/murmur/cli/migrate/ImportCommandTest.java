@@ -23,6 +23,7 @@ import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.testing.Full;
 import io.murmur.tool.Pause;
 import io.murmur.tool.redis.RedisConnection;
 import io.murmur.tool.redis.RedisLogin;
@@ -493,6 +494,32 @@ final class ImportCommandTest {
     }
 
     /// The key's original expiry time has already passed when the importer applies it.
+    @Full
+    @Test
+    void followsAndExportsExpiringFieldsOfALeaderlessHash() throws IOException {
+        send(redis, "HSET active:hash a 1 b 2 c 3\nHPEXPIREAT active:hash 4000000000001 FIELDS 2 a b");
+        murmurImport()
+                .at("Loaded", () -> send(redis, """
+                    HPERSIST active:hash FIELDS 1 a
+                    HPEXPIREAT active:hash 4000000000002 FIELDS 1 c
+                    HINCRBYFLOAT active:hash a 0.5\
+                    """))
+                .run(url, "--use-namespaces", "--cut-over")
+                .assertEnds(0, "10 keys with equal values");
+        String reads = "HMGET active:hash a b c\nHPEXPIRETIME active:hash FIELDS 3 a b c";
+        assertSameReplies(reads);
+
+        send(murmur, "HINCRBYFLOAT active:hash b 0.25");
+        Path other = Files.createDirectory(folder.resolve("exported"));
+        export(0, other.resolve("dump.rdb"));
+        try (RealRedis second = new RealRedis(other);
+                RedisConnection copy = connect(second.port())) {
+            for (String line : reads.lines().toList()) {
+                assertEquals(murmur.call(line.split(" ", -1)), copy.call(line.split(" ", -1)), line);
+            }
+        }
+    }
+
     @Test
     void keepsAKeyWhoseRenewalArrivesLate() throws IOException {
         send(redis, "CONFIG SET repl-diskless-sync no");
