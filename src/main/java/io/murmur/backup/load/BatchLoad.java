@@ -261,8 +261,9 @@ final class BatchLoad {
     }
 
     private boolean hasTooManyElements(DumpedKey key, @Nullable Content content) {
+        Content.Elements elements = Payloads.elementsOf(content);
         return isLeaderless(key)
-                && Payloads.elementsOf(content) instanceof Content.Elements elements
+                && elements != null
                 && elements.entries().size() > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
     }
 
