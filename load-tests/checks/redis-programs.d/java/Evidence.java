@@ -1,12 +1,17 @@
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.Socket;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Scanner;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.IntConsumer;
 
 /// Helpers for all Java programs. load-tests/README.md explains the notes.
@@ -17,6 +22,10 @@ final class Evidence {
 
     interface Check {
         void run(String round) throws Exception;
+    }
+
+    interface Store {
+        List<String> execute(String verb, List<String> words);
     }
 
     static {
@@ -93,6 +102,35 @@ final class Evidence {
                 note("error " + e);
             }
             pause(50);
+        }
+    }
+
+    /// Executes the requests of the drill, which `load/programs/LibraryClient` describes, and then exits.
+    static void serve(String title, Map<String, Consumer<String>> calls, Map<String, Store> stores) throws IOException {
+        try (var drill = new Socket("127.0.0.1", Integer.parseInt(System.getenv("DRILL")))) {
+            String reply =
+                    String.join("\n", title, String.join(" ", calls.keySet()), String.join(" ", stores.keySet()));
+            var requests = new Scanner(drill.getInputStream());
+            drill.getOutputStream().write((reply + "\n").getBytes(StandardCharsets.UTF_8));
+            while (requests.hasNextLine()) {
+                reply = execute(List.of(requests.nextLine().split(" ")), calls, stores);
+                drill.getOutputStream().write((reply + "\n").getBytes(StandardCharsets.UTF_8));
+            }
+        }
+        System.exit(0);
+    }
+
+    private static String execute(List<String> words, Map<String, Consumer<String>> calls, Map<String, Store> stores) {
+        try {
+            if (words.getFirst().equals("call")) {
+                calls.get(words.get(1)).accept(words.get(2));
+                return "ok";
+            }
+            return "ok "
+                    + String.join(
+                            " ", stores.get(words.getFirst()).execute(words.get(1), words.subList(2, words.size())));
+        } catch (RuntimeException | AssertionError e) {
+            return ("error " + e + (e.getCause() == null ? "" : ": " + e.getCause())).replace('\n', ' ');
         }
     }
 

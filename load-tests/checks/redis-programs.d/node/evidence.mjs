@@ -1,6 +1,8 @@
 // Helpers for all Node.js programs. load-tests/README.md explains the notes.
 import { AssertionError } from "node:assert";
 import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { connect } from "node:net";
+import { createInterface } from "node:readline";
 import { setTimeout as sleep } from "node:timers/promises";
 
 export const connection = { host: "127.0.0.1", port: Number(process.env.PORT) };
@@ -31,4 +33,20 @@ export async function run(check, takeTurn) {
   }
   await check("after");
   note("finished");
+}
+
+// Executes the requests of the drill, which load/programs/LibraryClient describes, and then exits.
+export async function serve(title, calls, stores) {
+  const drill = connect(Number(process.env.DRILL), "127.0.0.1");
+  drill.write([title, Object.keys(calls).join(" "), Object.keys(stores).join(" "), ""].join("\n"));
+  for await (const line of createInterface({ input: drill })) {
+    const [store, verb, ...words] = line.split(" ");
+    try {
+      const result = await (store === "call" ? calls : stores[store])[verb](...words);
+      drill.write(["ok", ...[result].flat().map((word) => word ?? "-")].join(" ") + "\n");
+    } catch (error) {
+      drill.write(`error ${JSON.stringify(error.message ?? error)}\n`);
+    }
+  }
+  process.exit();
 }

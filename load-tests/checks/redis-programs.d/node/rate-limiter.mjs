@@ -2,7 +2,7 @@
 import assert from "node:assert/strict";
 import { Redis } from "ioredis";
 import { RateLimiterRedis } from "rate-limiter-flexible";
-import { connection, note, noteError, run, version, waitFor } from "./evidence.mjs";
+import { connection, note, noteError, run, serve, version, waitFor } from "./evidence.mjs";
 
 const POINTS = 20;
 note("version rate-limiter-flexible", version("rate-limiter-flexible"));
@@ -28,6 +28,38 @@ async function check(user) {
   await limiters[2].block(user, 1);
   await waitFor("the end of the block", () => allows(limiters[0], user));
   assert.ok(await limiters[0].delete(user));
+}
+
+if (process.env.DRILL) {
+  // All share one connection, so that the drill knows which node executes a call.
+  const storeClient = limiters[0].client;
+  const limiter = limiters[0];
+  const unlimited = new RateLimiterRedis({ storeClient, points: 1e9, duration: 3_600, keyPrefix: "counters" });
+  const points = async (result) => (await result)?.consumedPoints;
+  const calls = {
+    async consume(user) {
+      assert.equal(await points(limiter.consume(user, POINTS - 1)), POINTS - 1);
+      assert.deepEqual([await allows(limiter, user), await allows(limiter, user)], [true, false]);
+    },
+    penalty: async (user) => assert.equal(await points(limiter.penalty(user, 3)), 3),
+    reward: async (user) => assert.equal(await points(limiter.reward(user, 3)), -3),
+    set: async (user) => assert.equal(await points(limiter.set(user, 7, 60)), 7),
+    async get(user) {
+      await storeClient.set(limiter.getKey(user), 7, "EX", 60);
+      const { consumedPoints, msBeforeNext } = await limiter.get(user);
+      assert.deepEqual([consumedPoints, msBeforeNext > 0], [7, true]);
+    },
+    async block(user) {
+      assert.equal((await limiter.block(user, 1)).remainingPoints, 0);
+      await waitFor("the end of the block", async () => (await limiter.get(user)) === null);
+    },
+    async delete(user) {
+      await storeClient.set(limiter.getKey(user), 7);
+      assert.deepEqual([await limiter.delete(user), await limiter.get(user)], [true, null]);
+    },
+  };
+  const counters = { count: (user) => points(unlimited.consume(user)), total: (user) => points(unlimited.get(user)) };
+  await serve("rate-limiter-flexible", calls, { counters });
 }
 
 // Each user asks for 30 points. A retried command may consume a point twice, but never grants an extra one.

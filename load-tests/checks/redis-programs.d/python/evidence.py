@@ -3,6 +3,7 @@
 import itertools
 import os
 import signal
+import socket
 import subprocess
 import sys
 import threading
@@ -61,3 +62,18 @@ def run(check, take_turn, errors, pause=0.05):
     check("after")
     note("finished")
     signal.pause()
+
+
+def serve(title, calls, stores):
+    """Executes the requests of the drill, which load/programs/LibraryClient describes."""
+    drill = socket.create_connection(("127.0.0.1", int(os.environ["DRILL"])))
+    drill.sendall(f"{title}\n{' '.join(calls)}\n{' '.join(stores)}\n".encode())
+    for line in drill.makefile():
+        store, verb, *words = line.split()
+        try:
+            result = (calls[verb] if store == "call" else getattr(stores[store], verb))(*words)
+            results = result if isinstance(result, list) else [result]
+            reply = " ".join(["ok", *("-" if each is None else str(each) for each in results)])
+        except Exception as error:
+            reply = f"error {error!r}"
+        drill.sendall(f"{reply}\n".encode())

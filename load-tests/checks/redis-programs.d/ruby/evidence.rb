@@ -1,4 +1,6 @@
 # Helpers for all Ruby programs. load-tests/README.md explains the notes.
+require "socket"
+
 URL = "redis://127.0.0.1:#{ENV.fetch("PORT")}/0"
 EVIDENCE = ENV.fetch("EVIDENCE")
 
@@ -31,4 +33,17 @@ def run(check)
   check.call("after")
   note "finished"
   sleep
+end
+
+# Executes the requests of the drill, which load/programs/LibraryClient describes.
+def serve(title, calls, stores)
+  drill = TCPSocket.new("127.0.0.1", ENV.fetch("DRILL"))
+  drill.write("#{title}\n#{calls.keys.join(" ")}\n#{stores.keys.join(" ")}\n")
+  drill.each_line do |line|
+    store, verb, *words = line.split
+    result = (store == "call" ? calls : stores.fetch(store.to_sym)).fetch(verb.to_sym).call(*words)
+    drill.write("ok #{[result].flatten.map { |word| word.nil? ? "-" : word }.join(" ")}\n")
+  rescue => e
+    drill.write("error #{e.message.inspect}\n")
+  end
 end

@@ -22,7 +22,7 @@ final class Balancer implements AutoCloseable {
     private static final Pattern POP = Pattern.compile("(?i)\r\n(BRPOP|B?LPOP|B?LMOVE)\r\n");
     private static final Pattern QUIT = Pattern.compile("(?i)\r\nQUIT\r\n");
     private static final Pattern JOB = Pattern.compile("job-\\d+");
-    private static final Pattern ERROR = Pattern.compile("(?:^|\r\n)-([A-Z]{3,} [ -~]{1,160})");
+    private static final Pattern ERROR = Pattern.compile("(?:^|\r\n)-([A-Z]{3,} [ -~]{1,320})");
     private static final int BUFFER_BYTES = 16_384;
 
     private final ServerSocket server = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());

@@ -1,5 +1,6 @@
 package io.murmur.load.programs;
 
+import java.util.List;
 import java.util.Locale;
 
 /// The programs under test, each with the delivery guarantee of its library.
@@ -11,6 +12,7 @@ public enum Program {
     LARAVEL(Delivery.RESERVED),
     RAILS_CACHE(Delivery.DIRECT),
     DJANGO(Delivery.DIRECT),
+    KEYV(Delivery.DIRECT),
     SPRING_SESSION(Delivery.PUBLISHED),
     SOCKET_IO(Delivery.PUBLISHED),
     SHEDLOCK(Delivery.DIRECT),
@@ -54,6 +56,11 @@ public enum Program {
     /// Returns whether the program finds a node by itself, without a load balancer.
     boolean findsNodes() {
         return name().endsWith("_SENTINEL") || this == GLIDE_CLUSTER || this == GLIDE_LIST;
+    }
+
+    /// Returns whether the program can also execute the requests of the [LeaderlessDrill].
+    boolean takesRequests() {
+        return List.of(RAILS_CACHE, DJANGO, KEYV, SPRING_SESSION, RATE_LIMITER).contains(this);
     }
 
     /// Returns the name on the command line and in the start script.

@@ -1,6 +1,7 @@
 package io.murmur.load.programs;
 
 import io.murmur.load.drill.DrillOptions;
+import io.murmur.load.drill.Findings;
 import io.murmur.load.raft.Leader;
 import io.murmur.load.target.Fleet;
 import io.murmur.load.target.MurmurFleet;
@@ -68,6 +69,15 @@ public final class Programs implements Callable<Integer> {
     @Option(names = "--one-master", description = "With --sentinel: set murmur.redis.masters = one.")
     private boolean hasOneMaster;
 
+    @Option(
+            names = "--leaderless",
+            description = "Run rails-cache, django, keyv, spring-session and rate-limiter in an active namespace while"
+                    + " nodes are killed, and on both sides of network partitions in a passive one.")
+    private boolean isLeaderless;
+
+    @Option(names = "--only", description = "With --leaderless: run only this part, of ${COMPLETION-CANDIDATES}.")
+    private List<LeaderlessDrill.Part> parts = new ArrayList<>();
+
     @Option(names = "--redis", description = "Use one redis-server instead of Murmur.")
     private boolean isRedis;
 
@@ -84,6 +94,12 @@ public final class Programs implements Callable<Integer> {
     public Integer call() throws IOException {
         int kills = options.checked(this::kills);
         Path folder = options.newFolder();
+        if (isLeaderless) {
+            var drill = new LeaderlessDrill(options.program(), folder, selected());
+            Findings findings = drill.run(parts.isEmpty() ? List.of(LeaderlessDrill.Part.values()) : parts);
+            options.writeReport(findings.report());
+            return findings.exitCode();
+        }
         List<InetSocketAddress> free =
                 Ports.free(6).stream().map(Ports::loopback).toList();
         List<InetSocketAddress> plain = free.subList(0, 3);
@@ -126,6 +142,13 @@ public final class Programs implements Callable<Integer> {
         if (!isSentinel && (hasSentinelPorts || hasOneMaster)) {
             throw new IllegalArgumentException("--sentinel-port and --one-master need --sentinel");
         }
+        if (isLeaderless ? isKilling || isSparing || isSentinel || isRedis : !parts.isEmpty()) {
+            throw new IllegalArgumentException(
+                    "--only needs --leaderless, which cannot be combined with --kill, --spare, --sentinel or --redis");
+        }
+        if (isLeaderless && !names.stream().allMatch(Program::takesRequests)) {
+            throw new IllegalArgumentException("--leaderless runs only the programs that --help names for it");
+        }
         if (!names.stream().allMatch(this::canRun)) {
             throw new IllegalArgumentException("NAME-sentinel and glide-MODE need --sentinel, which runs no others;"
                     + " glide-list also needs --one-master, and predis-sentinel needs that or --sentinel-port");
@@ -133,8 +156,14 @@ public final class Programs implements Callable<Integer> {
         return isKilling ? times : 0;
     }
 
+    private List<Program> selected() {
+        return (names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names))
+                .stream().filter(this::canRun).toList();
+    }
+
     private boolean canRun(Program program) {
         return program.findsNodes() == isSentinel
+                && (program.takesRequests() || !isLeaderless)
                 && (program != Program.GLIDE_LIST || hasOneMaster)
                 && (program != Program.PREDIS_SENTINEL || hasOneMaster || hasSentinelPorts);
     }
@@ -219,10 +248,7 @@ public final class Programs implements Callable<Integer> {
     private void startPrograms(
             List<InetSocketAddress> nodes, Map<String, List<InetSocketAddress>> portLists, Path folder)
             throws IOException {
-        for (Program name : names.isEmpty() ? EnumSet.allOf(Program.class) : EnumSet.copyOf(names)) {
-            if (!canRun(name)) {
-                continue;
-            }
+        for (Program name : selected()) {
             System.err.println("Starting " + name);
             programs.add(new RunningProgram(name, nodes, portLists, folder));
             programs.getLast().await("version", 1, INSTALL_SECONDS);

@@ -47,7 +47,7 @@ public final class RunningProgram implements AutoCloseable {
         this(program, nodes, Map.of(), folder);
     }
 
-    /// @param portLists the addresses for a program that finds a node by itself, by the name of their variable
+    /// @param portLists further addresses for the program, by the name of their variable
     RunningProgram(
             Program program, List<InetSocketAddress> nodes, Map<String, List<InetSocketAddress>> portLists, Path folder)
             throws IOException {
@@ -84,7 +84,16 @@ public final class RunningProgram implements AutoCloseable {
         }
     }
 
-    private Evidence evidence() {
+    /// Returns why the program has failed, or nothing if it has not.
+    List<String> failures() {
+        return List.copyOf(failures);
+    }
+
+    String logTail() throws IOException {
+        return process.logTail();
+    }
+
+    Evidence evidence() {
         try {
             return new Evidence(Files.readAllLines(notes, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {

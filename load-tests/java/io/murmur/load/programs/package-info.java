@@ -2,6 +2,9 @@
 ///
 /// [Programs] is the command. Each program logs its actions as *notes* in a file. [Evidence] checks that file without
 /// asking the server.
+///
+/// In leaderless namespaces, the [LeaderlessDrill] tells the programs what to write, and compares what they read with
+/// a [StoreLedger].
 @NullMarked
 package io.murmur.load.programs;
 
