@@ -477,7 +477,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             machine.onResult(
                     from, result.outcome(), targets.isMoving(machine.ticket().target()), now, out);
             removeIfDone(requests, result.correlation(), machine);
-            VersionVector written = result.outcome().writtenContext();
+            // A client that loses `SET NX` has learnt of the winner's write, and expects to find the key next.
+            VersionVector written = result.outcome() instanceof Outcome.Executed executed
+                    ? executed.context()
+                    : result.outcome().writtenContext();
             if (written != null && machine.operation() instanceof ClientOperation.OfKey write) {
                 ownWrites.recordForwarded(write.key(), from, written, targets, now);
             }

@@ -143,6 +143,18 @@ class OwnWritesTest {
     }
 
     @Test
+    void localReadFollowsTheWriteThatAConditionFound() {
+        var program = new ClientOperation.Execute(List.of(KEY), Value.of("program"), OperationHarness.operation(1));
+        long correlation = first(PeerMessage.Forward.class, submit(program)).correlation();
+        var lost = new Outcome.Executed(Value.of("nil"), VersionVector.of(event(C)), false);
+        tell(new CoordinatorInput.PeerMessageReceived(
+                C, new PeerMessage.Forwarded(correlation, lost), ServiceTime.unknown(0)));
+        assertEquals(
+                VersionVector.of(event(C)),
+                first(ReplicaRequest.ReadAfter.class, get()).seen());
+    }
+
+    @Test
     void readsHereAlthoughThisReplicaWasBehind() {
         deleteAt(C, KEY);
         long correlation = correlation(ReplicaRequest.ReadAfter.class, get());
