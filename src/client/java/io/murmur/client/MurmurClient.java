@@ -129,6 +129,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     }
 
     /// Executes the writes of `body` atomically and at most once, in one `raft` namespace. Returns their replies.
+    /// Keys of `active` and `passive` namespaces must share a slot, and reads need `conditions = best-effort`.
     ///
     /// If a key that the body has read changes before the commit, the body runs again, until the timeout. So the
     /// body must have no other side effects. If the body throws, nothing is written. As in Redis, a command that

@@ -5,7 +5,6 @@ import io.murmur.client.internal.routing.Link;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
-import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -146,26 +145,19 @@ public final class Transaction {
         if (hasLostWatches || commands.isEmpty()) {
             return hasLostWatches ? Reply.NULL : Reply.list(List.of());
         }
-        commands.forEach(command -> command.keys().forEach(this::requireLeader));
         Request request = new Request(commands, true, connectionId, watchLink, null, false);
+        if (caller.loop().topology().splitsTransactionOn(request.keys())) {
+            throw new NotExecutedException(
+                    "the transaction",
+                    "it would not be atomic. Give its keys the same {tag} in one namespace, or use protocol = raft",
+                    "EXECABORT");
+        }
         Outcome outcome = caller.awaitAdmitted(request, deadlineNanos);
         // A successful EXEC has cleared the watches on its connection.
         boolean areWatchesCleared =
                 outcome.kind() == Outcome.Kind.ANSWERED && Objects.equals(outcome.link(), watchLink);
         watchLink = areWatchesCleared ? null : watchLink;
         return queuedReplies.recordCommit(() -> caller.replyOrThrow(request, outcome));
-    }
-
-    /// A node may accept a transaction on leaderless keys, but cannot promise that it is atomic.
-    private void requireLeader(byte[] key) {
-        Topology.Namespace namespace = caller.loop().topology().namespaceOf(key);
-        if (namespace.isLeaderless()) {
-            throw new NotExecutedException(
-                    "the transaction",
-                    "it needs keys of a namespace with protocol = raft, but the namespace " + namespace.name()
-                            + " has protocol = " + namespace.protocol(),
-                    "EXECABORT");
-        }
     }
 
     private void finish() {

@@ -83,10 +83,13 @@ final class JavaClientPathTest {
 
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
-        nodes = new OperatedNodes(folder);
+        nodes = new OperatedNodes(
+                folder,
+                OperatedNodes.ALL_PROTOCOLS
+                        + "murmur.namespaces { active.conditions = best-effort, passive.conditions = best-effort }\n");
         nodes.formOrGrow();
         nodes.writeAll(1, "value");
-        nodes.awaitFeature("local-reads");
+        nodes.awaitFeature("leaderless-commands");
         db = connect("");
     }
 
@@ -211,6 +214,22 @@ final class JavaClientPathTest {
                         .join());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"active:", "passive:"})
+    void leaderlessTransactionsLoseNoUpdate(String prefix) throws Exception {
+        String account = prefix + "{bank}account";
+        String transfers = prefix + "{bank}transfers";
+        db.set(account, 0);
+        inParallel(
+                4,
+                () -> IntStream.range(0, 10)
+                        .forEach(i -> db.transaction(tx -> {
+                            tx.set(account, Long.parseLong(Objects.requireNonNull(tx.get(account))) + 1);
+                            tx.increment(transfers, 1);
+                        })));
+        assertEquals(List.of("40", "40"), List.of(db.get(account), db.get(transfers)));
+    }
+
     @Test
     void retriesTransactionWhenReadKeyChanges() throws Exception {
         db.set("account", 0);
@@ -234,7 +253,8 @@ final class JavaClientPathTest {
                     tx.set("account", 0);
                     tx.set("active:other", 0);
                 }));
-        assertThrows(NotExecutedException.class, () -> db.transaction(tx -> tx.set("active:other", 0)));
+        assertThrows(
+                NotExecutedException.class, () -> db.transaction(tx -> tx.add("MSET", "active:a", 0, "active:b", 0)));
         assertEquals(List.of(), db.transaction(tx -> assertEquals("40", tx.get("account"))));
         assertEquals(List.of(Reply.integer(41)), db.transaction(tx -> tx.increment("account", 1)));
     }

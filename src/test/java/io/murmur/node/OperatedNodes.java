@@ -49,7 +49,7 @@ public final class OperatedNodes implements AutoCloseable {
     static final List<String> KEYS = List.of("together", "spread:key", "paxos:key", "active:key", "passive:key");
 
     /// The settings for one namespace of each kind.
-    private static final String ALL_PROTOCOLS = """
+    static final String ALL_PROTOCOLS = """
         murmur.namespaces {
           default.protocol = raft
           spread { protocol = raft, together = off }

@@ -154,6 +154,18 @@ public record Topology(
         return namespaces.get(0);
     }
 
+    /// Returns whether these keys are leaderless and in several slots or namespaces. A node executes a transaction on
+    /// them in independent parts.
+    public boolean splitsTransactionOn(List<byte[]> keys) {
+        return keys.stream().allMatch(key -> namespaceOf(key).isLeaderless())
+                && keys.stream()
+                                .map(key ->
+                                        Slots.of(key) + " " + namespaceOf(key).name())
+                                .distinct()
+                                .count()
+                        > 1;
+    }
+
     /// Returns whether all members support `KV.ONCE` with a sequence number, and at the end of a transaction.
     boolean hasSequencedOnce() {
         return features.contains(SEQUENCED_FEATURE);
