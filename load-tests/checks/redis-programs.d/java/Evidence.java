@@ -86,7 +86,9 @@ final class Evidence {
         check.run("before");
         note("ready");
         var turns = new AtomicInteger();
-        for (Thread thread : clients.stream().map(each -> Thread.ofPlatform().start(() -> repeat(each, turns))).toList()) {
+        for (Thread thread : clients.stream()
+                .map(each -> Thread.ofPlatform().start(() -> repeat(each, turns)))
+                .toList()) {
             thread.join();
         }
         check.run("after");

@@ -1,6 +1,7 @@
 package io.murmur.server.redis;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -238,5 +239,18 @@ class LeaderlessTransactionsTest {
     @Test
     void aTransactionMayHaveManyReads() throws IOException {
         assertEquals(Collections.nCopies(7_000, 0).toString(), send("MULTI;" + "STRLEN k;".repeat(7_000) + "EXEC"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"HSET h g 1", "HINCRBY h g 1", "HINCRBYFLOAT h g 1"})
+    void theExpiryOfAHashEndsWhenItsLastFieldExpires(String write) throws IOException {
+        send("HSET h f 1;EXPIRE h 900;HPEXPIRE h 1 FIELDS 1 f;HSET kept f 1 g 1;EXPIRE kept 900;HPEXPIRE kept 1"
+                + " FIELDS 1 f");
+        while (!send("HEXISTS kept f").equals("0")) {
+            Thread.onSpinWait();
+        }
+
+        assertEquals("-1", send(write + ";TTL h"));
+        assertNotEquals("-1", send(write.replace(" h ", " kept ") + ";TTL kept"));
     }
 }

@@ -18,6 +18,7 @@ import io.murmur.machine.Value;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -44,6 +45,12 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         Predicate<Sibling> endsWithLifetime =
                 isRevert || !current.hasFieldLifetimes() ? _ -> false : endedLifetimes(names, removesExpired);
         boolean endsExpiry = removesLastElement(superseded);
+        List<Sibling> outdated = expiriesOfEarlierLife();
+        StoredObject inherited = outdated.isEmpty()
+                ? current
+                : current.withSiblings(current.siblings().stream()
+                        .filter(sibling -> !outdated.contains(sibling))
+                        .toList());
         NewEvents adjustedEvents =
                 events.laterThan(current, sibling -> sibling.isValue() && !isElementOf(change.type(), sibling));
         StoredObject after = terms.merge()
@@ -53,8 +60,9 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                                 || superseded.test(sibling)
                                 || isHiddenByLastWriter.test(sibling)
                                 || endsWithLifetime.test(sibling)
+                                || outdated.contains(sibling)
                                 || (endsExpiry && isPendingExpiry(sibling)),
-                        effectiveChange.createSiblings(current, adjustedEvents, terms));
+                        effectiveChange.createSiblings(inherited, adjustedEvents, terms));
         return new Changed(current, after, List.copyOf(existingElements(names)));
     }
 
@@ -68,6 +76,29 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                                 && change.replaces(sibling, terms)
                                 && !superseded.test(sibling)
                                 && current.expiryTimeOf(sibling) > terms.wallMillis());
+    }
+
+    /// Returns the expiry events of a hash that ended when its last field expired, if the first round of this change
+    /// has created the hash again. That round then found no expiry time to inherit.
+    private List<Sibling> expiriesOfEarlierLife() {
+        if (terms.attempt() != Attempt.SUPERSEDE
+                || !current.hasPendingExpiry(terms.wallMillis())
+                || current.siblings().stream().noneMatch(this::hasExpired)
+                || !terms.isEnabled(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT)) {
+            return List.of();
+        }
+        List<Sibling> alive = current.siblings().stream()
+                .filter(sibling -> sibling.isValue() && !hasExpired(sibling))
+                .toList();
+        boolean isNew = !alive.isEmpty()
+                && alive.stream()
+                        .allMatch(value -> value.operation().equals(terms.operation()) && value.expiry() == null);
+        return current.siblings().stream()
+                .filter(event -> isNew
+                        && event.isExpiry()
+                        && !Objects.requireNonNull(event.expiry()).hasPassed(terms.wallMillis()))
+                .filter(event -> alive.stream().noneMatch(value -> event.expiryCovers(value.dot())))
+                .toList();
     }
 
     /// An expiry that has passed must stay, because it may hide values that other replicas hold.
