@@ -3,6 +3,7 @@ package io.murmur.leaderless.value.change;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
@@ -101,6 +102,7 @@ public final class UnseenBySender {
         return merged.siblings().stream()
                 .filter(sibling -> !sent.context().covers(sibling.dot()))
                 .anyMatch(sibling -> sibling.isExpiry()
+                        || sibling.part() instanceof FieldLifetime
                         || isOneOf(names, isRemoval, sibling.element())
                         || hasOtherType(changedElements.getFirst().type(), sibling));
     }
