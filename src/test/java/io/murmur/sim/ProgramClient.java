@@ -124,7 +124,7 @@ final class ProgramClient {
         Consumer<Outcome> once = outcome -> {
             if (!operation.hasEnded()) {
                 operation.end(outcome, world.nanos());
-                noteTry(operation, outcome);
+                noteTry(request, operation, outcome);
                 whenDone.accept(outcome);
                 next();
             }
@@ -134,9 +134,14 @@ final class ProgramClient {
         world.after(2 * TIMEOUT_MILLIS * World.MILLI, () -> once.accept(new Outcome.Failed(Failure.UNKNOWN)));
     }
 
-    /// A request must succeed while all nodes are healthy. The exceptions are those of [SimClient].
-    private void noteTry(History.Operation operation, Outcome outcome) {
+    /// A request must succeed while all nodes are healthy. The exceptions are those of [SimClient], and a plain
+    /// increment whose key expires: its second round is refused if another client has meanwhile changed the type.
+    private void noteTry(ClientOperation.OfKey request, History.Operation operation, Outcome outcome) {
+        boolean mayNeedSecondRound = request instanceof ClientOperation.Put put
+                && put.mutation().isIncrement()
+                && cluster.options().setsExpiries();
         boolean isOwed = cluster.isCalm(operation.startNanos(), operation.endNanos())
+                && !mayNeedSecondRound
                 && !cluster.options().sessions()
                 && (cluster.epochs() == null
                         || (!cluster.options().clocksWrong()
