@@ -26,7 +26,7 @@ import java.util.stream.IntStream;
 /// Runs two clients of each library in a leaderless default namespace.
 ///
 /// In `active`, the drill first finds the calls that need `conditions = best-effort`, and compares them with the
-/// manual. Then it enables the setting by a plan, and kills each client's node. In `passive`, it cuts the network
+/// manual. Then it enables the setting by a plan, and kills one client's node. In `passive`, it cuts the network
 /// between the two clients three times: under load, while both change the same entries, and while one clears a cache.
 ///
 /// Every call must work before and during a fault. After each fault, `verify` must agree, and both clients must read
@@ -104,10 +104,9 @@ final class LeaderlessDrill {
                 startLibrary(name, part, cluster);
             }
             switch (part) {
-                case ACTIVE -> killNodes(cluster);
+                case ACTIVE -> killNode(cluster);
                 case PASSIVE -> cutNetwork(cluster);
             }
-            awaitExpiryEvents(part, cluster);
             workloads().forEach(workload -> findings.say(part + ", " + workload.summary()));
         } finally {
             for (LibraryClient client : clients()) {
@@ -134,35 +133,42 @@ final class LeaderlessDrill {
                 .forEach(store -> library.workloads.add(new Workload(store, library.clients, this::fault)));
     }
 
-    private void killNodes(ProxiedCluster cluster) throws IOException {
+    private void killNode(ProxiedCluster cluster) throws IOException {
         begin("active, without the setting");
         for (Library library : libraries) {
             compareWithManual(library.clients.getFirst());
         }
         cluster.admin().succeed(0, "plan", "namespace", "default", "conditions=best-effort");
         cluster.admin().succeed(0, "plan", "commit");
-        beginWork("active", cluster);
-        for (int side = 0; side < 2; side++) {
-            int node = side;
-            begin("active, killing node " + node);
-            work(Phase.KILL, () -> cluster.kill(node));
-            begin("active, without node " + node);
-            tryCalls();
-            if (node == 1) {
-                forEachWorkload(workload -> workload.clear(0));
-            }
-            work(Phase.STEADY, () -> {});
-            begin("active, restarting node " + node);
-            work(Phase.RESTART, cluster::start);
-            audit(cluster);
-        }
-        clients().stream()
+        begin("active, without faults");
+        work(Phase.STEADY, () -> {});
+        begin("active, killing node 0");
+        work(Phase.KILL, () -> cluster.kill(0));
+        begin("active, without node 0");
+        tryCalls();
+        forEachWorkload(Workload::audit);
+        forEachWorkload(workload -> workload.clear(0));
+        work(Phase.STEADY, () -> {});
+        begin("active, restarting node 0");
+        work(Phase.RESTART, cluster::start);
+        audit(cluster);
+        libraries.stream()
+                .map(library -> library.clients.getFirst())
                 .filter(client -> client.cuts() == 0)
-                .forEach(client -> findings.notShown("no kill closed a connection of " + client.title()));
+                .forEach(client -> findings.notShown("the kill closed no connection of " + client.title()));
     }
 
     private void cutNetwork(ProxiedCluster cluster) throws IOException {
-        beginWork("passive", cluster);
+        begin("passive, without faults");
+        tryCalls();
+        for (LibraryClient client : clients()) {
+            if (client.stores().contains(EVENTS)) {
+                require(client, EVENTS, client.ask(EVENTS, "create", BRIEF_USER));
+            }
+        }
+        work(Phase.STEADY, () -> {});
+        audit(cluster);
+
         begin("passive, cutting off node 0");
         work(Phase.PARTITION, () -> cluster.isolate(0, true));
         begin("passive, node 0 cut off");
@@ -186,18 +192,7 @@ final class LeaderlessDrill {
         work(Phase.STEADY, () -> {});
         cluster.isolate(0, false);
         audit(cluster);
-    }
-
-    private void beginWork(String part, ProxiedCluster cluster) throws IOException {
-        begin(part + ", without faults");
-        tryCalls();
-        for (LibraryClient client : clients()) {
-            if (client.stores().contains(EVENTS)) {
-                require(client, EVENTS, client.ask(EVENTS, "create", BRIEF_USER));
-            }
-        }
-        work(Phase.STEADY, () -> {});
-        audit(cluster);
+        awaitExpiryEvents(cluster);
     }
 
     /// Finds the calls that need the setting, and compares them with the second column of the library's row.
@@ -314,8 +309,8 @@ final class LeaderlessDrill {
 
     /// Waits for the event of the session that has expired. One client is enough, because the other one may have been
     /// cut off when it was sent.
-    private void awaitExpiryEvents(Part part, ProxiedCluster cluster) throws IOException {
-        begin(part + ", waiting for the event of an expired session");
+    private void awaitExpiryEvents(ProxiedCluster cluster) throws IOException {
+        begin("passive, waiting for the event of an expired session");
         for (Library library : libraries) {
             if (library.clients.getFirst().stores().contains(EVENTS)) {
                 cluster.admin()

@@ -72,7 +72,7 @@ public final class Programs implements Callable<Integer> {
     @Option(
             names = "--leaderless",
             description = "Run rails-cache, django, keyv, spring-session and rate-limiter in an active namespace while"
-                    + " nodes are killed, and on both sides of network partitions in a passive one.")
+                    + " a node is killed, and on both sides of network partitions in a passive one.")
     private boolean isLeaderless;
 
     @Option(names = "--only", description = "With --leaderless: run only this part, of ${COMPLETION-CANDIDATES}.")
