@@ -147,8 +147,25 @@ final class CellHistory {
                 write,
                 _ -> replacements.stream()
                         .filter(other -> isCertain(other) && (order.knows(other, write) || hasSeen(other, write)))
+                        .filter(other -> !mayOutliveRemoval(write, other))
                         .toList());
         return superseding.stream().anyMatch(other -> order.knows(read, other));
+    }
+
+    /// A program removes nothing from a key that has expired. A later expiry time that is concurrent with both can then
+    /// bring the write back.
+    private boolean mayOutliveRemoval(Access write, Access removal) {
+        return removal.call().isExecuted()
+                && removal.action() instanceof Action.Remove
+                && expiries.stream()
+                        .filter(expiry -> mayExpire(expiry, write, removal))
+                        .anyMatch(expiry -> expiries.stream()
+                                .anyMatch(later -> timeOf(later) > timeOf(expiry)
+                                        && !order.knows(expiry, later)
+                                        && !order.knows(removal, later)
+                                        && !(order.knows(later, expiry)
+                                                && later.call().isExecuted()
+                                                && startMillis(later) > timeOf(expiry))));
     }
 
     /// A plain write does not count here, because its second round can create it again after it was seen.

@@ -183,6 +183,19 @@ class ExecutionCheckersTest {
     }
 
     @Test
+    void letsConcurrentPersistOutliveRemovalOnlyOfAnExpiredField() {
+        call(0, 1, PUT);
+        call(2, 3, expireAt(10));
+        call(2, 30, expireAt(Long.MAX_VALUE));
+        call(20, 21, REMOVE);
+        call(40, 41, shows("50"));
+        assertAccepted();
+
+        call(5, 6, REMOVE);
+        assertRejected("shown though gone");
+    }
+
+    @Test
     void rejectsExpiryThatWasCleared() {
         for (Action clearing : List.of(expireAt(Long.MAX_VALUE), new Action.Put(2, true))) {
             accesses.clear();
