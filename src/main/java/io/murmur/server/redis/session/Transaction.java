@@ -246,9 +246,8 @@ public final class Transaction {
         return abortError(
                 firstLeaderlessKey == null
                         ? ", not executed: " + firstUnrouted + " cannot be in a transaction. Send it without MULTI."
-                        : ", not executed: a transaction takes only commands on keys of one namespace with"
-                                + " protocol = raft, scripts, SELECT, PUBLISH, and commands that describe the server."
-                                + leaderlessHint);
+                        : ", not executed: a transaction cannot mix leaderless keys with those of a namespace"
+                                + " with protocol = raft." + leaderlessHint);
     }
 
     private static Reply abortError(String reason) {

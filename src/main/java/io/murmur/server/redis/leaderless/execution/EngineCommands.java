@@ -141,8 +141,8 @@ public final class EngineCommands {
                 command
                         + " needs keys of a namespace with protocol = raft, or with conditions = best-effort: it"
                         + " decides on a value that it has read, and without a leader two clients can both win."
-                        + " Nothing was written. "
-                        + namespace.errorSuffix());
+                        + " Nothing was written. To accept that risk, use: murmur plan namespace " + namespace.name()
+                        + " conditions=best-effort. " + namespace.errorSuffix());
     }
 
     ExecutionDependencies dependencies() {
