@@ -136,6 +136,7 @@ class LeaderlessTransactionsTest {
         MSET a 1 b 2;EXPIRE a 9;DEL a b c            | [OK, 1, 2]
         ECHO x;SET k 1;PING;GET k                    | ["x", OK, PONG, "1"]
         SET k x;INCR k;GET k                         | [OK, -ERR value is not an integer or out of range, "x"]
+        EXISTS a;GET b;SCARD c                       | [0, nil, 0]
         PING                                         | [PONG]
         """)
     void transactionsThatKeepTheirMeaningNeedNoSetting(String commands, String reply) throws IOException {

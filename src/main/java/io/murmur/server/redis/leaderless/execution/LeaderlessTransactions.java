@@ -26,10 +26,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Executes `WATCH`, and decides whether a transaction on leaderless keys may run. [TransactionRun] executes it.
 ///
-/// Two kinds of transaction keep their meaning when replicas merge, and need no setting:
+/// Three kinds of transaction keep their meaning when replicas merge, and need no setting:
 ///
 /// - mergeable commands and reads on one key, unless a removal follows a read. That would be a pop;
-/// - unconditional sets, deletes and expiry times on any keys.
+/// - unconditional sets, deletes and expiry times on any keys;
+/// - reads of any keys. Like `MGET`, they are no snapshot.
 ///
 /// All others need `conditions = best-effort`.
 public final class LeaderlessTransactions {
@@ -158,8 +159,9 @@ public final class LeaderlessTransactions {
         if (keys.stream().anyMatch(key -> !dependencies.namespace(key).isLeaderless())) {
             return abort(": the protocol of its namespace has changed.");
         } else if (strict != null) {
-            return abort(": a transaction that decides on what it reads, or that does more than set, delete and expire"
-                + " several keys, needs keys of a namespace with protocol = raft, or with conditions = best-effort. "
+            return abort(": this transaction needs keys of a namespace with protocol = raft, or with conditions ="
+                    + " best-effort, because it decides on what it reads, or does more on several keys than either"
+                    + " reading or overwriting them.  "
                     + strict.errorSuffix());
         } else if (!dependencies.cluster().hasLeaderlessCommands()
                 && !(watched.isEmpty() && worksWithEarlierReleases(queued))) {
@@ -180,7 +182,8 @@ public final class LeaderlessTransactions {
 
     private static boolean keepsMeaning(List<KeyedCommand> queued) {
         List<KeyedCommand> keyed = withKeys(queued);
-        if (keyed.stream().allMatch(command -> command.kind() == CommandKind.OVERWRITE)) {
+        if (TransactionRun.onlyReads(keyed)
+                || keyed.stream().allMatch(command -> command.kind() == CommandKind.OVERWRITE)) {
             return true;
         }
         boolean hasRead = false;
