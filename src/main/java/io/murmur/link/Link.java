@@ -11,6 +11,7 @@ import java.net.ConnectException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -122,7 +123,16 @@ final class Link {
         // DNS may still return an old address, which may belong to another node by now.
         boolean resolvesElsewhere = announced != null && !announced.equals(target);
         Attempt attempt = new Attempt(currentBoot, target, announced, onProcessEnded, isTrial || resolvesElsewhere);
-        if (target.isUnresolved()) {
+        try {
+            // Virtual threads that initialize Netty's classes at the same time hold their carriers, and can deadlock.
+            bootstrap.config().group().execute(() -> begin(attempt));
+        } catch (RejectedExecutionException _) {
+            // The links have been closed.
+        }
+    }
+
+    private void begin(Attempt attempt) {
+        if (attempt.target().isUnresolved()) {
             // Netty would resolve the name again, on the thread of all links.
             onConnectFailed(attempt, new UnknownHostException("the name has no address"));
         } else {
