@@ -74,8 +74,8 @@ public final class AccessLog {
     }
 
     private static boolean isExpected(Reply.Failure failure, SimCommand command) {
-        boolean isOfContent =
-                failure.code().equals("WRONGTYPE") || failure.message().contains("float");
+        boolean isOfContent = List.of("WRONGTYPE", "INVALIDOBJ").contains(failure.code())
+                || failure.message().contains("float");
         return failure.message().contains("not an integer")
                 || (isOfContent && command.keys().getFirst().kind() == KeyKind.MIXED);
     }
