@@ -102,6 +102,16 @@ public final class Transaction {
         hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
         watchLink = outcome.link();
         watchedKey = command.keys().get(0);
+        if (!hasLostWatches && caller.loop().topology().namespaceOf(watchedKey).isPassive()) {
+            // Another replica may have an older value than the one that is watched.
+            Request pinned = new Request(List.of(command), false, connectionId, watchLink, null, false);
+            Outcome read = caller.awaitAdmitted(pinned, deadlineNanos);
+            hasLostWatches =
+                    read.kind() != Outcome.Kind.ANSWERED && read.reply().isNull();
+            if (!hasLostWatches) {
+                return caller.replyOrThrow(pinned, read);
+            }
+        }
         // A stale read could miss a write from before the WATCH, which the commit would then overwrite.
         Request readRequest = caller.requestOf(command, ReadMode.LINEARIZABLE);
         return caller.replyOrThrow(readRequest, caller.awaitAdmitted(readRequest, deadlineNanos));

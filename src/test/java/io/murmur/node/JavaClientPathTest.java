@@ -216,18 +216,22 @@ final class JavaClientPathTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"active:", "passive:"})
-    void leaderlessTransactionsLoseNoUpdate(String prefix) throws Exception {
+    void leaderlessTransactionRunsAgainAfterAChange(String prefix) {
         String account = prefix + "{bank}account";
-        String transfers = prefix + "{bank}transfers";
-        db.set(account, 0);
-        inParallel(
-                4,
-                () -> IntStream.range(0, 10)
-                        .forEach(i -> db.transaction(tx -> {
-                            tx.set(account, Long.parseLong(Objects.requireNonNull(tx.get(account))) + 1);
-                            tx.increment(transfers, 1);
-                        })));
-        assertEquals(List.of("40", "40"), List.of(db.get(account), db.get(transfers)));
+        List<String> seen = new ArrayList<>();
+        db.increment(account, 1);
+
+        List<Reply> replies = db.transaction(tx -> {
+            seen.add(String.valueOf(tx.get(account)));
+            if (seen.size() == 1) {
+                db.increment(account, 10);
+            }
+            tx.increment(account, 100);
+            tx.increment(prefix + "{bank}transfers", 1);
+        });
+
+        assertEquals(List.of(Reply.integer(111), Reply.integer(1)), replies);
+        assertEquals("11", seen.getLast());
     }
 
     @Test

@@ -156,7 +156,7 @@ public final class Dispatcher {
                 call.nextAttemptNanos = nowNanos + backoffNanos + random.nextLong(backoffNanos);
                 call.triedAddresses.clear();
             }
-        } else if (hedgingOf(call).isDue(call, nowNanos) && attempt(call, nowNanos)) {
+        } else if (!call.isPinned() && hedgingOf(call).isDue(call, nowNanos) && attempt(call, nowNanos)) {
             hedgingOf(call).recordHedge();
         }
     }
@@ -307,8 +307,15 @@ public final class Dispatcher {
         call.mayHaveRun |= mayHaveRun && !call.isRead;
         Identity.Kind kind = call.identity().kind();
         if (call.isPinned()) {
-            // The watches are lost. Report this like a changed key, so that the transaction runs again.
-            end(call, Outcome.Kind.ANSWERED, new Wire.Answer(Reply.NULL, null, null), "");
+            // The watches are lost. Report this like a changed key, so that the transaction runs again. For a read, the
+            // null reply would be a value.
+            boolean isValue = !call.request().isTransaction()
+                    && !call.request().command().name().equals("WATCH");
+            end(
+                    call,
+                    isValue ? Outcome.Kind.NOT_EXECUTED : Outcome.Kind.ANSWERED,
+                    new Wire.Answer(Reply.NULL, null, null),
+                    "");
         } else if (call.mayHaveRun && kind == Identity.Kind.NONE) {
             abandon(call, "this command cannot be retried safely");
         } else if (kind == Identity.Kind.LEADERLESS && call.unknownReplies >= LEADERLESS_UNKNOWN_MAX) {

@@ -100,11 +100,6 @@ final class Router {
                 && (request.isRead()
                         || UNORDERED_WRITES.contains(request.command().name()))) {
             return -1;
-        } else if (namespace.isLeaderless()
-                && !namespace.isActive()
-                && request.command().name().equals("WATCH")) {
-            // It must ask the same replica as the read that follows, which could otherwise get an older value.
-            return -1;
         }
         for (int replica : topology.replicas().get(partition)) {
             if (replica >= 0

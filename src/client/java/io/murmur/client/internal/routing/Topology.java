@@ -57,6 +57,10 @@ public record Topology(
             return database < evictable.size() && evictable.get(database).equals("all");
         }
 
+        public boolean isPassive() {
+            return isLeaderless() && !isActive();
+        }
+
         public boolean isLeaderless() {
             return isActive() || protocol.equals("passive");
         }

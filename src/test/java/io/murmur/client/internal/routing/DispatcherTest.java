@@ -42,6 +42,22 @@ final class DispatcherTest {
     }
 
     @Test
+    void readOnAWatchingConnectionStaysThereAndItsLossIsNoValue() {
+        Link watching = nodes.submit("WATCH", "active:key").link();
+        nodes.answer(nodes.sent.getLast(), OK);
+        nodes.outcomes.clear();
+        Attempt read = nodes.submit(nodes.callOf(new Request(
+                List.of(Command.of("GET", "active:key")), false, watching.connectionId(), watching, null, false)));
+        nodes.pass(100);
+        assertEquals(watching, read.link());
+        assertEquals(2, nodes.sent.size());
+
+        nodes.lose(read, true);
+
+        assertEquals(Outcome.Kind.NOT_EXECUTED, outcome().kind());
+    }
+
+    @Test
     void hedgesAreLimitedToABurstAndATenthOfTheReads() {
         List<Attempt> reads = IntStream.range(0, 300)
                 .mapToObj(key -> nodes.submit("GET", key))
