@@ -25,11 +25,11 @@ final class RandomCommands {
 
     private static final String[] TEMPLATES = {
         "GET key",
-        "SET key value | NX; XX; GET; KEEPTTL; EX seconds; PX millis; EXAT at; PXAT atMillis; EX number",
+        "SET key value | NX; XX; GET; KEEPTTL; EX seconds; PX millis; EXAT at; PXAT atMillis; EX oddSeconds",
         "SETNX key value",
         "SETEX key seconds value",
         "PSETEX key millis value",
-        "SETEX key number value",
+        "SETEX key oddSeconds value",
         "GETSET key value",
         "GETDEL key",
         "GETEX key | EX seconds; PX millis; EXAT at; PXAT atMillis; PERSIST",
@@ -80,7 +80,7 @@ final class RandomCommands {
         "PEXPIRE key millis | NX; XX; GT; LT",
         "EXPIREAT key at | NX; XX; GT; LT",
         "PEXPIREAT key atMillis | NX; XX; GT; LT",
-        "EXPIRE key number",
+        "EXPIRE key oddSeconds",
         "PERSIST key",
         "TTL key",
         "PTTL key",
@@ -432,6 +432,8 @@ final class RandomCommands {
             case "aggregate" -> one("SUM", "MIN", "max", "AVG");
             case "value" -> one(VALUES);
             case "number" -> one(NUMBERS);
+            // A small positive number would make the key expire during the test.
+            case "oddSeconds" -> one(NUMBERS).replaceFirst("^[1-9]\\d{0,2}$", "100000");
             case "amount" -> one("0", "1", "-1", "7", "255", "-129", "100000", "x");
             case "float" -> one(FLOATS);
             case "small" -> random.nextInt(20) == 0 ? one(NUMBERS) : Integer.toString(random.nextInt(40) - 20);
