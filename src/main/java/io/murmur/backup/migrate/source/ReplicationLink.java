@@ -159,14 +159,29 @@ public final class ReplicationLink implements AutoCloseable {
             return;
         }
         byte[] endMarker = header.substring("$EOF:".length()).getBytes(StandardCharsets.US_ASCII);
-        // Keep the last bytes in the buffer until it is clear that they are not the marker. Nothing follows the
-        // marker, because the server sends changes only after an acknowledgement.
-        for (int heldBackBytes = 0; !Arrays.equals(buffer, 0, heldBackBytes, endMarker, 0, endMarker.length); ) {
+        // Keep the last bytes in the buffer until it is clear that they are not the marker. Only line feeds can follow
+        // the marker (see `appendToSpool`), because the server sends changes only after an acknowledgement.
+        for (int heldBackBytes = 0; ; ) {
             int filled = heldBackBytes + in.read(buffer, heldBackBytes, BUFFER_BYTES - heldBackBytes);
+            int markerStart = findAtEnd(endMarker, filled);
+            if (markerStart >= 0) {
+                writeToSnapshot(markerStart);
+                return;
+            }
             heldBackBytes = Math.min(filled, END_MARKER_BYTES);
             writeToSnapshot(filled - heldBackBytes);
             System.arraycopy(buffer, filled - heldBackBytes, buffer, 0, heldBackBytes);
         }
+    }
+
+    /// Returns the position of `marker` in the buffer if at most line feeds follow it, and -1 otherwise.
+    private int findAtEnd(byte[] marker, int filled) {
+        int end = filled;
+        while (end > 0 && buffer[end - 1] == '\n') {
+            end--;
+        }
+        int start = end - marker.length;
+        return start >= 0 && Arrays.equals(buffer, start, end, marker, 0, marker.length) ? start : -1;
     }
 
     private void writeToSnapshot(int count) {
@@ -192,8 +207,14 @@ public final class ReplicationLink implements AutoCloseable {
     }
 
     private void appendToSpool(int count) {
+        // FLUSHALL kills the process that has sent the snapshot. Redis then treats this replica as still waiting, and
+        // can send it a line feed as a keepalive. That byte does not count towards the replication offset.
+        int start = 0;
+        while (start < count && buffer[start] == '\n' && spool.bytesWritten() == 0) {
+            start++;
+        }
         try {
-            spool.append(buffer, 0, count);
+            spool.append(buffer, start, count - start);
         } catch (IOException full) {
             throw new UncheckedIOException(full);
         }
