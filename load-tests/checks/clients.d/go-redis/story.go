@@ -116,7 +116,7 @@ func main() {
 	expect(listed, found(prefix+"key:*"))
 	passed("scan")
 
-	refusal := db.LPush(prefix+"list", "x").Err()
+	refusal := db.LSet(prefix+"list", 0, "x").Err()
 	expect(true, refusal != nil && strings.Contains(refusal.Error(), "protocol = raft"))
 	expect(values[1], db.Get(keys[1]).Val())
 	passed("refusal")

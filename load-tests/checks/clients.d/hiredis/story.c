@@ -192,7 +192,7 @@ int main(int count, char **arguments) {
   expect_found(KEYS, scan(prefix, "key:*", 0));
   passed("scan");
 
-  expect("NOTSUPPORTED LPUSH needs keys of a namespace with protocol = raft: a list needs a single order", "LPUSH %slist x", prefix);
+  expect("NOTSUPPORTED LSET needs keys of a namespace with protocol = raft", "LSET %slist 0 x", prefix);
   expect("1", "GET %skey:1", prefix);
   passed("refusal");
   tell_session(prefix);

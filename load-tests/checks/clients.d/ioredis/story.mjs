@@ -65,7 +65,7 @@ async function found(pattern) {
 assert.deepEqual(await found(prefix + "key:*"), [...keys].sort());
 passed("scan");
 
-await assert.rejects(db.lpush(prefix + "list", "x"), /protocol = raft/);
+await assert.rejects(db.lset(prefix + "list", 0, "x"), /protocol = raft/);
 assert.equal(await db.get(keys[1]), values[1]);
 passed("refusal");
 

@@ -100,7 +100,7 @@ function found(string $pattern): array {
 expect(sorted($keys), found($prefix . "key:*"));
 passed("scan");
 
-expect(false, $db->lPush($prefix . "list", "x"));
+expect(false, $db->lSet($prefix . "list", 0, "x"));
 expect(true, str_contains($db->getLastError(), "protocol = raft"));
 expect("value of $keys[1]", $db->get($keys[1]));
 passed("refusal");

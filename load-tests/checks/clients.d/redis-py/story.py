@@ -89,8 +89,8 @@ def main(prefix, addresses):
     passed("scan")
 
     try:
-        db.lpush(prefix + "list", "x")
-        raise AssertionError("a list was taken")
+        db.lset(prefix + "list", 0, "x")
+        raise AssertionError("LSET was accepted")
     except redis.ResponseError as refusal:
         assert "protocol = raft" in str(refusal), refusal
     assert db.get(keys[1]) == "value of " + keys[1]

@@ -7,7 +7,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.random.RandomGenerator;
 
-/// Sample hashes with known fields, expiry times and fences in several namespaces. They are used to check a restore.
+/// Sample hashes with known fields, expiry times and fences, and leaderless lists. They are used to check a restore.
 ///
 /// @param run a number that distinguishes these keys from those of earlier steps
 /// @param version a number that is part of every value, expiry time and token
@@ -61,6 +61,10 @@ record Samples(List<Kind> kinds, int run, int version) {
             if (kind.hasLog()) {
                 // This key has only a fence.
                 caller.call("KV.FENCE", Long.toString(token(KEYS)), "EXISTS", key(kind, KEYS));
+            } else {
+                // The trim removes the elements of earlier versions and attempts.
+                caller.call("LPUSH", key(kind, KEYS), "b", value(0, 0), "a");
+                caller.call("LTRIM", key(kind, KEYS), "0", "2");
             }
         }
     }
@@ -108,6 +112,10 @@ record Samples(List<Kind> kinds, int run, int version) {
         for (Kind kind : kinds) {
             for (int number = 0; number < KEYS; number++) {
                 checkKey(caller, kind, number, faults);
+            }
+            if (!kind.hasLog()
+                    && !("a\n" + value(0, 0) + "\nb").equals(caller.call("LRANGE", key(kind, KEYS), "0", "-1"))) {
+                faults.add("the elements of " + key(kind, KEYS));
             }
             for (int number = 0; number <= KEYS && kind.hasLog(); number++) {
                 String key = key(kind, number);

@@ -33,7 +33,7 @@ final class LeaderlessCommands {
             new Step("GET @n", "1"),
             new Step("HGETALL @h", "f 1"),
             new Step("ZRANGE @z 0 -1 WITHSCORES", "a 1 b 2"),
-            new Step("EXISTS @stored @places @lock %new", "0"),
+            new Step("EXISTS @stored @places @feed @lock %new", "0"),
             new Step("EXISTS %gone", "1"),
             new Step("PTTL %brief", "-1"));
 
@@ -54,12 +54,15 @@ final class LeaderlessCommands {
             new Step("MULTI; HINCRBYFLOAT @h f 0.25; HINCRBYFLOAT @h f 0.5; EXEC", "1.25 1.75"),
             new Step("ZREMRANGEBYRANK @z 1 1", "1"),
             new Step("ZUNIONSTORE @stored 1 @z", "1"),
+            new Step("RPUSH @feed b c", "2"),
+            new Step("MULTI; LPUSH @feed a; LTRIM @feed 0 1; EXEC", "3 OK"),
             new Step("GEOADD @places 13.4 52.5 berlin", "1"));
     private static final List<Step> AFTER_WRITES = List.of(
             new Step("GET @n", "1.5"),
             new Step("HGETALL @h", "f 1.75"),
             new Step("HPEXPIRETIME @h FIELDS 1 f", FAR),
             new Step("ZRANGE @stored 0 -1 WITHSCORES", "a 1.5"),
+            new Step("LRANGE @feed 0 -1", "a b"),
             new Step("GEOSEARCH @places FROMLONLAT 13 52 BYRADIUS 100 km", "berlin"));
 
     private static final List<Step> DECISIONS = List.of(

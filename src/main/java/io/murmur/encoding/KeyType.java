@@ -9,5 +9,7 @@ public enum KeyType {
     /// Fields, each with its own value.
     HASH,
     /// Members ordered by their scores.
-    SORTED_SET
+    SORTED_SET,
+    /// Values in a sequence.
+    LIST
 }

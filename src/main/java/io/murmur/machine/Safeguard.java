@@ -635,5 +635,8 @@ public enum Safeguard {
     /// key does not expire.
     END_EXPIRY_WITH_LAST_ELEMENT,
     /// An increment of a hash field stores the field's expiry time. Protects: expired fields do not come back.
-    COUNT_INHERITS_FIELD_EXPIRY
+    COUNT_INHERITS_FIELD_EXPIRY,
+    /// A pushed element gets a position beyond those that its replica holds. Protects: pushes keep their order although
+    /// clocks differ.
+    PUSH_BEYOND_KNOWN_ENDS
 }

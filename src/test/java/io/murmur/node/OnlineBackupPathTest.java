@@ -43,6 +43,7 @@ final class OnlineBackupPathTest {
         INCRBY @counter 7
         HSET @hash a 1 b 2
         SADD @set a
+        LPUSH @feed b a b c
         ZADD @zset 1.5 a 2 b
         PFADD @visitors a b c
         SET @deleted value
@@ -56,6 +57,7 @@ final class OnlineBackupPathTest {
         GET @counter
         HMGET @hash a b
         SMEMBERS @set
+        LRANGE @feed 0 -1
         ZRANGE @zset 0 -1 WITHSCORES
         PFCOUNT @visitors
         EXISTS @deleted

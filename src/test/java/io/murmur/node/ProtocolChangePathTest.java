@@ -52,7 +52,7 @@ final class ProtocolChangePathTest {
 
     @Test
     void changesToRaftAndBackAndAgainAcrossRestarts() throws Exception {
-        assertReply(NO_LEADER, "RPUSH", "k", "a");
+        assertReply(NO_LEADER, "LSET", "k", "0", "a");
         assertReply("OK", "SET", "k", "leaderless");
         assertSays("the namespace default has keys", "namespace default protocol=raft");
         assertReply("1", "DEL", "k");
@@ -97,6 +97,6 @@ final class ProtocolChangePathTest {
         assertReply("OK", "SET", "k", "kept");
         assertSays("The last plan has failed: the namespace default has keys", "commit");
         assertReply("kept", "GET", "k");
-        assertReply(NO_LEADER, "RPUSH", "list", "a");
+        assertReply(NO_LEADER, "LSET", "list", "0", "a");
     }
 }

@@ -17,7 +17,7 @@ final class CommandDocument {
         [collections](collections.md) for `raft` namespaces, and [data types](data-types.md) for leaderless ones.
 
         The first tables list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
-        [need a setting](#commands-that-decide-on-a-value). Lists, streams and locks
+        [need a setting](#commands-that-decide-on-a-value). Streams, blocking commands and locks
         [need a `raft` namespace](#commands-of-raft-namespaces-only).
 
         This page is generated from `src/main/resources/io/murmur/resp/commands.txt`. Change that file, then run

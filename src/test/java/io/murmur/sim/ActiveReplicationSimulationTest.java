@@ -291,6 +291,7 @@ class ActiveReplicationSimulationTest {
                     EXECUTE_ONCE,
                     DELETE_BEFORE_CREATING,
                     COUNT_INHERITS_FIELD_EXPIRY,
+                    PUSH_BEYOND_KNOWN_ENDS,
                     DROP_PURGED_WITH_QUORUM,
                     AGREE_AFTER_DROPPING_PURGED,
                     REFUSE_RESERVED_KEYS,

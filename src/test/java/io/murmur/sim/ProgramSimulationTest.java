@@ -33,6 +33,7 @@ class ProgramSimulationTest {
             Map.entry("IncrementsCountOnce.superseded", 14_000L),
             Map.entry("IncrementsCountOnce.unknown", 150L),
             Map.entry("KeysChangeTogether", 5L),
+            Map.entry("ListsKeepOrder", 1_000L),
             Map.entry("QuorumsAreServed", 1_000L),
             Map.entry("ReplicasConverge.rows", 350L),
             Map.entry("calls.COMMAND", 500L),
@@ -55,10 +56,12 @@ class ProgramSimulationTest {
             Map.entry("effects.expireField", 80L),
             Map.entry("effects.mixed", 100L),
             Map.entry("effects.pop", 150L),
+            Map.entry("effects.push", 400L),
             Map.entry("effects.put.HASH", 100L),
             Map.entry("effects.put.SCORES", 100L),
             Map.entry("effects.put.SET", 400L),
             Map.entry("effects.remove.HASH", 80L),
+            Map.entry("effects.remove.LIST", 100L),
             Map.entry("effects.remove.SCORES", 15L),
             Map.entry("effects.remove.SET", 20L),
             Map.entry("effects.removeRange", 50L),
@@ -69,7 +72,7 @@ class ProgramSimulationTest {
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        LeaderlessSeeds.check(Seeds.of(30, 150), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(50, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test
@@ -82,7 +85,7 @@ class ProgramSimulationTest {
 
     /// Each seed detects the missing safeguard.
     @ParameterizedTest
-    @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 20", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 49"})
+    @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 12", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 49"})
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(
                 off,

@@ -38,6 +38,7 @@ import io.murmur.sim.check.execution.CellsMatchWrites;
 import io.murmur.sim.check.execution.DecisionsHaveOneWinner;
 import io.murmur.sim.check.execution.IncrementsCountOnce;
 import io.murmur.sim.check.execution.KeysChangeTogether;
+import io.murmur.sim.check.execution.ListsKeepOrder;
 import io.murmur.sim.check.listing.CountsAreExact;
 import io.murmur.sim.check.listing.PagesAreInOrder;
 import io.murmur.sim.check.listing.PagesShowWhatReadsWould;
@@ -792,6 +793,7 @@ public final class Simulation {
                         order,
                         Objects.requireNonNull(cluster.workload()).hyperLogLogs()),
                 new DecisionsHaveOneWinner(accesses, order),
+                new ListsKeepOrder(accesses, order),
                 new KeysChangeTogether(accesses, order));
     }
 

@@ -25,6 +25,7 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
+import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -353,6 +354,15 @@ final class GoldenSamples {
         var fields = new TreeMap<>(Map.of(name, Value.of("value"), Value.of("other"), Value.EMPTY));
         var write = new WriteContent(new Content.ExpiringHash(fields, Map.of(name, 12L)), Lifetime.PLAIN);
         Map<String, Message> named = new LinkedHashMap<>();
+        var item = new Sibling(
+                FIRST, 7, OPERATION, name, null, new Element(KeyType.LIST, ListNames.ofPush(-7, FIRST, true)));
+        named.put(
+                "merge-list",
+                new ReplicaRequest.Merge(ROUTING, KEY, StoredObject.of(CONTEXT, List.of(item)), List.of(FIRST)));
+        var copy = new WriteContent(new Content.Items(List.of(name, name)), Lifetime.PLAIN);
+        named.put(
+                "forward-copied-list",
+                forward(new ClientOperation.Put(KEY, copy, null, OPERATION, AttemptCount.ONLY, 0)));
         named.put("merge-fraction", new ReplicaRequest.Merge(ROUTING, KEY, counter, List.of(FIRST)));
         named.put("merge-field-lifetime", new ReplicaRequest.Merge(ROUTING, KEY, hash, List.of(SECOND)));
         named.put(

@@ -156,9 +156,10 @@ public final class Fit {
             String unsupported = unsupportedIfLeaderless(content, source);
             if (unsupported != null) {
                 return unsupported + ", which " + describe(namespace) + " cannot hold";
-            } else if (content instanceof Content.ExpiringHash && !cluster.hasLeaderlessFieldExpiry()) {
-                return "a hash whose fields expire, which " + describe(namespace)
-                        + " cannot hold until all members are upgraded";
+            } else if ((content instanceof Content.ExpiringHash || content instanceof Content.Items)
+                    && !cluster.hasLeaderlessCommands()) {
+                return (content instanceof Content.Items ? "a list" : "a hash whose fields expire") + ", which "
+                        + describe(namespace) + " cannot hold until all members are upgraded";
             }
         }
         if (content instanceof Content.Text && namespace.isRaft()) {
@@ -177,7 +178,7 @@ public final class Fit {
 
     private static @Nullable String unsupportedIfLeaderless(Content content, String source) {
         return switch (content) {
-            case Content.Items _ -> "a list";
+            case Content.Items(var items) -> describeExcess(items.size(), source);
             case StreamContent _ -> "a stream";
             case Content.ExpiringHash(var fields, _) -> describeExcess(fields.size(), source);
             case Content.Elements(_, var elements) -> describeExcess(elements.size(), source);

@@ -262,9 +262,10 @@ final class BatchLoad {
 
     private boolean hasTooManyElements(DumpedKey key, @Nullable Content content) {
         Content.Elements elements = Payloads.elementsOf(content);
-        return isLeaderless(key)
-                && elements != null
-                && elements.entries().size() > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
+        int count = content instanceof Content.Items(var items)
+                ? items.size()
+                : elements == null ? 0 : elements.entries().size();
+        return isLeaderless(key) && count > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
     }
 
     /// Loads a key that is too large for one command. If it replaces a complete leaderless value, it is assembled under
@@ -360,10 +361,7 @@ final class BatchLoad {
         } catch (MalformedBytes malformed) {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
-        Pieces pieces =
-                hasTooManyElements(key, content) || (isLeaderless(key) && content instanceof Content.ExpiringHash)
-                        ? Pieces.ofMerged(key.key(), content, cluster.valueBytesMax())
-                        : new Pieces(key.key(), content, cluster.valueBytesMax());
+        Pieces pieces = piecesOf(key, content);
         Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(pieces.firstPiece())));
         if (reply instanceof Reply.Failure) {
             return reply;
@@ -383,6 +381,15 @@ final class BatchLoad {
             }
         }
         return wasEvictedWhileLoading(key) ? discardEvicted(key) : setExpiry(key);
+    }
+
+    private Pieces piecesOf(DumpedKey key, Content content) {
+        if (isLeaderless(key) && content instanceof Content.Items(var items)) {
+            return Pieces.ofLeaderlessList(key.key(), items);
+        }
+        return hasTooManyElements(key, content) || (isLeaderless(key) && content instanceof Content.ExpiringHash)
+                ? Pieces.ofMerged(key.key(), content, cluster.valueBytesMax())
+                : new Pieces(key.key(), content, cluster.valueBytesMax());
     }
 
     /// Returns whether a key was evicted between two of its pieces. The later pieces have then created it again, but

@@ -42,7 +42,7 @@ public record LargeValues(TargetSession session) {
                         TargetCommand.forKey(key, "XLEN"), stream.entries().size());
             case Content.Elements(var type, var valuesByName) -> {
                 String command = switch (type) {
-                    case HASH, STRING -> "HLEN";
+                    case HASH, STRING, LIST -> "HLEN";
                     case SET -> "SCARD";
                     case SORTED_SET -> "ZCARD";
                 };
@@ -142,7 +142,7 @@ public record LargeValues(TargetSession session) {
     private long countMatchingElements(Key key, KeyType type, Map<Value, Value> valuesByName)
             throws CommandFailed, InterruptedException {
         String command = switch (type) {
-            case HASH, STRING -> "HMGET";
+            case HASH, STRING, LIST -> "HMGET";
             case SET -> "SMISMEMBER";
             case SORTED_SET -> "ZMSCORE";
         };
@@ -152,7 +152,7 @@ public record LargeValues(TargetSession session) {
                 (_, page) -> TargetCommand.forKey(
                         key, command, page.stream().map(Map.Entry::getKey).toArray()),
                 (element, stored) -> switch (type) {
-                    case HASH, STRING -> equalsValue(element.getValue(), stored);
+                    case HASH, STRING, LIST -> equalsValue(element.getValue(), stored);
                     case SET -> Resp.number(stored, 0) == 1;
                     case SORTED_SET -> equalsValue(Pieces.formatScore(element.getValue()), stored);
                 });

@@ -100,6 +100,21 @@ final class Pieces {
         return new Pieces(key, contentOf(elements.type(), firstPiece, expiresAt), commands);
     }
 
+    /// Splits a leaderless list. Each command names the index of its first element, so it can be retried.
+    static Pieces ofLeaderlessList(Key key, List<Value> items) {
+        List<TargetCommand> commands = new ArrayList<>();
+        int index = 1;
+        while (index < items.size()) {
+            List<Object> arguments = new ArrayList<>(List.of(0, Value.EMPTY, "MERGE-ITEMS", index));
+            for (long bytes = 0; bytes < PIECE_BYTES_MAX && index < items.size(); index++) {
+                arguments.add(items.get(index));
+                bytes += ELEMENT_OVERHEAD_BYTES + items.get(index).length();
+            }
+            commands.add(TargetCommand.forKey(key, "RESTORE", arguments.toArray()));
+        }
+        return new Pieces(key, firstPieceOf(new Content.Items(items)), commands);
+    }
+
     private static long sizeOf(Map.Entry<Value, Value> element) {
         return ELEMENT_OVERHEAD_BYTES
                 + element.getKey().length()
@@ -116,7 +131,7 @@ final class Pieces {
         return switch (type) {
             case SET -> TargetCommand.forKey(key, "SADD", name);
             case SORTED_SET -> TargetCommand.forKey(key, "ZADD", formatScore(element.getValue()), name);
-            case HASH, STRING ->
+            case HASH, STRING, LIST ->
                 expiresAt == null
                         ? TargetCommand.forKey(key, "HSET", name, element.getValue())
                         : TargetCommand.forKey(key, "HSETEX", "PXAT", expiresAt, "FIELDS", 1, name, element.getValue());

@@ -41,7 +41,7 @@ public final class TargetCluster {
     private final int databases;
     private final int valueBytesMax;
     private final boolean hasStaleReads;
-    private final boolean hasLeaderlessFieldExpiry;
+    private final boolean hasLeaderlessCommands;
 
     private TargetCluster(
             Address firstAddress,
@@ -59,7 +59,7 @@ public final class TargetCluster {
                 .toList();
         this.hasStaleReads = Resp.elements(Resp.field(topology, "namespaces")).stream()
                 .anyMatch(namespace -> Resp.number(Resp.field(namespace, "stale-reads"), 0) == 1);
-        this.hasLeaderlessFieldExpiry = Resp.elements(Resp.field(topology, "features")).stream()
+        this.hasLeaderlessCommands = Resp.elements(Resp.field(topology, "features")).stream()
                 .map(Resp::text)
                 .anyMatch("leaderless-commands"::equals);
         this.prefixes = namespaces.stream()
@@ -217,8 +217,8 @@ public final class TargetCluster {
         return valueBytesMax;
     }
 
-    /// Returns whether all members run a version in which the fields of leaderless hashes can expire.
-    public boolean hasLeaderlessFieldExpiry() {
-        return hasLeaderlessFieldExpiry;
+    /// Returns whether all members run a version that has leaderless lists and expiring fields.
+    public boolean hasLeaderlessCommands() {
+        return hasLeaderlessCommands;
     }
 }

@@ -20,7 +20,7 @@ public sealed interface Content
     /// A string, which may also be a number or the bytes of a HyperLogLog.
     record Text(Value value) implements Content {}
 
-    /// A set, hash or sorted set.
+    /// A set, hash or sorted set. Only leaderless writes also give a list this form, with names that order it.
     ///
     /// @param entries the elements by name; there is at least one. Each name maps to the value of a hash field, to
     ///     the score of a member (a big-endian IEEE 754 double), or to [Value#EMPTY] for a member of a set

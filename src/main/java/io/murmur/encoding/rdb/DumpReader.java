@@ -31,8 +31,7 @@ public final class DumpReader {
         this.decoded = acceptsAnyType ? new LinkedHashMap<>() : new TreeMap<>();
     }
 
-    /// Decodes a payload, with the elements sorted by name. Lists and streams are returned as
-    /// [Content.Unsupported].
+    /// Decodes a payload, with the elements sorted by name. A stream is returned as [Content.Unsupported].
     ///
     /// Any format version is accepted, because newer formats use new type numbers.
     ///
@@ -41,8 +40,7 @@ public final class DumpReader {
         return read(payload, limits, false);
     }
 
-    /// Decodes a payload like [#read], but also supports lists and streams. Elements keep the order that they have in
-    /// the payload.
+    /// Decodes a payload like [#read], but also supports streams. Elements keep the order of the payload.
     public static Content readAnyType(byte[] payload, DumpLimits limits) {
         return read(payload, limits, true);
     }
@@ -142,8 +140,6 @@ public final class DumpReader {
 
     private @Nullable String unsupportedDescription(int type) {
         return switch (type) {
-            case RdbType.LIST, RdbType.LIST_ZIPLIST, RdbType.LIST_QUICKLIST, RdbType.LIST_QUICKLIST_2 ->
-                acceptsAnyType ? null : "a list";
             case RdbType.STREAM, RdbType.STREAM_2, RdbType.STREAM_3, RdbType.STREAM_4, RdbType.STREAM_5 ->
                 acceptsAnyType ? null : "a stream";
             case RdbType.HASH_COMPACT, RdbType.HASH_COMPACT_LISTPACK -> null;

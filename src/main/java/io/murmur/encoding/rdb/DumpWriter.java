@@ -98,7 +98,7 @@ public final class DumpWriter {
                     case SET -> RdbType.SET;
                     case HASH -> RdbType.HASH;
                     case SORTED_SET -> RdbType.SORTED_SET;
-                    case STRING -> throw new InvariantViolation("a string has no elements");
+                    case STRING, LIST -> throw new InvariantViolation("this type has no named elements");
                 });
         writeLength(entries.size(), out);
         entries.forEach((name, value) -> {
@@ -106,7 +106,7 @@ public final class DumpWriter {
             switch (elements.type()) {
                 case HASH -> writeText(value, out);
                 case SORTED_SET -> out.i64(Long.reverseBytes(new BytesReader(value.bytes()).i64()));
-                case SET, STRING -> {}
+                case SET, STRING, LIST -> {}
             }
         });
     }

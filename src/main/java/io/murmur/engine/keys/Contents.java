@@ -7,9 +7,11 @@ import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.hash.Hash;
 import io.murmur.engine.hash.HashPayload;
+import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Content.Head;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.SinglePage;
 import io.murmur.engine.keyspace.StoredString;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.set.Members;
@@ -64,7 +66,7 @@ public final class Contents {
         };
     }
 
-    /// Returns a single row that holds a whole string, set, hash or sorted set.
+    /// Returns a single row that holds a whole string, list, set, hash or sorted set.
     public static Item itemOf(Content content, long expiresAt) {
         return switch (content) {
             case Content.Text(var value) -> Item.text(value.bytes()).withExpiry(expiresAt);
@@ -73,7 +75,12 @@ public final class Contents {
             when type == KeyType.HASH -> HashPayload.itemOf(values, Collections.emptyMap(), expiresAt);
             case Content.Elements(var type, var members) ->
                 type == KeyType.SET ? Members.itemOf(members.keySet(), expiresAt) : Ranking.itemOf(members, expiresAt);
-            case Content.Items _, StreamContent _, Content.Unsupported _ ->
+            case Content.Items(var items) -> {
+                SinglePage page = new SinglePage();
+                items.forEach(item -> page.add(Value.EMPTY.bytes(), item.bytes()));
+                yield new Item(page.toHead(CollectionType.LIST, Value.EMPTY.bytes()), expiresAt);
+            }
+            case StreamContent _, Content.Unsupported _ ->
                 throw new IllegalArgumentException("this content does not fit into a single row");
         };
     }

@@ -61,4 +61,10 @@ public interface EffectLog {
 
     /// Reports a field's new expiry time, which is in the future or [Item#NEVER].
     default void expireField(Key key, byte[] field, long expiresAt) {}
+
+    /// Reports a new element at one end of a list.
+    default void push(Key key, boolean isLeft, byte[] value) {}
+
+    /// Reports that the elements of a list from index `from` to `to`, exclusive, were removed. The range may be empty.
+    default void removeItems(Key key, long from, long to) {}
 }

@@ -17,7 +17,7 @@ public final class SinglePage {
     private final List<Element> elements = new ArrayList<>();
     private int bytes;
 
-    /// Adds an element, in any order. Its name must be new.
+    /// Adds an element, in any order. Its name must be new. Those of a list have empty names, and keep their order.
     public void add(byte[] name, byte[] value) {
         elements.add(new Element(name, value));
         bytes += elements.getLast().sizeBytes();

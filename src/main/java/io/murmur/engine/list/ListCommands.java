@@ -52,11 +52,21 @@ public final class ListCommands {
         Elements list = list(call, 1);
         if (createsIfMissing || list.exists()) {
             for (int i = 2; i < call.request().size(); i++) {
-                list.insert(isLeft ? 0 : list.size(), call.request().bytesAt(i));
+                addAtEnd(call, list, isLeft, call.request().bytesAt(i));
             }
             list.save(isLeft ? "lpush" : "rpush");
         }
         return Reply.number(list.size());
+    }
+
+    private static void addAtEnd(Invocation call, Elements list, boolean isLeft, byte[] value) {
+        list.insert(isLeft ? 0 : list.size(), value);
+        call.workspace().effects().push(list.key(), isLeft, value);
+    }
+
+    static void remove(Invocation call, Elements list, long from, long to) {
+        list.remove(from, to);
+        call.workspace().effects().removeItems(list.key(), from, to);
     }
 
     private static Reply pop(Invocation call, boolean isLeft) {
@@ -68,7 +78,7 @@ public final class ListCommands {
         Elements list = list(call, 1);
         return size == 3 && !list.exists()
                 ? Replies.NULL_ARRAY
-                : CollectionReplies.singleOrArray(call, removeFromEnd(list, isLeft, count));
+                : CollectionReplies.singleOrArray(call, removeFromEnd(call, list, isLeft, count));
     }
 
     private static Reply popBlocking(Invocation call, boolean isLeft) {
@@ -76,19 +86,19 @@ public final class ListCommands {
                 call,
                 list -> Reply.array(
                         Reply.bulk(list.key().name()),
-                        removeFromEnd(list, isLeft, 1).getFirst()));
+                        removeFromEnd(call, list, isLeft, 1).getFirst()));
     }
 
     private static Reply popMany(Invocation call, boolean isBlocking) {
         return POPPING.popMany(
-                call, isBlocking, (list, isLeft, count) -> new Reply.Array(removeFromEnd(list, isLeft, count)));
+                call, isBlocking, (list, isLeft, count) -> new Reply.Array(removeFromEnd(call, list, isLeft, count)));
     }
 
-    private static List<Reply> removeFromEnd(Elements list, boolean isLeft, long count) {
+    private static List<Reply> removeFromEnd(Invocation call, Elements list, boolean isLeft, long count) {
         Ranks ranks = Ranks.atEnd(isLeft, count, list.size());
         List<Reply> popped = toReplies(list, ranks);
         if (!popped.isEmpty()) {
-            list.remove(ranks.from(), ranks.to());
+            remove(call, list, ranks.from(), ranks.to());
             list.save(isLeft ? "lpop" : "rpop");
         }
         return isLeft ? popped : popped.reversed();
@@ -119,7 +129,10 @@ public final class ListCommands {
         long rank = fromLeft ? 0 : source.size() - 1;
         byte[] value = source.at(rank).value();
         source.remove(rank, rank + 1);
-        target.insert(toLeft ? 0 : target.size(), value);
+        addAtEnd(call, target, toLeft, value);
+        // The removal is reported second, so that rotating a single element does not end the list and its expiry time.
+        long shifted = toLeft && source.key().equals(target.key()) ? rank + 1 : rank;
+        call.workspace().effects().removeItems(source.key(), shifted, shifted + 1);
         target.save(toLeft ? "lpush" : "rpush");
         source.save(fromLeft ? "lpop" : "rpop");
         return Reply.bulk(value);
@@ -165,8 +178,8 @@ public final class ListCommands {
         Elements list = list(call, 1);
         Ranks kept = Ranks.between(first, last, list.size());
         // Remove the tail first, so that the ranks of the head stay valid.
-        list.remove(kept.to(), list.size());
-        list.remove(0, kept.from());
+        remove(call, list, kept.to(), list.size());
+        remove(call, list, 0, kept.from());
         list.save("ltrim");
         return Replies.OK;
     }

@@ -64,7 +64,7 @@ final class ListSearch {
         List<Long> found = find(call, list, 3, count < 0, 0, Math.abs(count));
         // Remove from the highest rank down, so that the remaining ranks stay valid.
         for (long rank : count < 0 ? found : found.reversed()) {
-            list.remove(rank, rank + 1);
+            ListCommands.remove(call, list, rank, rank + 1);
         }
         if (!found.isEmpty()) {
             list.save("lrem");

@@ -201,4 +201,14 @@ public final class EffectRecorder implements EffectLog {
     public void expireField(Key key, byte[] field, long expiresAt) {
         record(key, effects -> effects.expireField(Value.ofOwned(field), expiresAt));
     }
+
+    @Override
+    public void push(Key key, boolean isLeft, byte[] value) {
+        record(key, effects -> effects.list().push(isLeft, Value.ofOwned(value)));
+    }
+
+    @Override
+    public void removeItems(Key key, long from, long to) {
+        record(key, effects -> effects.list().remove((int) from, (int) to));
+    }
 }

@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +46,13 @@ public record KeyContent(Content content, long expiry) {
                     ? null
                     : new KeyContent(new Content.Text(value), lifetimeOf(object.expiryTimeOf(first)));
         }
+        long expiry = lifetimeOf(CollectionView.expiryTimeOf(object, type, wallMillis));
+        if (type == KeyType.LIST) {
+            List<Value> items = new ArrayList<>();
+            CollectionView.of(object, type, wallMillis)
+                    .forEach((_, item) -> items.add(Objects.requireNonNull(item.value())));
+            return new KeyContent(new Content.Items(items), expiry);
+        }
         SequencedMap<Value, Value> values = new LinkedHashMap<>();
         Map<Value, Long> fieldExpiries = new TreeMap<>();
         CollectionView.of(object, type, wallMillis, isSelected).forEach((name, element) -> {
@@ -59,7 +67,7 @@ public record KeyContent(Content content, long expiry) {
                 fieldExpiries.isEmpty()
                         ? new Content.Elements(type, values)
                         : new Content.ExpiringHash(values, fieldExpiries),
-                lifetimeOf(CollectionView.expiryTimeOf(object, type, wallMillis)));
+                expiry);
     }
 
     /// Converts an expiry time, or [Expiry#NEVER], to the form of [#expiry].

@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 final class KeyEffects {
 
     private final List<Mutation> mutations = new ArrayList<>(1);
+    private final ListEffects list = new ListEffects(mutations::add);
     private KeyType type = KeyType.SET;
     private final SortedMap<Value, PutElements.Entry> puts = new TreeMap<>();
     private final SortedSet<Value> removals = new TreeSet<>();
@@ -28,6 +29,10 @@ final class KeyEffects {
     void add(Mutation mutation) {
         flush();
         mutations.add(mutation);
+    }
+
+    ListEffects list() {
+        return list;
     }
 
     /// @param value null for the member of a set
@@ -51,6 +56,7 @@ final class KeyEffects {
 
     /// Additions come before removals, so that new elements inherit the key's expiry time from the old ones.
     private void flush() {
+        list.flush();
         if (!puts.isEmpty()) {
             mutations.add(new PutElements(type, List.copyOf(puts.values())));
             puts.clear();

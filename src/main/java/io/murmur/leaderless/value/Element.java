@@ -8,15 +8,15 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// Identifies the element of a set, hash or sorted set that an event changes.
+/// Identifies the element of a collection that an event changes.
 ///
 /// The event supersedes only those events of the same element that its writer had seen. So if an addition and a
 /// removal are concurrent, the element stays in the collection. This is an observed-remove set without tombstones
 /// (Bieniusa et al., INRIA RR-8083), which uses the causal context of the object.
 ///
 /// @param type the type of the collection, never [KeyType#STRING]
-/// @param name the member or field, or null for a removal. A removal does not name the removed elements. Its event
-///     must still stay in the object, because replicas that lack the event would otherwise not ask for it
+/// @param name the member, the field, one of the [ListNames], or null for a removal. A removal does not name the
+///     removed elements. Its event must stay in the object, because replicas that lack it would not ask for it
 public record Element(KeyType type, @Nullable Value name) implements Part {
 
     /// The code of this kind of part in the encoded object.
@@ -30,17 +30,18 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     private static final int FLAG_EXPIRES = 8;
     private static final int FLAG_REMOVED = 16;
 
-    /// Returns the code of a collection type in the encoded object, from 1 to 3.
+    /// Returns the code of a collection type in the encoded object, from 0 to 3.
     public static int codeOf(KeyType type) {
         return switch (type) {
             case STRING -> throw new InvariantViolation("a string has no elements");
+            case LIST -> 0;
             case SET -> 1;
             case HASH -> 2;
             case SORTED_SET -> 3;
         };
     }
 
-    /// Returns the collection type with this code.
+    /// Returns the set, hash or sorted set type with this code. A list has no increments and no plain changes.
     ///
     /// @throws MalformedBytes when this version does not know the code
     public static KeyType typeOf(int code) {
@@ -109,7 +110,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
     /// @throws MalformedBytes when the bytes are not an element
     public static Sibling readContent(Sibling event, BytesReader in) {
         int flags = in.u8();
-        KeyType type = typeOf(flags & TYPE_MASK);
+        KeyType type = (flags & TYPE_MASK) == codeOf(KeyType.LIST) ? KeyType.LIST : typeOf(flags & TYPE_MASK);
         boolean hasValue = (flags & FLAG_HAS_VALUE) != 0;
         boolean isRemoval = (flags & FLAG_REMOVED) != 0;
         // A removal has no other flags. An element has a value unless it is a member of a set.
@@ -120,6 +121,9 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         }
         Expiry expiry = (flags & FLAG_EXPIRES) == 0 ? null : Expiry.at(in.i64());
         Value name = isRemoval ? null : Value.ofOwned(in.bytes());
+        if (type == KeyType.LIST && name != null) {
+            ListNames.validate(name);
+        }
         Value value = hasValue ? Value.ofOwned(in.bytes()) : null;
         return event.with(value, expiry, new Element(type, name));
     }

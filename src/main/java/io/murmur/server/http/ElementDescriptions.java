@@ -44,7 +44,8 @@ final class ElementDescriptions {
     /// Explains why clients see these elements.
     String explainVisibleElements() {
         int count = visibleElements.size();
-        String noun = (type == KeyType.HASH ? "field" : "member") + (count == 1 ? "" : "s");
+        String noun = (type == KeyType.HASH ? "field" : type == KeyType.LIST ? "element" : "member")
+                + (count == 1 ? "" : "s");
         return "it is a " + type() + " of " + count + " " + noun + ", because the latest write determines the type";
     }
 
@@ -53,6 +54,8 @@ final class ElementDescriptions {
         Value name = element.name();
         if (name == null) {
             return "removal of elements";
+        } else if (element.type() == KeyType.LIST) {
+            return "list element";
         }
         return (element.type() == KeyType.HASH ? "field " : "member ") + Preview.of(name.bytes());
     }

@@ -15,6 +15,7 @@ import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.testing.Full;
 import io.murmur.tool.Address;
@@ -181,13 +182,17 @@ final class KeyLoaderTest {
                 false,
                 List.of(
                         key(0, "gone", 1, text("v")),
-                        key(0, "active:list\u001b", DumpedKey.NEVER, new Content.Items(List.of(Value.of("a")))),
+                        key(
+                                0,
+                                "active:stream\u001b",
+                                DumpedKey.NEVER,
+                                new StreamContent(List.of(), new StreamId(1, 0), new StreamId(0, 0), 1, List.of())),
                         key(0, "paxos:large", DumpedKey.NEVER, text("x".repeat(3 << 20)))));
         assertEquals(List.of(0L, 1L, 2L), List.of(result.loaded(), result.expired(), result.refused()));
         assertTrue(
                 result.refusals().stream()
-                        .anyMatch(one -> one.key().equals("active:list\u001b")
-                                && one.printable().startsWith("active:list?: NOTSUPPORTED")),
+                        .anyMatch(one -> one.key().equals("active:stream\u001b")
+                                && one.printable().startsWith("active:stream?: NOTSUPPORTED")),
                 result.toString());
         assertEquals(Reply.number(0), session.send(0, "EXISTS", "paxos:large"));
     }
@@ -242,6 +247,23 @@ final class KeyLoaderTest {
         assertEquals(ExistingKeys.State.OTHER_EXPIRY, skipped.remove(Key.of("active:large-set")));
         assertEquals(Set.of(ExistingKeys.State.OTHER_VALUE), Set.copyOf(skipped.values()), skipped::toString);
         assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
+    }
+
+    /// One list exceeds the size of a payload, and the other the number of elements in one.
+    @Test
+    void loadsLeaderlessListsInPiecesThatCanBeRetried() throws Exception {
+        Content repeated = new Content.Items(
+                IntStream.range(0, 51_000).mapToObj(i -> Value.of("v" + i % 7)).toList());
+        List<DumpedKey> keys = List.of(
+                key(0, "active:large-list", FAR, longList()), key(3, "active:long-list", DumpedKey.NEVER, repeated));
+        for (boolean replaces : List.of(false, true)) {
+            assertEquals(2, load(cluster, replaces, keys).loaded());
+        }
+        Pieces retried = Pieces.ofLeaderlessList(keys.getFirst().key(), ((Content.Items) longList()).items());
+        assertEquals(Replies.OK, session.send(retried.next().getFirst()));
+        for (DumpedKey key : keys) {
+            assertHolds(key);
+        }
     }
 
     /// The first field has expired, and one field is too long for a payload.
@@ -323,6 +345,7 @@ final class KeyLoaderTest {
         assertCompleted(key(0, "spread:half-ranking", DumpedKey.NEVER, many(KeyType.SORTED_SET)), "persist");
         assertCompleted(key(0, "paxos:half-text", FAR, text("x".repeat(1_500_000))), "setrange", "pexpireat");
         assertCompleted(key(0, "active:half-set", FAR, many(KeyType.SET)), "sadd", "pexpireat");
+        assertCompleted(key(0, "active:half-list", FAR, longList()), "pexpireat");
         assertCompleted(key(0, "active:half-hash", DumpedKey.NEVER, many(KeyType.HASH)), "persist");
         assertCompleted(key(0, "active:half-text", FAR, text("x".repeat(1 << 20))), "set", "pexpireat");
 

@@ -353,13 +353,13 @@ final class ImportCommandTest {
     @Test
     void reportsIncompatibleDataBeforeWriting() throws IOException {
         load(redis, "mine", "f", ONLY_IN_REDIS);
-        send(redis, "SET active:text 1\nRPUSH active:list a\nSETRANGE paxos:large 3000000 x");
+        send(redis, "SET active:text 1\nXADD active:stream * f a\nSETRANGE paxos:large 3000000 x");
         send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
         Path file = saved();
-        murmurImport().run(file).assertEnds(1, "2 x a prefix that selects the active namespace", "active:list");
+        murmurImport().run(file).assertEnds(1, "2 x a prefix that selects the active namespace", "active:stream");
         murmurImport()
                 .run(file, "--use-namespaces")
-                .assertEnds(1, "functions", "mine", "a list, which the active", "key-bytes-max", "2 x a string or");
+                .assertEnds(1, "functions", "mine", "a stream, which the active", "key-bytes-max", "2 x a string or");
         murmurImport().run(url, "--scan").assertEnds(1, "functions", "mine");
         murmurImport().run(file, "--json").assertEnds(1, " " + "k".repeat(80) + "...", '"' + "k".repeat(5_000) + '"');
         assertNothingWasWritten();
@@ -372,7 +372,7 @@ final class ImportCommandTest {
 
     @Test
     void saysThatSkippedKeysKeepTheirOldValues() throws IOException {
-        send(redis, "RPUSH active:unfit a");
+        send(redis, "XADD active:unfit * f a");
         send(murmur, "SET active:unfit old");
         murmurImport()
                 .run(saved(), "--use-namespaces", "--replace", "--skip-unfit")

@@ -20,6 +20,8 @@ import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
@@ -258,11 +260,9 @@ final class RestoreCommandTest {
 
     @Test
     void reportsIncompatibleKeysBeforeWriting() throws Exception {
-        backUp(
-                text("active:fits", "a"),
-                key(Key.of("active:list"), DumpedKey.NEVER, new Content.Items(List.of(Value.of("x")))));
+        backUp(text("active:fits", "a"), key(Key.of("active:stream"), DumpedKey.NEVER, emptyStream()));
         assertSays(
-                "1 x a list, which the active namespace \"active\" cannot hold\n      active:list",
+                "1 x a stream, which the active namespace \"active\" cannot hold\n      active:stream",
                 restore(ExitCode.FAILURE));
         assertEquals("0", ask("EXISTS", "active:fits"));
         restore(ExitCode.OK, "--skip-unsupported");
@@ -286,14 +286,15 @@ final class RestoreCommandTest {
 
     @Test
     void namesAndCountsEveryKeyThatWillNotWorkAsBefore() throws Exception {
-        Content list = new Content.Items(List.of(Value.of("x")));
+        Content stream = emptyStream();
         SequencedMap<Value, Value> fields = new TreeMap<>(Map.of(Value.of("f"), Value.of("v")));
         backUp(Stream.concat(
-                        IntStream.range(10, 35).mapToObj(i -> key(Key.of("active:list" + i), DumpedKey.NEVER, list)),
+                        IntStream.range(10, 35)
+                                .mapToObj(i -> key(Key.of("active:stream" + i), DumpedKey.NEVER, stream)),
                         Stream.of(
                                 text("active:lock", "1798321500123000:me"),
                                 text("k".repeat(5000), "too long a name"),
-                                key(Key.of("active:old"), 1, list),
+                                key(Key.of("active:old"), 1, stream),
                                 key(
                                         Key.of("old-fields"),
                                         DumpedKey.NEVER,
@@ -308,7 +309,7 @@ final class RestoreCommandTest {
         assertSays("APPEND and SETBIT\n active:lock\nAdd --all-names", report);
 
         String full = restore(ExitCode.OK, "--skip-unfit", "--all-names");
-        IntStream.range(10, 35).forEach(i -> assertSays("Does not fit: active:list" + i + ": a list", full));
+        IntStream.range(10, 35).forEach(i -> assertSays("Does not fit: active:stream" + i + ": a stream", full));
         assertSays("Restored 1 key", full);
         assertSays("Not replaced: 26 keys", restore(ExitCode.OK, "--skip-unfit", "--replace"));
     }
@@ -497,5 +498,9 @@ final class RestoreCommandTest {
                         .setOut(new PrintWriter(errors))
                         .execute("create", directory.toString(), "--address", node.httpAddress(1)));
         assertTrue(Files.readString(directory.resolve("murmur-backups")).contains("format 3"));
+    }
+
+    private static Content emptyStream() {
+        return new StreamContent(List.of(), new StreamId(1, 0), new StreamId(0, 0), 1, List.of());
     }
 }

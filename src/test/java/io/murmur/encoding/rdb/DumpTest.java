@@ -28,7 +28,7 @@ final class DumpTest {
     private static final String FIXTURES = "/redis/dumps.csv";
     private static final DumpLimits LIMITS = new DumpLimits(1 << 16, 100);
     private static final int ROUNDS = 50_000;
-    private static final List<KeyType> TYPES = List.of(KeyType.values());
+    private static final List<KeyType> TYPES = List.of(KeyType.STRING, KeyType.SET, KeyType.HASH, KeyType.SORTED_SET);
 
     private static byte[] bytes(String hex) {
         return HexFormat.of().parseHex(hex);

@@ -19,6 +19,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -59,6 +60,51 @@ class ConcurrentEffectsTest {
         """)
     void replicasAgreeOn(String shared, String left, String right, String read, String expected) {
         assertEquals(expected, readAfterMerge(Safeguards.ALL, shared, left, right, read));
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        RPUSH k a      | RPUSH k b c          | RPUSH k d e    | a b c d e
+        RPUSH k a      | LPUSH k b;LPUSH k c  | LPUSH k d e    | e d c b a
+        DEL k          | RPUSH k a            | RPUSH k a      | a a
+        RPUSH k a b c  | LTRIM k 0 1          | LPUSH k d      | d a b
+        RPUSH k a b    | LTRIM k 0 9          | LREM k 0 a     | b
+        RPUSH k a b a  | LREM k 0 a           | RPUSH k a      | b a
+        RPUSH k a b    | LPOP k               | LPOP k         | b
+        RPUSH k a      | RPUSH k b            | LPOP k         | b
+        RPUSH k a      | RPUSH k b            | DEL k          | b
+        RPUSH k a      | RPUSH k b            | PEXPIRE k 9;wait;RPUSH k c | c
+        RPUSH s a b a  | COPY s k             | COPY s k       | a b a
+        RPUSH s a b    | LPUSH k c;RPUSH k d  | COPY s k       | c a b d
+        """)
+    void listsMergeTo(String shared, String left, String right, String expected) {
+        assertEquals(expected, readAfterMerge(Safeguards.ALL, shared, left, right, "LRANGE k 0 -1"));
+    }
+
+    @Test
+    void pushesWithTheSameTimestampAreKeptAndStayTogether() {
+        MemoryReplica left = new MemoryReplica(1, Safeguards.ALL);
+        MemoryReplica right = new MemoryReplica(2, Safeguards.ALL);
+        left.run(START, "RPUSH k a b");
+        right.run(START, "RPUSH k a c");
+        left.mergeFrom(right);
+
+        assertEquals("a b a c", textOf(left.run(START, "LRANGE k 0 -1")));
+    }
+
+    @Test
+    void pushesKeepTheirOrderOnAReplicaWhoseClockIsBehind() {
+        assertEquals("d b a c", pushWithClockBehind(Safeguards.ALL));
+        assertEquals("b d c a", pushWithClockBehind(Safeguards.without(Safeguard.PUSH_BEYOND_KNOWN_ENDS)));
+    }
+
+    private static String pushWithClockBehind(Safeguards safeguards) {
+        MemoryReplica ahead = new MemoryReplica(1, safeguards);
+        MemoryReplica behind = new MemoryReplica(2, safeguards);
+        ahead.run(START + 60_000, "RPUSH k a", "LPUSH k b");
+        behind.mergeFrom(ahead);
+        behind.run(START, "RPUSH k c", "LPUSH k d");
+        return textOf(behind.run(START, "LRANGE k 0 -1"));
     }
 
     @Test
@@ -116,7 +162,7 @@ class ConcurrentEffectsTest {
         Map<String, String> codes = new TreeMap<>();
         codes.put("while true do end", "TOOLARGE");
         codes.put("redis.pcall('GET', 'other')", "CROSSSLOT");
-        codes.put("redis.call('SADD', KEYS[2], 1) redis.call('SORT', KEYS[2], 'STORE', KEYS[2])", "NOTSUPPORTED");
+        codes.put("for i = 1, 2 do redis.call('RPUSH', KEYS[2], ('x'):rep(5001):byte(1, -1)) end", "TOOMANYELEMENTS");
 
         codes.forEach((rest, code) -> {
             Reply reply = replica.run(
@@ -131,7 +177,7 @@ class ConcurrentEffectsTest {
     void aScriptCannotCallWhatNeedsALeader() {
         MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
         for (String call : List.of(
-                "'LPUSH', KEYS[1], 1",
+                "'LSET', KEYS[1], 0, 1",
                 "'XADD', KEYS[1], '*', 1, 1",
                 "'KV.SET', KEYS[1], 1",
                 "'FLUSHALL'",
@@ -155,9 +201,14 @@ class ConcurrentEffectsTest {
         left.mergeFrom(right);
         right.mergeFrom(left);
         assertEquals(left.objects(), right.objects());
-        return switch (run(left, columns[3], now)) {
+        return textOf(run(left, columns[3], now));
+    }
+
+    private static String textOf(Reply reply) {
+        return switch (reply) {
             case Reply.Int(var number) -> Long.toString(number);
             case Reply.Real real -> real.text();
+            case Reply.Array(var items) -> items.stream().map(Reply::toString).collect(Collectors.joining(" "));
             case Reply other -> other.toString();
         };
     }

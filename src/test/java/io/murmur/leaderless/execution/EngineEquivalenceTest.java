@@ -41,12 +41,20 @@ class EngineEquivalenceTest {
         ZPOPMIN $K, ZREMRANGEBYSCORE $K 0 $F, ZUNIONSTORE $K 2 $K $K, ZRANGESTORE $K $K 0 1, GEOADD $K 1 $I $N\
         """.split(", ", -1));
 
+    private static final List<String> LIST_COMMANDS = List.of("""
+        LPUSH $K $N $I, RPUSH $K $N $N $I, LPUSH $K $N, RPUSH $K $I, LPUSHX $K $N, RPUSHX $K $I, LPOP $K, RPOP $K, \
+        LPOP $K $I, LMPOP 2 $K $K RIGHT COUNT 2, LTRIM $K $I $I, LTRIM $K 1 -2, LTRIM $K 0 $I, LREM $K $I $N, \
+        RPOPLPUSH $K $K, LMOVE $K $K LEFT RIGHT, LMOVE $K $K LEFT LEFT, LMOVE $K $K RIGHT RIGHT, \
+        SORT $K ALPHA STORE $K, RENAME $K $K, COPY $K $K REPLACE, PEXPIRE $K $T, PERSIST $K, DEL $K, SADD $K $N\
+        """.split(", ", -1));
+
     private static final List<String> READS = List.of(
             "TYPE %s",
             "PTTL %s",
             "GET %s",
             "SMISMEMBER %s a b c",
             "SCARD %s",
+            "LRANGE %s 0 -1",
             "HMGET %s a b c",
             "HLEN %s",
             "HPTTL %s FIELDS 3 a b c",
@@ -57,11 +65,12 @@ class EngineEquivalenceTest {
     @Test
     void aReplicaGivesTheRepliesOfTheEngine() {
         for (long seed = 0; seed < (Boolean.getBoolean("murmur.full") ? 300 : 25); seed++) {
-            compare(seed);
+            compare(seed, COMMANDS);
+            compare(seed, LIST_COMMANDS);
         }
     }
 
-    private void compare(long seed) {
+    private void compare(long seed, List<String> templates) {
         SplittableRandom random = new SplittableRandom(seed);
         MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
         Map<Key, @Nullable Item> rows = new TreeMap<>();
@@ -71,7 +80,7 @@ class EngineEquivalenceTest {
             now += random.nextInt(4);
             List<String> commands = new ArrayList<>();
             for (int count = random.nextInt(3) == 0 ? random.nextInt(2, 6) : 1; count > 0; count--) {
-                commands.add(fill(COMMANDS.get(random.nextInt(COMMANDS.size())), random));
+                commands.add(fill(templates.get(random.nextInt(templates.size())), random));
             }
             history.add(now % 10_000 + " " + commands);
             assertSameReply(commands, replica, rows, now, () -> "seed " + seed + ": " + history);

@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -216,9 +218,22 @@ class CopyCommandsTest {
     }
 
     @Test
-    void refusesToRestoreAList() {
+    void restoresAndCopiesAList() {
         byte[] dump = HexFormat.of().parseHex("1201020a0a0000000100816102ff0a0009b9edf594ded995");
-        assertFails("NOTSUPPORTED the payload contains a list", () -> jedis.restore("new", 0, dump));
+        jedis.restore("new", 60_000, dump);
+        jedis.rpush("new", "c", "a");
+        jedis.lpush("new", "b");
+        jedis.rename("new", "renamed");
+        jedis.restore("copy", 0, jedis.dump("renamed"));
+        assertEquals(List.of("b", "a", "c", "a"), jedis.lrange("copy", 0, -1));
+        assertTrue(jedis.pttl("renamed") > 0);
+    }
+
+    @Test
+    void refusesToRestoreAStream() {
+        byte[] dump =
+                DumpWriter.write(new StreamContent(List.of(), new StreamId(1, 0), new StreamId(0, 0), 1, List.of()));
+        assertFails("NOTSUPPORTED the payload contains a stream", () -> jedis.restore("new", 0, dump));
         assertFalse(jedis.exists("new"));
     }
 

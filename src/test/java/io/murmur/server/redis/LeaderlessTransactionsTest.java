@@ -94,6 +94,9 @@ class LeaderlessTransactionsTest {
                 "BITFIELD k INCRBY u8 0 1",
                 "EXPIRE k 9 NX",
                 "SPOP k",
+                "LPOP k",
+                "RPUSHX k a",
+                "RPOPLPUSH k k",
                 "ZPOPMIN k",
                 "ZADD k CH GT 1 m",
                 "GEOADD k NX 1 1 m",
@@ -137,6 +140,7 @@ class LeaderlessTransactionsTest {
         ECHO x;SET k 1;PING;GET k                    | ["x", OK, PONG, "1"]
         SET k x;INCR k;GET k                         | [OK, -ERR value is not an integer or out of range, "x"]
         EXISTS a;GET b;SCARD c                       | [0, nil, 0]
+        LPUSH k a b;LTRIM k 0 0;LRANGE k 0 -1        | [2, OK, ["b"]]
         PING                                         | [PONG]
         """)
     void transactionsThatKeepTheirMeaningNeedNoSetting(String commands, String reply) throws IOException {
@@ -144,7 +148,14 @@ class LeaderlessTransactionsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"SET %s 1;GET %1$s;DEL %1$s", "INCR %s;INCR %<s2", "SET %s 1 NX", "SET %s 1;GET %<s2"})
+    @ValueSource(
+            strings = {
+                "SET %s 1;GET %1$s;DEL %1$s",
+                "INCR %s;INCR %<s2",
+                "SET %s 1 NX",
+                "LRANGE %s 0 9;LTRIM %<s 10 -1",
+                "SET %s 1;GET %<s2"
+            })
     void otherTransactionsNeedTheSetting(String commands) throws IOException {
         assertRefused(
                 "EXECABORT",
@@ -158,7 +169,7 @@ class LeaderlessTransactionsTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "LPUSH best:l 1",
+                "LSET best:l 0 1",
                 "KV.SET best:k 1",
                 "FLUSHALL",
                 "SELECT 1",

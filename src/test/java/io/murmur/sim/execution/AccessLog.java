@@ -31,6 +31,10 @@ public final class AccessLog {
     public void addRead(Call call, Key key, StoredObject object) {
         WorkloadKey read = workload.keyOf(key);
         long wallMillis = World.wallMillis(call.endNanos());
+        if (read.kind() == KeyKind.LIST) {
+            add(call, ListWorkload.readsIn(read, object, wallMillis));
+            return;
+        }
         add(
                 call,
                 read.cells().stream()

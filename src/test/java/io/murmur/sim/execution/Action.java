@@ -1,5 +1,6 @@
 package io.murmur.sim.execution;
 
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// What a command does to one [Cell].
@@ -31,4 +32,10 @@ public sealed interface Action {
 
     /// A pop that returned this cell, which is added only once.
     record Take() implements Action {}
+
+    /// A push to the list that is the cell's key.
+    record Push(String value, boolean isLeft) implements Action {}
+
+    /// A read of the whole list that is the cell's key.
+    record Sequence(List<String> values) implements Action {}
 }

@@ -50,6 +50,9 @@ final class Commands {
             "ZPOPMAX %s",
             "GEOADD %s 13.4 52.5 x",
             "PFADD %s x",
+            "RPUSH %s 2 1",
+            "LPOP %s",
+            "SORT %s ALPHA STORE %s",
             "PEXPIREAT %s %t");
 
     private final World world;
@@ -60,12 +63,14 @@ final class Commands {
     private final int removalPercent;
     private final Map<Cell, Integer> digits = new LinkedHashMap<>();
     private final Map<Cell, Integer> tokens = new LinkedHashMap<>();
+    private final ListWorkload lists;
     private int jobs;
 
     Commands(World world, SplittableRandom random, List<WorkloadKey> keys, boolean setsExpiries) {
         this.world = world;
         this.random = random;
         this.keys = keys;
+        this.lists = new ListWorkload(random);
         this.setsExpiries = setsExpiries;
         this.removalPercent = pick(List.of(0, 15, 40, 60));
     }
@@ -85,6 +90,7 @@ final class Commands {
         }
         boolean removes = random.nextInt(100) < removalPercent;
         return switch (key.kind()) {
+            case LIST -> lists.write(key, removes);
             case SET -> removes ? removeMembers(key, cell) : putMember(key, cell);
             case HYPERLOGLOG -> removes ? delete(key) : addToHyperLogLog(key, cell);
             case TEXT, HASH, SCORES, LOCK, QUEUE, MIXED ->
@@ -98,6 +104,7 @@ final class Commands {
         String elements = String.join(" ", key.kind().elements());
         String line = switch (key.kind()) {
             case TEXT -> "GET %s";
+            case LIST -> "LRANGE %s 0 -1";
             case HASH -> "HMGET %s " + elements;
             case SCORES -> "ZMSCORE %s " + elements;
             case SET -> "SMISMEMBER %s " + elements;
@@ -108,6 +115,10 @@ final class Commands {
 
     private static List<Step> readsIn(WorkloadKey key, Reply reply) {
         List<Reply> values = reply instanceof Reply.Array(var elements) ? elements : List.of(reply);
+        if (key.kind() == KeyKind.LIST) {
+            return ListWorkload.readsOf(
+                    key, values.stream().map(Commands::textOf).toList());
+        }
         List<Cell> cells = key.cells();
         return IntStream.range(0, cells.size())
                 .mapToObj(i -> new Step(cells.get(i), new Action.Read(tallyIn(values.get(i)))))
@@ -209,7 +220,7 @@ final class Commands {
                 .orPlain(new RemoveElements(key.type(), List.of(nameOf(cell))));
     }
 
-    private static SimCommand delete(WorkloadKey key) {
+    static SimCommand delete(WorkloadKey key) {
         return SimCommand.of("delete", key, "DEL %s", all(key, new Action.Remove(true)))
                 .orPlain(new Mutation.Delete());
     }
@@ -308,7 +319,7 @@ final class Commands {
         return Value.of(String.valueOf(cell.element()));
     }
 
-    private static List<Step> all(WorkloadKey key, Action action) {
+    static List<Step> all(WorkloadKey key, Action action) {
         return key.cells().stream().map(cell -> new Step(cell, action)).toList();
     }
 

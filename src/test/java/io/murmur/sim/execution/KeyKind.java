@@ -1,6 +1,7 @@
 package io.murmur.sim.execution;
 
 import java.util.List;
+import java.util.stream.IntStream;
 
 /// The use of a key in the workload.
 enum KeyKind {
@@ -13,6 +14,8 @@ enum KeyKind {
     LOCK,
     /// A sorted set whose members are added once, and popped.
     QUEUE,
+    /// A list to which each value is pushed once.
+    LIST,
     /// A key that gets commands of all types. Only the checkers of replicas examine it.
     MIXED;
 
@@ -22,6 +25,7 @@ enum KeyKind {
             case HASH, SCORES -> List.of("x", "y");
             case SET -> List.of("x", "y", "z");
             case HYPERLOGLOG -> List.of("a", "b", "c", "d", "e", "f");
+            case LIST -> IntStream.range(0, 24).mapToObj(number -> "v" + number).toList();
             case TEXT, LOCK, QUEUE, MIXED -> List.of();
         };
     }

@@ -31,6 +31,8 @@ public final class Workload {
             KeyKind.HYPERLOGLOG,
             KeyKind.LOCK,
             KeyKind.QUEUE,
+            KeyKind.LIST,
+            KeyKind.LIST,
             KeyKind.MIXED);
 
     private static final int VALUE_BYTES_MAX = 1 << 20;

@@ -39,6 +39,7 @@ record WorkloadKey(String name, KeyKind kind) {
             case HASH -> KeyType.HASH;
             case SCORES, QUEUE -> KeyType.SORTED_SET;
             case SET -> KeyType.SET;
+            case LIST -> KeyType.LIST;
             case TEXT, HYPERLOGLOG, LOCK, MIXED -> KeyType.STRING;
         };
     }

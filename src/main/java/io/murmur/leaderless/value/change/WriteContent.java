@@ -7,6 +7,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Invariant;
@@ -35,18 +36,23 @@ public record WriteContent(Content content, long end) implements Mutation {
 
     private static final int TYPE_STRING = 0;
     private static final int TYPE_EXPIRING_HASH = 4;
+    private static final int TYPE_LIST = 5;
 
     public WriteContent {
+        content = content instanceof Content.Items(var items) ? ListNames.ofCopy(items, 0) : content;
         Invariant.check(supports(content), "a leaderless key cannot hold this content");
     }
 
     /// Returns whether a leaderless key can hold this content.
     public static boolean supports(Content content) {
-        return content instanceof Content.Text || elementsOf(content) != null;
+        return content instanceof Content.Text || content instanceof Content.Items || elementsOf(content) != null;
     }
 
-    /// Returns the elements of a set, hash or sorted set, and null for any other content.
+    /// Returns the named elements of a collection, and null for any other content.
     public static Content.@Nullable Elements elementsOf(Content content) {
+        if (content instanceof Content.Items(var items)) {
+            return ListNames.ofCopy(items, 0);
+        }
         return content instanceof Content.ExpiringHash(var entries, _)
                 ? new Content.Elements(KeyType.HASH, entries)
                 : content instanceof Content.Elements elements ? elements : null;
@@ -136,7 +142,8 @@ public record WriteContent(Content content, long end) implements Mutation {
             return;
         }
         Map<Value, Long> expiresAt = fieldExpiries();
-        out.u8(expiresAt.isEmpty() ? Element.codeOf(type) : TYPE_EXPIRING_HASH).varint(entries.size());
+        int code = type == KeyType.LIST ? TYPE_LIST : Element.codeOf(type);
+        out.u8(expiresAt.isEmpty() ? code : TYPE_EXPIRING_HASH).varint(entries.size());
         entries.forEach((name, value) -> {
             out.bytes(name.bytes()).shared(value.bytes());
             if (!expiresAt.isEmpty()) {
@@ -170,6 +177,10 @@ public record WriteContent(Content content, long end) implements Mutation {
         }
         if (count == 0 || entries.size() < count) {
             throw new MalformedBytes("a collection has no element, or has an element twice");
+        }
+        if (type == TYPE_LIST) {
+            entries.keySet().forEach(ListNames::validate);
+            return new WriteContent(new Content.Elements(KeyType.LIST, entries), end);
         }
         return new WriteContent(
                 expiresAt.isEmpty()

@@ -49,10 +49,10 @@ final class LeaderlessComparisonTest {
     /// The number of data commands in Redis 7.4. A command with subcommands counts once.
     private static final int DATA_COMMANDS = 182;
 
-    /// The data commands, apart from those of lists and streams, of which at least one option is refused.
-    private static final Set<String> NOT_FULLY_SERVED = Set.of("BZMPOP", "BZPOPMAX", "BZPOPMIN", "OBJECT", "SORT");
+    /// The data commands, apart from those of [#needsLeader], of which at least one option is refused.
+    private static final Set<String> NOT_FULLY_SERVED = Set.of("BZMPOP", "BZPOPMAX", "BZPOPMIN", "OBJECT");
 
-    private static final int FULLY_SERVED = 140;
+    private static final int FULLY_SERVED = 156;
 
     @TempDir
     private Path folder;
@@ -139,14 +139,14 @@ final class LeaderlessComparisonTest {
                 && !NOT_ABOUT_DATA.matcher(command.name()).matches();
     }
 
-    private static boolean isOfListOrStream(Syntax command) {
-        return List.of("list", "stream").contains(command.group());
+    private static boolean needsLeader(Syntax command) {
+        return command.group().equals("stream") || command.name().matches("B[LR](M?POP|MOVE|POPLPUSH)|LSET|LINSERT");
     }
 
     private static void compare(Catalog catalog, ServerComparison comparison, BiPredicate<Variant, Placement> isWanted)
             throws IOException {
         for (Syntax command : catalog.selectedCommands()) {
-            boolean isCompared = (isDataCommand(command) && !isOfListOrStream(command))
+            boolean isCompared = (isDataCommand(command) && !needsLeader(command))
                     || SCRIPTS.matcher(command.name()).matches();
             if (!isCompared || !Catalog.isServed(command)) {
                 continue;
@@ -172,7 +172,7 @@ final class LeaderlessComparisonTest {
             if (isDataCommand(command)) {
                 all.add(name);
                 boolean isServed = Catalog.isServed(command) && !refused.contains(command.name());
-                if (!isOfListOrStream(command)) {
+                if (!needsLeader(command)) {
                     (isServed ? served : incomplete).add(name);
                 }
             }

@@ -313,7 +313,7 @@ final class GroupRouterTest {
     @Test
     void namesTheNamespaceThatCausesAnError() throws IOException {
         String leaderless = "the namespace default (protocol = active)";
-        assertTrue(client.ask("LPUSH", "plain", "1").contains(leaderless));
+        assertTrue(client.ask("LSET", "plain", "0", "1").contains(leaderless));
         assertTrue(client.ask("SET", "plain", "1", "NX").contains(leaderless));
         assertTrue(client.ask("EXPIRE", "plain", "1", "NX").contains(leaderless));
         assertTrue(client.ask("ZADD", "plain", "NX", "1", "m").contains(leaderless));

@@ -254,6 +254,33 @@ class ExecutionCheckersTest {
         assertRejected("seen in part");
     }
 
+    @Test
+    void rejectsConcurrentPushesThatAreShownInBothOrders() {
+        call(0, 2, new Action.Push("a", false));
+        call(1, 3, new Action.Push("b", false));
+        call(4, 5, new Action.Sequence(List.of("b", "a")));
+        assertAccepted();
+
+        call(6, 7, new Action.Sequence(List.of("a", "b")));
+        assertRejected("no single order");
+    }
+
+    @Test
+    void rejectsValueThatIsShownTwice() {
+        call(0, 1, new Action.Push("a", true), new Action.Sequence(List.of("a", "a")));
+        assertRejected("no single order");
+    }
+
+    @Test
+    void rejectsPushThatIsNotAtItsEnd() {
+        call(0, 1, new Action.Push("a", false));
+        call(2, 3, new Action.Push("b", true), new Action.Sequence(List.of("b", "a")));
+        assertAccepted();
+
+        call(4, 5, new Action.Push("c", false), new Action.Sequence(List.of("b", "c", "a")));
+        assertRejected("out of order");
+    }
+
     private static Action shows(String number) {
         return new Action.Read(new Tally(new BigDecimal(number)));
     }
@@ -285,6 +312,7 @@ class ExecutionCheckersTest {
                 new IncrementsCountOnce(accesses, order),
                 new CellsMatchWrites(accesses, order, List.of()),
                 new DecisionsHaveOneWinner(accesses, order),
+                new ListsKeepOrder(accesses, order),
                 new KeysChangeTogether(accesses, order));
         checkers.forEach(checker -> checker.check(history));
         return history.violations();

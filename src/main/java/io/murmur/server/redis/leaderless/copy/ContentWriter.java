@@ -73,12 +73,13 @@ final class ContentWriter {
         KeyContent keyContent = target.keyContent();
         switch (keyContent.content()) {
             case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
-            case Content.ExpiringHash _
+            case Content.ExpiringHash _, Content.Items _
             when !dependencies.expiryOptions().cluster().hasLeaderlessCommands() -> {
                 call.answer(EngineCommands.UPGRADE_REQUIRED);
                 return;
             }
-            case Content.ExpiringHash hash -> writer.steps.add(new WriteContent(hash, keyContent.expiry()));
+            case Content.ExpiringHash _, Content.Items _ ->
+                writer.steps.add(new WriteContent(keyContent.content(), keyContent.expiry()));
             case Content.Elements elements
             when dependencies.expiryOptions().cluster().hasContentWrites() ->
                 writer.steps.add(new WriteContent(elements, keyContent.expiry()));
@@ -97,7 +98,7 @@ final class ContentWriter {
                         type, entriesOf(type, elements), elementsCarryExpiry ? keyContent.expiry() : Lifetime.KEPT));
             }
             // Leaderless keys cannot hold these kinds of content, so there is nothing to write.
-            case Content.Items _, StreamContent _, Content.Unsupported _ -> {}
+            case StreamContent _, Content.Unsupported _ -> {}
         }
         // The elements carry the expiry time themselves, in case the node fails before this step. The step is still
         // needed, because only an expiry event applies to the whole key.

@@ -9,17 +9,22 @@ import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
@@ -56,6 +61,10 @@ final class DumpCommands {
 
     void restore(Call call) {
         Key key = dependencies.arguments().key(call, 1);
+        if (isMergeOfItems(call.request())) {
+            mergeItems(call, key);
+            return;
+        }
         RestoreOptions options =
                 isMerge(call.request()) ? new RestoreOptions(true, true, false) : RestoreOptions.parse(call.request());
         if (options.replaces()) {
@@ -76,6 +85,26 @@ final class DumpCommands {
                 }
             }
         });
+    }
+
+    private boolean isMergeOfItems(Request request) {
+        return request.size() > OPTION_INDEX + 2
+                && request.is(OPTION_INDEX, "MERGE-ITEMS")
+                && dependencies.expiryOptions().cluster().hasLeaderlessCommands();
+    }
+
+    /// Handles `RESTORE key 0 "" MERGE-ITEMS index value...`, with which `bin/murmur restore` continues a restored list
+    /// at an index. Unlike `RPUSH`, it can be retried, and does not need a replica that has the earlier elements.
+    private void mergeItems(Call call, Key key) {
+        Request request = call.request();
+        int firstIndex = request.number(OPTION_INDEX + 1, 0, Integer.MAX_VALUE);
+        if (request.size() > ELEMENTS_MAX) {
+            throw Arguments.wrongArgumentCount(request);
+        }
+        List<Value> items = IntStream.range(OPTION_INDEX + 2, request.size())
+                .mapToObj(index -> Arguments.value(request, index))
+                .toList();
+        merge(call, key, ListNames.ofCopy(items, firstIndex), Lifetime.PLAIN);
     }
 
     private boolean isMerge(Request request) {

@@ -50,6 +50,7 @@ public final class ReadCommands {
             case STRING -> "string";
             case SET -> "set";
             case HASH -> "hash";
+            case LIST -> "list";
             case SORTED_SET -> "zset";
         };
     }

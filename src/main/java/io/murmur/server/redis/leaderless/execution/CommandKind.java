@@ -22,7 +22,17 @@ enum CommandKind {
     private static final List<String> SET_CONDITIONS = List.of("NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
     private static final List<String> FIELD_CONDITIONS = List.of("FNX", "FXX");
     private static final List<String> REMOVALS = List.of(
-            "DEL", "UNLINK", "DELEX", "HDEL", "SREM", "ZREM", "ZREMRANGEBYSCORE", "ZREMRANGEBYRANK", "ZREMRANGEBYLEX");
+            "DEL",
+            "UNLINK",
+            "DELEX",
+            "HDEL",
+            "SREM",
+            "ZREM",
+            "ZREMRANGEBYSCORE",
+            "ZREMRANGEBYRANK",
+            "ZREMRANGEBYLEX",
+            "LTRIM",
+            "LREM");
 
     static CommandKind of(CommandFacts facts, Request request, int keyCount) {
         if (isScript(facts)

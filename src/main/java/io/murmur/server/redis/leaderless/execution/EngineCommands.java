@@ -22,7 +22,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// - A read runs on this node ([LocalExecution]).
 /// - A write or a script on keys of one slot runs at their first replica ([ProgramSender]).
-/// - A command that stores a result from other slots runs on this node, and then writes its target.
+/// - A command that stores a result from other slots runs on this node, and then writes its target. So does `SORT`,
+///   because its patterns can name any key.
 public final class EngineCommands {
 
     public static final Reply.Failure UPGRADE_REQUIRED = new Reply.Failure(
@@ -115,7 +116,7 @@ public final class EngineCommands {
                     strict));
         } else if (!isAvailable) {
             call.answer(UPGRADE_REQUIRED);
-        } else if (dependencies.areTogether(keys)) {
+        } else if (dependencies.areTogether(keys) && !facts.name().equals("SORT")) {
             new ProgramSender(dependencies)
                     .send(call, new ProgramSender.Shipment(List.of(command), false, List.of(), decides), call::answer);
         } else if (CommandKind.isStore(facts)) {

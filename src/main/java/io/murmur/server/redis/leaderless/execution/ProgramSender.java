@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 record ProgramSender(ExecutionDependencies dependencies) {
 
     /// The letters of the classes of keyspace events that the engine can publish for leaderless keys.
-    private static final String EVENT_CLASSES = "g$hszn";
+    private static final String EVENT_CLASSES = "g$lhszn";
 
     /// Returns the state of the connection. It has the user's permissions only if a command must check them itself.
     static Client clientOf(Session session, List<KeyedCommand> commands) {
