@@ -221,7 +221,7 @@ public final class Compare implements Callable<Integer> {
     private int runWorkloads(List<Workload> rows) throws IOException, InterruptedException {
         Folders.renew(data);
         List<String> conditions = new ArrayList<>(conditions(settings()));
-        conditions.add(String.join("; ", Workloads.versions(rows, kvrocks)));
+        conditions.addAll(Workloads.versions(rows, kvrocks));
         conditions.add("CPU is that of all three servers of a store; the busiest thread is shown with its share of"
                 + " the CPU time of its node");
         Results<Workload> results = new Results<>();
@@ -232,7 +232,7 @@ public final class Compare implements Callable<Integer> {
             List<Workload> own =
                     rows.stream().filter(row -> row.store().equals(store)).toList();
             try (Targets targets = startForWorkloads(own.getFirst())) {
-                Workloads run = new Workloads(own, settings(), targets.all(), data, Compare::say);
+                Workloads run = new Workloads(own, settings(), withPeer(own.getFirst(), targets), data, Compare::say);
                 results.addAll(run.measure());
                 say(table.text());
                 conditions.addAll(run.conditions());
@@ -254,8 +254,18 @@ public final class Compare implements Callable<Integer> {
         Stream<String> names = before == null
                 ? Stream.of(row.store(), row.peer())
                 : Stream.of(row.store(), row.peer(), row.store() + Workload.BEFORE);
-        return new Targets(names.<Callable<Target>>map(name -> () -> startForWorkloads(name))
+        return new Targets(names.filter(name -> row.group() != Workload.Group.LEADERLESS || !name.equals(row.peer()))
+                .<Callable<Target>>map(name -> () -> startForWorkloads(name))
                 .toList());
+    }
+
+    /// Adds the peer if it is another namespace of this build's cluster.
+    private static List<Target> withPeer(Workload row, Targets started) {
+        List<Target> all = new ArrayList<>(started.all());
+        if (row.group() == Workload.Group.LEADERLESS) {
+            all.add(1, ((MurmurTarget) all.getFirst()).named(row.peer()));
+        }
+        return all;
     }
 
     private Target startForWorkloads(String name) throws IOException {
@@ -267,6 +277,10 @@ public final class Compare implements Callable<Integer> {
         }
         if (name.equals("kvrocks")) {
             return new KvrocksTarget(kvrocks, folder);
+        }
+        if (name.startsWith("leaderless")) {
+            String raft = "murmur.namespaces." + Workload.RAFT_NAMESPACE + ".protocol = raft\n";
+            return new MurmurTarget(name, new MurmurFleet(script.toAbsolutePath(), folder, Map.of(), raft));
         }
         if (name.startsWith("active")) {
             String anyPlainPort = "murmur.ports.single = 0\n";

@@ -70,8 +70,18 @@ final class RedisBenchmark {
             case LPUSH -> "LPUSH mylist " + value;
             case HSET -> "HSET myhash element:" + RANDOM + " " + value;
             case ZADD -> "ZADD myzset " + RANDOM + " element:" + RANDOM;
-            case LOAD_HASH, LOAD_ZSET, RAFT_WRITES, RAFT_READS, ACTIVE_WRITES, LARGE_READS ->
-                throw new IllegalArgumentException(test + " does not use " + PROGRAM);
+            case LOAD_HASH,
+                    LOAD_ZSET,
+                    RAFT_WRITES,
+                    RAFT_READS,
+                    ACTIVE_WRITES,
+                    ACTIVE_SET,
+                    ACTIVE_GET,
+                    ACTIVE_PIPELINE,
+                    ACTIVE_HOT_KEY,
+                    ACTIVE_HGET,
+                    ACTIVE_HSET,
+                    LARGE_READS -> throw new IllegalArgumentException(test + " does not use " + PROGRAM);
         };
     }
 

@@ -4,6 +4,7 @@ import java.util.Arrays;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Set;
 
 /// A row of `compare --workloads`: a load, and the throughput that Murmur must reach as a multiple of its peer's.
@@ -19,16 +20,30 @@ enum Workload {
     RAFT_WRITES(Group.RAFT, 1.5, 2),
     RAFT_READS(Group.RAFT, 0.6, 0.9),
     ACTIVE_WRITES(Group.ACTIVE, 1.7, 2.5),
+    ACTIVE_SET(Group.LEADERLESS, 0.5, 1),
+    ACTIVE_GET(Group.LEADERLESS, 0.7, 1),
+    ACTIVE_PIPELINE(Group.LEADERLESS, 0.3, 0.6),
+    ACTIVE_HOT_KEY(Group.LEADERLESS, 0.3, 0.6),
+    ACTIVE_HGET(Group.LEADERLESS, 0.5, 1),
+    ACTIVE_HSET(Group.LEADERLESS, 0.3, 0.6),
     LARGE_READS(Group.LARGE, 0.9, 1.3);
 
     /// The suffix for the name of a store that runs the `--before` build.
     static final String BEFORE = "-before";
 
     static final String NAMES = "all, pipelines (set, get, incr, lpush, hset, zadd), loads (load-hash, load-zset),"
-            + " raft (raft-writes, raft-reads), active (active-writes), large (large-reads), and small for all but"
-            + " large";
+            + " raft (raft-writes, raft-reads), active (active-writes), leaderless (active-set, active-get,"
+            + " active-pipeline, active-hot-key, active-hget, active-hset), large (large-reads), and small for all"
+            + " but large";
 
     static final int CONNECTIONS = 200;
+
+    /// The `raft` namespace beside which the group `LEADERLESS` runs. Its prefix is as long as that of the other keys.
+    static final String RAFT_NAMESPACE = "rft";
+
+    static final int HASH_FIELDS = 5_000;
+    private static final int LEADERLESS_CONNECTIONS = 150;
+    private static final int PIPELINE_DEPTH = 16;
 
     /// The rows of a group use the same kind of client.
     enum Group {
@@ -36,6 +51,7 @@ enum Workload {
         LOADS,
         RAFT,
         ACTIVE,
+        LEADERLESS,
         LARGE
     }
 
@@ -87,6 +103,12 @@ enum Workload {
             case LARGE_READS -> "uniform reads of many keys, Kvrocks";
             case RAFT_WRITES -> "raft writes, Redis with WAIT 1";
             case RAFT_READS -> "raft reads, Redis";
+            case ACTIVE_SET -> "active SET, raft";
+            case ACTIVE_GET -> "active GET, raft";
+            case ACTIVE_PIPELINE -> "active pipelined SET, raft";
+            case ACTIVE_HOT_KEY -> "active pipelined INCR of one key, raft";
+            case ACTIVE_HGET -> "active HGET of 5,000 fields, raft";
+            case ACTIVE_HSET -> "active HSET of 5,000 fields, raft";
             case ACTIVE_WRITES -> "active writes, etcd";
         };
     }
@@ -100,11 +122,27 @@ enum Workload {
         return new Scenario(this == RAFT_READS ? 100 : 0, false, CONNECTIONS, 0);
     }
 
+    /// Returns the generator's load for a row of the group `LEADERLESS`, on keys with this prefix.
+    Scenario scenario(String prefix) {
+        String command = Map.of(
+                        ACTIVE_HOT_KEY,
+                        "INCR %snumber",
+                        ACTIVE_HGET,
+                        "HGET %shash f#",
+                        ACTIVE_HSET,
+                        "HSET %shash f# v#")
+                .getOrDefault(this, "")
+                .replace("%s", prefix);
+        int depth = this == ACTIVE_PIPELINE || this == ACTIVE_HOT_KEY ? PIPELINE_DEPTH : 1;
+        return new Scenario(this == ACTIVE_GET ? 100 : 0, false, LEADERLESS_CONNECTIONS, depth, 0, false, command);
+    }
+
     /// Returns the name of the Murmur cluster that runs this row.
     String store() {
         return switch (group) {
             case PIPELINES, LOADS, RAFT -> "raft";
             case ACTIVE -> "active";
+            case LEADERLESS -> "leaderless";
             case LARGE -> "large";
         };
     }
@@ -113,6 +151,7 @@ enum Workload {
         return switch (group) {
             case PIPELINES, LOADS, RAFT -> "redis";
             case ACTIVE -> "etcd";
+            case LEADERLESS -> "raft-namespace";
             case LARGE -> "kvrocks";
         };
     }

@@ -8,6 +8,7 @@ import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.profile.Profiler;
 import io.murmur.load.storage.Usage;
 import io.murmur.load.target.Quiet;
+import io.murmur.load.target.RespClient;
 import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -23,6 +24,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Runs the rows of `compare --workloads` that have the same peer. Fills the stores, warms them up, measures each
@@ -36,6 +38,7 @@ final class Workloads {
     private static final double QUIET_SECONDS_MAX = 2;
     private static final double QUIET_AFTER_LARGE_LOAD_SECONDS_MAX = 60;
     private static final int MEMBERS_PER_KEY = 3;
+    private static final int FILL_TIMEOUT_MILLIS = 30_000;
     private static final long MEMORY_MIB_LIMIT = 512;
 
     /// The result of a turn, which becomes a measurement together with the meter that has watched the turn.
@@ -93,6 +96,7 @@ final class Workloads {
                     case PIPELINES -> Stream.of("redis-server", RedisBenchmark.PROGRAM);
                     case LOADS, RAFT -> Stream.of("redis-server");
                     case ACTIVE -> Stream.of("etcd");
+                    case LEADERLESS -> Stream.<String>empty();
                     case LARGE -> Stream.of(kvrocks);
                 })
                 .distinct()
@@ -129,6 +133,9 @@ final class Workloads {
                         + BulkLoad.MEMBERS_PER_COMMAND + " members each; an operation is one member";
             case RAFT -> "raft writes and reads: 200 connections with one request each, to all three nodes of Murmur";
             case ACTIVE -> "active writes: 200 connections with one request each, to all three nodes of each store";
+            case LEADERLESS ->
+                "active beside raft: two namespaces of one cluster, with 50 connections at each node; a pipeline has 16"
+                        + " requests in flight";
             case LARGE ->
                 "many keys: " + settings.largeKeys() + " keys with verified values, read by 200 connections to the"
                         + " leader or primary";
@@ -141,7 +148,8 @@ final class Workloads {
         }
         double warmUpSeconds = (double) settings.warmUpSeconds() / rows.size() / WARM_UP_PASSES;
         Turns.each(WARM_UP_PASSES, rows, targets, (row, target, _) -> {
-            double seconds = target.name().equals(row.peer()) ? PEER_WARM_UP_SECONDS : warmUpSeconds;
+            double seconds =
+                    target.name().equals(row.peer()) && !has(Group.LEADERLESS) ? PEER_WARM_UP_SECONDS : warmUpSeconds;
             run(row, target, seconds, RoundListener.NONE, "warm-up");
         });
         Results<Workload> results = new Results<>();
@@ -161,11 +169,38 @@ final class Workloads {
             Quiet.await(target.pids(), QUIET_AFTER_LARGE_LOAD_SECONDS_MAX);
         }
         if (has(Group.PIPELINES) || has(Group.RAFT) || has(Group.ACTIVE)) {
-            turns(settings.seconds()).fill(target, Workload.RAFT_WRITES.scenario());
+            turns(space, settings.seconds()).fill(target, Workload.RAFT_WRITES.scenario());
         }
         if (has(Group.PIPELINES)) {
             PipelineData.fill(target, space);
         }
+        if (has(Group.LEADERLESS)) {
+            turnsInNamespace(Workload.ACTIVE_SET, target, settings.seconds())
+                    .fill(target, Workload.ACTIVE_PIPELINE.scenario(prefixOf(target)));
+            fillHash(target);
+        }
+    }
+
+    private static void fillHash(Target target) throws IOException {
+        Stream<String> fields =
+                IntStream.range(0, Workload.HASH_FIELDS).boxed().flatMap(number -> Stream.of("f" + number, "v"));
+        try (RespClient client = new RespClient(target.primary(), FILL_TIMEOUT_MILLIS)) {
+            String reply =
+                    String.valueOf(client.call(Stream.concat(Stream.of("HMSET", prefixOf(target) + "hash"), fields)
+                            .toArray(String[]::new)));
+            if (!reply.equals("OK")) {
+                throw new IOException(target.name() + " has refused the hash: " + reply);
+            }
+        }
+    }
+
+    private static String prefixOf(Target target) {
+        return target.name().equals(Workload.ACTIVE_SET.peer()) ? Workload.RAFT_NAMESPACE + ":" : "key:";
+    }
+
+    private Turns turnsInNamespace(Workload row, Target target, double seconds) {
+        long names = row == Workload.ACTIVE_HGET || row == Workload.ACTIVE_HSET ? Workload.HASH_FIELDS : space.keys();
+        return turns(new KeySpace(prefixOf(target), names, space.valueBytes()), seconds);
     }
 
     private boolean has(Group group) {
@@ -182,7 +217,9 @@ final class Workloads {
         Turn turn = switch (row.group()) {
             case PIPELINES -> Turn.of(benchmark(target).run(row, seconds, watch));
             case LOADS -> Turn.of(load(row).run(target.primary(), seconds, watch));
-            case RAFT, ACTIVE -> Turn.of(turns(seconds).run(target, row.scenario(), watch));
+            case RAFT, ACTIVE -> Turn.of(turns(space, seconds).run(target, row.scenario(), watch));
+            case LEADERLESS ->
+                Turn.of(turnsInNamespace(row, target, seconds).run(target, row.scenario(prefixOf(target)), watch));
             case LARGE -> Turn.of(largeKeys.run(target, LongUnaryOperator.identity(), 100, seconds, watch));
         };
         if (row.group() == Group.PIPELINES && !turn.error().isEmpty()) {
@@ -200,8 +237,8 @@ final class Workloads {
         return turn;
     }
 
-    private Turns turns(double seconds) {
-        return new Turns(space, Math.max(0.001, seconds), settings.threads(), progress);
+    private Turns turns(KeySpace keys, double seconds) {
+        return new Turns(keys, Math.max(0.001, seconds), settings.threads(), progress);
     }
 
     private RedisBenchmark benchmark(Target target) {

@@ -2,6 +2,7 @@ package io.murmur.load.codec;
 
 import io.murmur.bytes.SlotHash;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.Random;
 
 /// Generates the keys and values of a run. Keys have [#KEY_BYTES] bytes, and values do not compress.
@@ -17,17 +18,23 @@ public final class KeySpace {
 
     private static final int DIGITS = 12;
     private static final int NOISE_BYTES = 64 * 1024;
-    private static final byte[] PREFIX = {'k', 'e', 'y', ':'};
 
+    private final byte[] prefix;
     private final long keys;
     private final int valueBytes;
     private final byte[] noise = new byte[NOISE_BYTES + VALUE_BYTES_MAX];
 
     public KeySpace(long keys, int valueBytes) {
+        this("key:", keys, valueBytes);
+    }
+
+    /// @param prefix four characters that replace `key:`, for example to select a namespace
+    public KeySpace(String prefix, long keys, int valueBytes) {
         if (keys < 1 || valueBytes < 1 || valueBytes > VALUE_BYTES_MAX) {
             throw new IllegalArgumentException(
                     "at least one key is required, and values must have 1 to " + VALUE_BYTES_MAX + " bytes");
         }
+        this.prefix = prefix.getBytes(StandardCharsets.US_ASCII);
         this.keys = keys;
         this.valueBytes = valueBytes;
         new Random(1).nextBytes(noise);
@@ -50,7 +57,7 @@ public final class KeySpace {
 
     /// Writes the bytes of key number `key`.
     void putKey(long key, ByteBuffer out) {
-        out.put(PREFIX);
+        out.put(prefix);
         int start = out.position();
         long rest = key;
         for (int index = DIGITS - 1; index >= 0; index--) {

@@ -61,6 +61,17 @@ public final class MurmurTarget implements Target {
         }
     }
 
+    private MurmurTarget(String name, MurmurTarget running) {
+        this.name = name;
+        this.fleet = running.fleet;
+        this.codecWrapper = running.codecWrapper;
+    }
+
+    /// Returns the same running cluster under another name.
+    public MurmurTarget named(String other) {
+        return new MurmurTarget(other, this);
+    }
+
     /// Makes each new connection use only the keys that its node leads, as Redis Cluster clients do.
     public MurmurTarget direct(int[] leadersOfSlots) {
         leaders = leadersOfSlots.clone();
