@@ -45,6 +45,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterAll;
@@ -57,6 +58,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the Java client against three nodes in this process. All tests share the cluster, and each test uses its own
@@ -102,6 +104,29 @@ final class JavaClientPathTest {
     private MurmurClient connect(String options) {
         return MurmurClient.connect(
                 ClientSettings.builder().url(nodes.url(1) + options).build());
+    }
+
+    /// One command makes the node refuse its batch, and one is no merging write.
+    @ParameterizedTest
+    @CsvSource({"active:, 0", "passive:, 0", "active:, 3"})
+    void pipelinesWritesOfOneLeaderlessKeyInOrder(String prefix, int database) {
+        try (MurmurClient client = connect("&database=" + database)) {
+            AsyncCommands pipeline = client.pipeline();
+            String key = prefix + "history";
+            List<CompletableFuture<Long>> lengths = new ArrayList<>();
+            IntStream.range(0, 100).forEach(i -> lengths.add(pipeline.rpush(key, "v" + i)));
+            var invalid = pipeline.call("LTRIM", key);
+            IntStream.range(100, 200).forEach(i -> lengths.add(pipeline.rpush(key, "v" + i)));
+            CompletableFuture<String> popped = pipeline.rpop(key);
+
+            assertEquals(
+                    LongStream.rangeClosed(1, 200).boxed().toList(),
+                    lengths.stream().map(CompletableFuture::join).toList());
+            assertInstanceOf(
+                    NotExecutedException.class,
+                    assertThrows(CompletionException.class, invalid::join).getCause());
+            assertEquals("v199", popped.join());
+        }
     }
 
     private static void inParallel(int threads, Runnable task) throws Exception {

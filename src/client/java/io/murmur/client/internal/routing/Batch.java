@@ -2,6 +2,7 @@ package io.murmur.client.internal.routing;
 
 import io.murmur.client.reply.Reply;
 import java.util.List;
+import java.util.Set;
 
 /// The rules for a *batch*: several commands of a pipeline that a [Sequencer] sends as one transaction.
 ///
@@ -9,7 +10,18 @@ import java.util.List;
 /// [Dispatcher] retries it like any other write, and the server stores one row for all its replies.
 final class Batch {
 
+    /// The writes that a leaderless namespace accepts together without any setting. None of them has an operation id by
+    /// itself, so a batch costs them no retry.
+    private static final Set<String> MERGING_WRITES = Set.of(
+            "INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD SREM HSET HMSET HDEL HINCRBY HINCRBYFLOAT ZADD ZINCRBY ZREM ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM"
+                    .split(" ", -1));
+
     private Batch() {}
+
+    /// Returns whether a command may be in a batch on a leaderless key. Such a batch has only that key.
+    static boolean isMergingWrite(Command command) {
+        return MERGING_WRITES.contains(command.name());
+    }
 
     /// Returns whether a command has the same effect and reply within a transaction as by itself. Murmur's own
     /// commands depend on versions, tokens or wrappers. `OBJECT` and `MEMORY` describe what replicas have stored.
@@ -32,9 +44,12 @@ final class Batch {
             return outcome.kind() == Outcome.Kind.NOT_EXECUTED && isFinal(outcome.reply());
         }
         // Outside database 0, a node refuses an EXEC without operation id with a list of errors.
+        boolean isAborted = outcome.reply().type() == Reply.Type.LIST
+                && outcome.reply().asList().stream()
+                        .allMatch(reply -> reply.errorCode().equals(Errors.ABORTED));
         return batch.hasOnlyReads()
-                && (!hasAllReplies(batch, outcome)
-                        || outcome.reply().asList().get(0).errorCode().equals(Errors.ABORTED));
+                ? isAborted || !hasAllReplies(batch, outcome)
+                : isAborted && batch.commands().stream().allMatch(Batch::isMergingWrite);
     }
 
     private static boolean hasAllReplies(Request batch, Outcome outcome) {
@@ -53,7 +68,11 @@ final class Batch {
     static Outcome outcomeOf(Request batch, int position, Outcome whole) {
         Command command = batch.commands().get(position);
         boolean isAnswered = whole.kind() == Outcome.Kind.ANSWERED;
-        if (isAnswered && hasAllReplies(batch, whole)) {
+        // While the feature level rises, a node may still execute the commands of a leaderless batch separately.
+        if (isAnswered
+                && hasAllReplies(batch, whole)
+                && !(isMergingWrite(command)
+                        && whole.reply().asList().get(position).errorCode().equals(Errors.UNKNOWN))) {
             return Outcome.ofReply(command, whole.reply().asList().get(position), whole.link(), whole.attempts());
         }
         boolean isRead = command.effect() == Command.Effect.READS;

@@ -53,6 +53,9 @@ public final class Sequencer {
 
         /// Whether a call on this key has an unknown outcome.
         boolean isBlocked;
+        /// The scope of a leaderless key, which shares no batch with other keys.
+        @Nullable
+        Scope ownScope;
 
         KeyQueue(byte[] key) {
             this.key = key;
@@ -186,6 +189,10 @@ public final class Sequencer {
     }
 
     private @Nullable Scope scopeOf(KeyQueue queue, @Nullable Topology topology) {
+        if (topology != null && topology.hasLeaderlessTransactionsOn(queue.key)) {
+            queue.ownScope = queue.ownScope == null ? new Scope() : queue.ownScope;
+            return queue.ownScope;
+        }
         String name = topology == null ? null : topology.transactionScopeOf(queue.key);
         return name == null ? null : scopes.computeIfAbsent(name, unused -> new Scope());
     }
@@ -193,6 +200,7 @@ public final class Sequencer {
     /// Returns whether an entry may be part of a batch, given that one of its keys is in `scope`.
     private boolean fits(Entry entry, Scope scope, @Nullable Topology topology) {
         return !entry.mustGoAlone
+                && (!scope.equals(entry.queues.get(0).ownScope) || Batch.isMergingWrite(entry.command()))
                 && (entry.queues.size() == 1
                         || entry.queues.stream().allMatch(queue -> scope.equals(scopeOf(queue, topology))));
     }

@@ -186,6 +186,11 @@ public record Topology(
         return namespace.leaders().size() == 1 ? namespace.name() : namespace.name() + ":" + Slots.of(key);
     }
 
+    /// Returns whether the key is leaderless, and its first replica can execute a transaction on it.
+    boolean hasLeaderlessTransactionsOn(byte[] key) {
+        return features.contains("leaderless-commands") && namespaceOf(key).isLeaderless();
+    }
+
     /// Returns whether all members support local sessions and `KV.READS`.
     public boolean hasLocalReads() {
         return features.contains(LOCAL_READS_FEATURE);

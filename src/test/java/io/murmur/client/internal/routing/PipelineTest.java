@@ -95,6 +95,29 @@ final class PipelineTest {
     }
 
     @Test
+    void leaderlessBatchHasOnlyMergingWritesOfOneKeyAndIsNeverRepeated() {
+        nodes.features = List.of("leaderless-commands");
+        nodes.pass(2_500);
+        push("active:list", 3);
+        add("LLEN", "active:list");
+        Attempt batch = next();
+        assertEquals(3, sizeOf(batch));
+        assertEquals(List.of("EXEC"), ModelTransport.textOf(batch).getLast());
+
+        nodes.lose(batch, true);
+        next();
+        assertEquals(
+                List.of(Outcome.Kind.UNKNOWN, Outcome.Kind.UNKNOWN, Outcome.Kind.UNKNOWN, Outcome.Kind.NOT_EXECUTED),
+                kinds());
+        assertEquals(1, nodes.sent.size());
+
+        List.of("active:{1}a", "active:{1}b").forEach(key -> push(key, 2));
+        next();
+        assertEquals(
+                List.of(3, 2, 2), nodes.sent.stream().map(PipelineTest::sizeOf).toList());
+    }
+
+    @Test
     void sendsNoBatchesUntilAllNodesCanRetryTransactions() {
         nodes.features = List.of();
         nodes.pass(2_500);
