@@ -143,6 +143,7 @@ public final class RedisServer {
                 new ShownClusterCache(cluster, ServerMode.CLUSTER));
         this.dependencies = new ConnectionDependencies(
                 cluster.current().self().id(),
+                cluster,
                 settings.connectionLimits(),
                 services.operations(),
                 new SessionDirectory(services.users()),

@@ -54,4 +54,11 @@ public interface ClusterView {
     /// Returns the time to which a relative expiry is added. It is later than [#wallMillis] if the clocks of the
     /// nodes differ and it is unclear which are right.
     long latestMillis();
+
+    /// Returns how far [#latestMillis] is ahead of [#wallMillis].
+    default long clockLeadMillis() {
+        long latestMillis = latestMillis();
+        // The wall clock is read second, so that a tick between the two readings is no lead.
+        return Math.max(0, latestMillis - wallMillis());
+    }
 }

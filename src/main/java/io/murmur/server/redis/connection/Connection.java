@@ -25,6 +25,7 @@ import io.murmur.tracking.LeaderlessChanges;
 import io.murmur.tracking.Reader;
 import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
@@ -196,7 +197,11 @@ final class Connection implements Subscriber.Outlet {
 
     private void finish(PendingOperation operation) {
         ReadOrder.Read read = operation.takeRead();
-        if (read == null) {
+        WriteRun run = operation.run();
+        if (run != null) {
+            finishRun(operation, run);
+            return;
+        } else if (read == null) {
             deliver(operation, operation.outcome());
             return;
         }
@@ -207,6 +212,28 @@ final class Connection implements Subscriber.Outlet {
             adjustHeldBytes(operation.command(), -weight);
             deliver(operation, outcome);
         });
+    }
+
+    private void finishRun(PendingOperation combined, WriteRun run) {
+        if (WriteRun.isRefusal(combined.outcome())) {
+            run.writes().forEach(PendingOperation::excludeFromRuns);
+            run.writes().reversed().forEach(keyOrder.waitingFor(combined)::addFirst);
+            keyOrder.onFinished(combined);
+            return;
+        }
+        deliver(combined, combined.outcome());
+        long now = System.nanoTime();
+        for (PendingOperation write : run.writes().subList(1, run.writes().size())) {
+            write.copyTraceOf(combined);
+            recordDelivery(write, now);
+            recordLatency(write.command());
+        }
+    }
+
+    private void recordDelivery(PendingOperation operation, long nowNanos) {
+        List<Span> path = operation.pathBackward(dependencies.self(), nowNanos);
+        operation.command().recordOperationLatency(operation, path, nowNanos);
+        dependencies.operations().recordDelivery(operation.operation(), path);
     }
 
     /// Passes the outcome of a leaderless operation to its command, and updates the statistics.
@@ -242,10 +269,7 @@ final class Connection implements Subscriber.Outlet {
             LeaderlessChanges.onObjectRead(get.key(), object, dependencies.tracking());
         }
         Outcome delivered = fitsInMemory ? outcome : new Outcome.Failed(Failure.OVERLOADED);
-        long now = System.nanoTime();
-        List<Span> path = operation.pathBackward(dependencies.self(), now);
-        operation.command().recordOperationLatency(operation, path, now);
-        dependencies.operations().recordDelivery(operation.operation(), path);
+        recordDelivery(operation, System.nanoTime());
         boolean wasAnswered = operation.command().reply() != null;
         operation.command().run(() -> operation.deliver(delivered));
         if (!wasAnswered) {
@@ -447,10 +471,27 @@ final class Connection implements Subscriber.Outlet {
                 operation.setRead(readOrder.begin(get.key()));
             }
             CausalSession causal = session.causalSession();
-            ClientOperation sessionOperation =
-                    causal == null ? operation.operation() : causal.bind(operation.operation());
-            dependencies.operations().submit(sessionOperation, remainingMillis, operation);
+            PendingOperation sent = withWaitingWrites(operation);
+            ClientOperation sessionOperation = causal == null ? sent.operation() : causal.bind(sent.operation());
+            dependencies.operations().submit(sessionOperation, remainingMillis, sent);
         }
+    }
+
+    /// Returns the operation of a [WriteRun] that begins with `first`, or else `first`.
+    private PendingOperation withWaitingWrites(PendingOperation first) {
+        // A client that tracks keys recognises each of its own writes by the operation id.
+        if (first == operationBeingAdmitted || !first.mayJoinRun() || session.reader() != null) {
+            return first;
+        }
+        Deque<PendingOperation> waiting = keyOrder.waitingFor(first);
+        WriteRun run = waiting.isEmpty() ? null : WriteRun.of(first, waiting, dependencies);
+        if (run == null) {
+            return first;
+        }
+        for (int taken = 1; taken < run.writes().size(); taken++) {
+            waiting.remove();
+        }
+        return PendingOperation.of(run);
     }
 
     /// Runs `action` after the command timeout. By then, every operation that is in flight now has ended.

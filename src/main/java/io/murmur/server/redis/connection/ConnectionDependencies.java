@@ -4,6 +4,7 @@ import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.machine.NodeId;
 import io.murmur.monitor.Monitors;
 import io.murmur.server.redis.causal.WrittenEvents;
+import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
@@ -20,6 +21,7 @@ import java.time.InstantSource;
 /// @param subscriberLoops the event loops that take over a connection when it first subscribes
 public record ConnectionDependencies(
         NodeId self,
+        ClusterView cluster,
         ConnectionLimits limits,
         ClientOperations operations,
         SessionDirectory sessions,

@@ -3,6 +3,7 @@ package io.murmur.server.redis.connection;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Iterator;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -95,6 +96,14 @@ final class KeyOrder<T extends KeyOrder.Operation> {
         }
         ready.add(operation);
         startReady();
+    }
+
+    /// Returns the operations that wait for a write in flight, oldest first. The caller may remove the first ones to
+    /// execute them with that write, and may put them back until it calls [#onFinished].
+    Deque<T> waitingFor(T write) {
+        Key key = write.key();
+        KeyQueue<T> queue = key == null ? null : queues.get(key);
+        return queue == null ? new ArrayDeque<>(0) : queue.waiting;
     }
 
     /// Removes a finished operation. Call [#startReady] afterwards to start the operations that waited for it.

@@ -25,6 +25,7 @@ import io.murmur.server.redis.session.UserUsage;
 import io.murmur.server.redis.trace.CommandSampler;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -177,6 +178,10 @@ final class PendingCommand implements Call {
         if (facts != null && !isBlocking()) {
             sampler.add(facts, request, database, reply instanceof Reply.Failure, latency, weight);
         }
+    }
+
+    boolean isOneOf(Set<String> names) {
+        return facts != null && names.contains(facts.name());
     }
 
     boolean publishes() {

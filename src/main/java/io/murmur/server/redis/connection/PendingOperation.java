@@ -29,6 +29,9 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
     /// The latencies of the command's earlier operations; null if there are none.
     private final @Nullable LatencyChain previousLatencies;
     private boolean wasQueued = true;
+    private boolean mustGoAlone;
+    /// The writes that this operation replaces, or null if it belongs to its command alone.
+    private @Nullable WriteRun run;
 
     /// The place among the reads of the key. Null unless this is a read that is in flight.
     private ReadOrder.@Nullable Read read;
@@ -46,6 +49,32 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         this.completions = completions;
         this.startNanos = command.untilNanos();
         this.previousLatencies = command.latencyChain();
+    }
+
+    /// Returns the operation that replaces a run. It has the deadline of the first command.
+    static PendingOperation of(WriteRun run) {
+        PendingOperation first = run.writes().getFirst();
+        var combined = new PendingOperation(first.command, run.operation(), run::answer, first.completions);
+        combined.run = run;
+        return combined;
+    }
+
+    @Nullable
+    WriteRun run() {
+        return run;
+    }
+
+    boolean mayJoinRun() {
+        return isWrite() && !mustGoAlone;
+    }
+
+    void excludeFromRuns() {
+        mustGoAlone = true;
+    }
+
+    /// Takes the timing of the operation that has replaced this one.
+    void copyTraceOf(PendingOperation combined) {
+        trace = combined.trace;
     }
 
     /// Records that the operation started at once, without waiting in [KeyOrder].
@@ -85,8 +114,11 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
     /// Receives the outcome and queues it for the event loop. May be called from any thread.
     @Override
     public void onOutcome(Outcome result, @Nullable OperationTrace operationTrace) {
-        if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
-            // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
+        // Publish here rather than on the event loop, which drops the outcomes of a client that has disconnected.
+        if (run != null && result instanceof Outcome.Written written) {
+            run.writes()
+                    .forEach(write -> write.command.publishKeyEvents((ClientOperation.Put) write.operation, written));
+        } else if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             command.publishKeyEvents(put, written);
         } else if (result instanceof Outcome.Executed executed) {
             command.publishNotices(executed);

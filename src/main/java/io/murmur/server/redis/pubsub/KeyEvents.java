@@ -21,6 +21,9 @@ import java.util.Locale;
 /// received the command publishes them.
 public final class KeyEvents {
 
+    /// The letters of the classes of keyspace events that the engine can publish for leaderless keys.
+    private static final String EVENT_CLASSES = "g$lhszn";
+
     private final Broker broker;
 
     public KeyEvents(Broker broker) {
@@ -94,6 +97,13 @@ public final class KeyEvents {
 
     public boolean wantsEvents(char eventClass) {
         return broker.wantsEvents(eventClass);
+    }
+
+    /// Returns the letters of the engine's event classes that are switched on.
+    public String wantedClasses() {
+        StringBuilder wanted = new StringBuilder();
+        EVENT_CLASSES.chars().filter(letter -> wantsEvents((char) letter)).forEach(wanted::appendCodePoint);
+        return wanted.toString();
     }
 
     /// Publishes the keyspace events and messages of a command that the engine has executed.

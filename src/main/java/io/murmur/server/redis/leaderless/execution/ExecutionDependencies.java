@@ -52,9 +52,7 @@ public record ExecutionDependencies(
 
     @Override
     public long clockLeadMillis() {
-        long latestMillis = cluster().latestMillis();
-        // The wall clock is read second, so that a tick between the two readings is no lead.
-        return Math.max(0, latestMillis - cluster().wallMillis());
+        return cluster().clockLeadMillis();
     }
 
     @Override

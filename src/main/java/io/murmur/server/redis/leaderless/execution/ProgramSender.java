@@ -23,9 +23,6 @@ import java.util.function.Consumer;
 /// Sends a command, script or transaction to the first replica of its keys.
 record ProgramSender(ExecutionDependencies dependencies) {
 
-    /// The letters of the classes of keyspace events that the engine can publish for leaderless keys.
-    private static final String EVENT_CLASSES = "g$lhszn";
-
     /// Returns the state of the connection. It has the user's permissions only if a command must check them itself.
     static Client clientOf(Session session, List<KeyedCommand> commands) {
         User user = session.restrictedUser();
@@ -55,7 +52,7 @@ record ProgramSender(ExecutionDependencies dependencies) {
                 clientOf(call.session(), shipment.commands()),
                 shipment.watched(),
                 new Program.Origin(
-                        eventClasses(),
+                        dependencies.keyEvents().wantedClasses(),
                         dependencies.clockLeadMillis(),
                         dependencies.functionsVersion().getAsLong()));
         OperationId id = dependencies.data().operationIds().next();
@@ -71,14 +68,5 @@ record ProgramSender(ExecutionDependencies dependencies) {
     /// Returns the key whose first replica runs a script without keys.
     static Key homeOfScripts(Session session) {
         return Key.inDatabase(session.database(), Value.EMPTY.bytes());
-    }
-
-    private String eventClasses() {
-        StringBuilder wanted = new StringBuilder();
-        EVENT_CLASSES
-                .chars()
-                .filter(letter -> dependencies.wantsEvents((char) letter))
-                .forEach(wanted::appendCodePoint);
-        return wanted.toString();
     }
 }
