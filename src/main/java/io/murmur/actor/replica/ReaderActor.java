@@ -30,13 +30,14 @@ import org.slf4j.Logger;
 /// The actor that serves the read requests of coordinators from durable data. It is independent of the lanes, so that
 /// a read never waits for a disk sync.
 ///
-/// The actor has no state. Table reads may block, so it runs on the readers' own dispatcher.
+/// Table reads may block, so the actor runs on the readers' own dispatcher.
 public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Command> {
 
     private static final int BATCH_MAX = 128;
     /// The maximum total size of the objects that are read in one batch. The coordinators then get a chance to
     /// process the objects, and to pause further reads.
     private static final int BATCH_BYTES_MAX = 4 << 20;
+    private static final int SHARED_BYTES_MIN = 32 << 10;
     private static final long WAIT_MILLIS_MAX = 1_000;
     private static final long POLL_INTERVAL_NANOS = 100_000;
 
@@ -58,6 +59,18 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     private final Outbox outbox;
     private final Logger log;
     private long loadedBytes;
+    private @Nullable SharedRead lastLargeRead;
+
+    /// A large object that also serves the requests which had arrived before it was read. It has every write that was
+    /// acknowledged before they were sent.
+    private record SharedRead(Key key, long epoch, long beganNanos, StoredObject object) {
+
+        boolean serves(ReplicaRequest.Read request, long arrivedNanos) {
+            return arrivedNanos - beganNanos < 0
+                    && request.routing().epoch() == epoch
+                    && request.key().equals(key);
+        }
+    }
 
     public static Behavior<Command> create(ReplicaDependencies dependencies, Inbox<Command> inbox) {
         return Behaviors.setup(context -> {
@@ -94,6 +107,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         }
         if (command instanceof Command.Drain) {
             outbox.flush();
+            lastLargeRead = inbox.size() == 0 ? null : lastLargeRead;
         }
         return this;
     }
@@ -116,7 +130,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         }
         ReplicaReply reply = refusalOf(query.request());
         if (reply == null) {
-            reply = query(query.request(), query.request().routing());
+            reply = query(query, now);
             // Check again: a new epoch may have dropped the rows while they were being read.
             reply = Objects.requireNonNullElse(refusalOf(query.request()), reply);
         }
@@ -135,9 +149,11 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
                 : refusal;
     }
 
-    private ReplicaReply query(ReplicaRequest.Query request, Routing routing) {
-        return switch (request) {
-            case ReplicaRequest.Read(_, var key, var fullBytesMax) -> read(routing, key, fullBytesMax);
+    private ReplicaReply query(Command.ReadRequest query, Now now) {
+        Routing routing = query.request().routing();
+        return switch (query.request()) {
+            case ReplicaRequest.Read read ->
+                replyWith(routing, loadOrShare(read, query.arrivedNanos(), now), read.fullBytesMax());
             case ReplicaRequest.ReadAfter after -> readAfter(after, routing);
             case ReplicaRequest.ListRows list -> listRows(list);
             case ReplicaRequest.Count _ ->
@@ -146,9 +162,20 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         };
     }
 
-    private ReplicaReply read(Routing routing, Key key, int fullBytesMax) {
+    private @Nullable StoredObject loadOrShare(ReplicaRequest.Read read, long arrivedNanos, Now now) {
+        if (lastLargeRead != null && lastLargeRead.serves(read, arrivedNanos)) {
+            return lastLargeRead.object();
+        }
+        StoredObject object = objects.load(read.routing().partition(), read.key());
+        if (object != null && object.memoryBytes() >= SHARED_BYTES_MIN) {
+            lastLargeRead = new SharedRead(read.key(), read.routing().epoch(), now.nanos(), object);
+        }
+        return object;
+    }
+
+    /// @param object null if the stored object is damaged
+    private ReplicaReply replyWith(Routing routing, @Nullable StoredObject object, int fullBytesMax) {
         dependencies.statistics().recordRead();
-        StoredObject object = objects.load(routing.partition(), key);
         if (object == null) {
             return new ReplicaReply.Refused(routing.correlation(), Refusal.ROTTEN);
         }
@@ -168,7 +195,10 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         boolean isBehind = dependencies.cluster().get().isJoining(routing.partition())
                 || !dependencies.statistics().applied(routing.partition()).dominates(after.seen());
         // A replica that is behind always sends the whole object instead of its digest.
-        ReplicaReply reply = read(routing, after.key(), isBehind ? Integer.MAX_VALUE : after.fullBytesMax());
+        ReplicaReply reply = replyWith(
+                routing,
+                objects.load(routing.partition(), after.key()),
+                isBehind ? Integer.MAX_VALUE : after.fullBytesMax());
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)
                 ? new ReplicaReply.HeldBehind(correlation, object)
                 : reply;

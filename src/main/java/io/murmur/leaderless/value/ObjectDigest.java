@@ -17,6 +17,10 @@ public record ObjectDigest(long version, long content) {
     public static final ObjectDigest ABSENT = of(StoredObject.ABSENT);
 
     public static ObjectDigest of(StoredObject object) {
+        return object.digest();
+    }
+
+    static ObjectDigest compute(StoredObject object) {
         BytesWriter versionBytes = new BytesWriter(64);
         object.context().writeTo(versionBytes);
         versionBytes.varint(object.siblings().size());

@@ -40,7 +40,11 @@ public final class StoredObject {
     private final @Nullable FieldLifetimes lifetimes;
     private final long expiresAt;
     private final int valueBytes;
+    /// The type of the collection if all values are its elements, and otherwise null.
+    private final @Nullable KeyType onlyType;
+
     private volatile byte @Nullable [] encoded;
+    private volatile @Nullable ObjectDigest digest;
 
     private StoredObject(VersionVector context, List<Sibling> siblings, Totals superseded) {
         this.superseded = superseded;
@@ -51,15 +55,23 @@ public final class StoredObject {
         // Each write asks for these several times, and a collection has thousands of siblings.
         long latest = Long.MIN_VALUE;
         int bytes = 0;
+        KeyType type = null;
         for (int i = 0; i < siblings.size(); i++) {
             Sibling sibling = siblings.get(i);
             bytes += sibling.length();
+            type = sibling.isValue() ? commonType(type, sibling.element()) : type;
             if (latest != Expiry.NEVER && sibling.isValue()) {
                 latest = Math.max(latest, expiryTimeOf(sibling));
             }
         }
         this.expiresAt = latest;
         this.valueBytes = bytes;
+        this.onlyType = type == KeyType.STRING ? null : type;
+    }
+
+    /// Returns the type that an element shares with the earlier ones, or [KeyType#STRING] if there is none.
+    private static KeyType commonType(@Nullable KeyType earlier, @Nullable Element element) {
+        return element != null && (earlier == null || earlier == element.type()) ? element.type() : KeyType.STRING;
     }
 
     /// Returns the expiry events among the siblings. They are collected only once, because most objects have none,
@@ -339,6 +351,9 @@ public final class StoredObject {
     /// @param rule decides which of several plain values readers see
     /// @param wallMillis the time that decides whether a value has expired
     public @Nullable KeyType typeAt(ConflictRule rule, long wallMillis) {
+        if (onlyType != null) {
+            return expiresAt > wallMillis ? onlyType : null;
+        }
         Sibling last = null;
         boolean hasNonElements = false;
         for (Sibling sibling : siblings) {
@@ -388,6 +403,16 @@ public final class StoredObject {
         return bytes;
     }
 
+    /// Returns the digest. It is computed once, because concurrent reads share a large object.
+    ObjectDigest digest() {
+        ObjectDigest known = digest;
+        if (known == null) {
+            known = ObjectDigest.compute(this);
+            digest = known;
+        }
+        return known;
+    }
+
     /// Returns the total length of the values and elements, including concurrent and expired ones.
     public int valueBytes() {
         return valueBytes;
@@ -406,10 +431,11 @@ public final class StoredObject {
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof StoredObject that
-                && context.equals(that.context)
-                && siblings.equals(that.siblings)
-                && superseded.equals(that.superseded);
+        return this == other
+                || (other instanceof StoredObject that
+                        && context.equals(that.context)
+                        && siblings.equals(that.siblings)
+                        && superseded.equals(that.superseded));
     }
 
     @Override

@@ -45,6 +45,7 @@ import io.murmur.wire.Timing;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
@@ -124,12 +125,16 @@ final class ReaderActorTest {
 
     private void store(int bytes) throws Exception {
         try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
-            Dot dot = new Dot(dataDirectory.identity().actor(), 1);
-            Sibling sibling = new Sibling(dot, 1, new OperationId(1, 1), Value.of("x".repeat(bytes)));
-            JournalStore.Append append = new JournalStore(dataDirectory).append("lane");
-            append.add(1, new Stored(StoredObject.of(VersionVector.of(dot), List.of(sibling))));
-            append.submit().get();
+            store(dataDirectory, 1, bytes);
         }
+    }
+
+    private static void store(DataDirectory dataDirectory, int number, int bytes) {
+        Dot dot = new Dot(dataDirectory.identity().actor(), number);
+        Sibling sibling = new Sibling(dot, 1, new OperationId(1, 1), Value.of("x".repeat(bytes)));
+        JournalStore.Append append = new JournalStore(dataDirectory).append("lane");
+        append.add(number, new Stored(StoredObject.of(VersionVector.of(dot), List.of(sibling))));
+        append.submit().join();
     }
 
     /// Returns the replies to two reads of [#KEY] that wait in the inbox together.
@@ -153,9 +158,13 @@ final class ReaderActorTest {
     }
 
     private Outbox.Routes ways(NodeId self, NodeClock clock, int checksBehind) {
+        return ways(self, clock, new BusyCoordinators(checksBehind));
+    }
+
+    private static Outbox.Routes ways(NodeId self, NodeClock clock, LocalActors coordinators) {
         return new Outbox.Routes(
                 new LocalIdentity(new Peer(self, 1, 1), clock),
-                new BusyCoordinators(checksBehind),
+                coordinators,
                 new PeerDirectory(),
                 (_, _) -> {},
                 new FrameStatistics());
@@ -195,6 +204,33 @@ final class ReaderActorTest {
         assertEquals(
                 List.of(false, false),
                 readTwice(10, 0).stream().map(Arrival::behind).toList());
+    }
+
+    /// The key changes after the first reply. Only the last request has arrived after the first read.
+    @Test
+    void sharesALargeObjectOnlyWithRequestsThatArrivedBeforeItWasRead() throws Exception {
+        NodeClock clock = () -> new Now(10, 0);
+        try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
+            store(dataDirectory, 1, 100_000);
+            NodeId self = dataDirectory.identity().node();
+            Inbox<ReaderActor.Command> inbox = new Inbox<>(3);
+            var request = new ReplicaRequest.Read(new Routing(1, 0, 1), KEY, Integer.MAX_VALUE);
+            for (long arrivedNanos = 8; arrivedNanos <= 10; arrivedNanos++) {
+                inbox.offer(new ReaderActor.Command.ReadRequest(self, request, Deadline.NEVER, arrivedNanos));
+            }
+            TestProbe<Integer> lengths = kit.createTestProbe();
+            AtomicInteger writes = new AtomicInteger(1);
+            LocalActors coordinators = (_, reply, _) -> {
+                store(dataDirectory, writes.incrementAndGet(), 200_000);
+                lengths.getRef().tell(((ReplicaReply.Held) reply).object().valueBytes());
+                return true;
+            };
+            var reader = kit.spawn(
+                    ReaderActor.create(supplies(dataDirectory, clock, ways(self, clock, coordinators)), inbox));
+
+            assertEquals(List.of(100_000, 100_000, 200_000), lengths.receiveSeveralMessages(3, PATIENCE));
+            kit.stop(reader);
+        }
     }
 
     @Test

@@ -1,7 +1,6 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Key;
 
 /// Estimates the memory, in bytes, that the outcome of an operation holds.
@@ -13,13 +12,8 @@ final class OutcomeWeight {
 
     static long of(Outcome outcome) {
         return switch (outcome) {
-            case Outcome.Read(var object) -> {
-                long weight = 0;
-                for (Sibling sibling : object.siblings()) {
-                    weight += OVERHEAD_BYTES + (long) sibling.length();
-                }
-                yield weight;
-            }
+            case Outcome.Read(var object) ->
+                (long) OVERHEAD_BYTES * object.siblings().size() + object.valueBytes();
             case Outcome.Listed(var keys, _, _) -> {
                 long weight = 0;
                 for (Key key : keys) {

@@ -42,7 +42,9 @@ record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
     /// A program reads before it writes, so it saves nothing for two writes.
     private static final int PROGRAM_WRITES_MIN = 3;
 
-    private static final int WRITES_MAX = 128;
+    /// Other keys of the lane wait for a program, and each write of a large collection can take milliseconds.
+    private static final int WRITES_MAX = 32;
+
     private static final int BYTES_MAX = 256 << 10;
 
     /// Returns the run that begins with `first`, or null if that write must go alone.
