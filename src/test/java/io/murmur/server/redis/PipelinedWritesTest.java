@@ -78,6 +78,7 @@ class PipelinedWritesTest {
         SET k a;SET k b PXAT 4000000000000;SET k c KEEPTTL;PEXPIRETIME k | OK OK OK 4000000000000 | 4
         SET k a;SET k b;GET k;SET k c;GET k                        | OK OK "b" OK "c"       | 5
         LPUSH k a;LTRIM k 0 1;LPUSH k b c;LTRIM k 0 1;LRANGE k 0 9 | 1 OK 3 OK ["c", "b"]   | 3
+        SADD k a b c;SREM k a;SREM k b;SREM k c                    | 3 1 1 1                | 4
         SET k a;EXPIRE k 97;EXPIRE k 98;EXPIRE k 99                | OK 1 1 1               | 4
         """)
     void writesThatWaitForTheSameKeyShareAnOperation(String commands, String replies, int expected) throws IOException {

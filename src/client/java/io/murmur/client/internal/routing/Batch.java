@@ -11,16 +11,24 @@ import java.util.Set;
 final class Batch {
 
     /// The writes that a leaderless namespace accepts together without any setting. None of them has an operation id by
-    /// itself, so a batch costs them no retry.
-    private static final Set<String> MERGING_WRITES = Set.of(
-            "INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD SREM HSET HMSET HDEL HINCRBY HINCRBYFLOAT ZADD ZINCRBY ZREM ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM"
-                    .split(" ", -1));
+    /// itself, so a batch costs them no retry. `SREM`, `HDEL` and `ZREM` merge differently in a transaction.
+    private static final Set<String> MERGING_WRITES = Set.of("""
+        INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD HSET HMSET HINCRBY HINCRBYFLOAT \
+        ZADD ZINCRBY ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM\
+        """.split(" ", -1));
+
+    private static final Set<String> CONDITIONS = Set.of("NX", "XX", "GT", "LT");
 
     private Batch() {}
 
     /// Returns whether a command may be in a batch on a leaderless key. Such a batch has only that key.
     static boolean isMergingWrite(Command command) {
-        return MERGING_WRITES.contains(command.name());
+        boolean mayHaveCondition =
+                command.name().equals("ZADD") || command.name().contains("EXPIRE");
+        return MERGING_WRITES.contains(command.name())
+                && !(mayHaveCondition
+                        && command.words().stream()
+                                .anyMatch(word -> word.length == 2 && CONDITIONS.contains(Command.toUpperCase(word))));
     }
 
     /// Returns whether a command has the same effect and reply within a transaction as by itself. Murmur's own

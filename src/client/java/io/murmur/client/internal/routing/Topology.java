@@ -48,6 +48,7 @@ public record Topology(
             boolean keepsSiblings,
             boolean isTwoPhase,
             boolean readsStale,
+            boolean hasLargerReadQuorum,
             List<Integer> leaders,
             List<Integer> voters,
             List<String> evictable) {
@@ -130,6 +131,7 @@ public record Topology(
                 namespace.get("conflict").toString().equals("siblings"),
                 namespace.get("commit").toString().equals("two-phase"),
                 namespace.get("stale-reads").equals(Reply.integer(1)),
+                namespace.get("larger-read-quorum").equals(Reply.integer(1)),
                 parseIndexes(namespace.get("leaders")),
                 parseIndexes(namespace.get("voters")),
                 namespace.get("evictable").asList().stream()
@@ -186,9 +188,11 @@ public record Topology(
         return namespace.leaders().size() == 1 ? namespace.name() : namespace.name() + ":" + Slots.of(key);
     }
 
-    /// Returns whether the key is leaderless, and its first replica can execute a transaction on it.
+    /// Returns whether the key is leaderless, and a transaction on it succeeds whenever a write does. With R > W it
+    /// does not, because it reads first.
     boolean hasLeaderlessTransactionsOn(byte[] key) {
-        return features.contains("leaderless-commands") && namespaceOf(key).isLeaderless();
+        Namespace namespace = namespaceOf(key);
+        return features.contains("leaderless-commands") && namespace.isLeaderless() && !namespace.hasLargerReadQuorum();
     }
 
     /// Returns whether all members support local sessions and `KV.READS`.

@@ -100,6 +100,9 @@ final class TopologyCommand {
                 Reply.bulk("leaders"), listOf(groups.candidates(), this::leaderIndex),
                 Reply.bulk("voters"), replicas(voters),
                 Reply.bulk("stale-reads"), flag(namespace.readsStale())));
+        if (namespace.isLeaderless() && namespace.readQuorum() > namespace.writeQuorum()) {
+            fields.addAll(List.of(Reply.bulk("larger-read-quorum"), flag(true)));
+        }
         List<Evictable> evictable = IntStream.range(0, Key.DATABASES)
                 .mapToObj(database -> settings.evictable(namespace, database))
                 .toList();

@@ -33,9 +33,11 @@ import org.jspecify.annotations.Nullable;
 record WriteRun(List<PendingOperation> writes, ClientOperation operation) {
 
     /// These commands submit one operation each, and have short replies. The engine gives them the same meaning.
-    private static final Set<String> PROGRAM_COMMANDS = Set.of(
-            "INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD SREM HSET HMSET HDEL HINCRBY HINCRBYFLOAT ZADD ZINCRBY ZREM ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM"
-                    .split(" ", -1));
+    /// That is not so for `SREM`, `HDEL` and `ZREM`: it deletes an emptied key, and with it a concurrent string.
+    private static final Set<String> PROGRAM_COMMANDS = Set.of("""
+        INCR DECR INCRBY DECRBY INCRBYFLOAT EXPIRE PEXPIRE EXPIREAT PEXPIREAT SADD HSET HMSET HINCRBY HINCRBYFLOAT \
+        ZADD ZINCRBY ZREMRANGEBYRANK ZREMRANGEBYSCORE LPUSH RPUSH LTRIM LREM\
+        """.split(" ", -1));
 
     private static final Set<String> OVERWRITING_COMMANDS = Set.of("SET", "SETEX", "PSETEX");
 

@@ -117,6 +117,17 @@ final class PipelineTest {
                 List.of(3, 2, 2), nodes.sent.stream().map(PipelineTest::sizeOf).toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"INCR read-all:k", "SREM active:k m", "ZADD active:k nx 1 m", "SET active:k v"})
+    void leaderlessWritesThatABatchWouldChangeGoAlone(String command) {
+        nodes.features = List.of("leaderless-commands");
+        nodes.pass(2_500);
+        IntStream.range(0, 3).forEach(_ -> add((Object[]) command.split(" ", -1)));
+
+        assertEquals(1, next().commands().size());
+        assertEquals(1, nodes.sent.size());
+    }
+
     @Test
     void sendsNoBatchesUntilAllNodesCanRetryTransactions() {
         nodes.features = List.of();

@@ -8,8 +8,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// Builds replies to `KV.TOPOLOGY`. The default namespace uses `raft` with one group for all keys. The other
-/// namespaces are `spread`, `paxos` and `active`. The replicas of partition p are on consecutive nodes, starting at
-/// node p.
+/// namespaces are `spread`, `paxos`, `active` and `read-all`. The replicas of partition p are on consecutive nodes,
+/// starting at node p.
 final class TopologyReplies {
 
     static final int PARTITIONS = 8;
@@ -60,7 +60,8 @@ final class TopologyReplies {
                                 together,
                                 namespace("spread", "raft", groups.spreadLeaders()),
                                 namespace("paxos", "paxos", groups.proposers()),
-                                namespace("active", "active", List.of()))));
+                                namespace("active", "active", List.of()),
+                                map("name", "read-all", "protocol", "active", "larger-read-quorum", 1))));
     }
 
     /// Returns a node for each partition. For partition p it is node `p + offset`, modulo the number of nodes.
