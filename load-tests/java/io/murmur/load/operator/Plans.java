@@ -128,10 +128,10 @@ final class Plans {
         cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "namespace", name, "protocol=" + protocol);
         commit(Cluster.REPLICAS, random);
         for (int node : cluster.members()) {
-            // The default namespace has no lists.
+            // The default namespace has no streams.
             cluster.await(MurmurFleet.name(node) + " serves the namespace " + name, () -> {
-                String answer = cluster.questions().ask(node, "RPUSH", name + ":list", "element");
-                return answer.matches("\\d+") ? "" : answer;
+                String answer = cluster.questions().ask(node, "XADD", name + ":stream", "*", "field", "value");
+                return answer.matches("\\d+-\\d+") ? "" : answer;
             });
         }
     }

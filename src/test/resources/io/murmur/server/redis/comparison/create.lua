@@ -1,12 +1,12 @@
 -- Creates those of KEYS that have a content below. A name that ends in 2 has another content, and expires.
 -- If ARGV[1] is 'single', a collection has only one element, so that a random choice has only one result.
--- If ARGV[2] is 'leaderless', a sorted set takes the place of a list or a stream.
+-- If ARGV[2] is 'leaderless', a sorted set takes the place of a stream.
 local call, single = redis.call, ARGV[1] == 'single'
 for _, key in ipairs(KEYS) do
   local name = key:match('[^}]*$')
   local second = name:sub(-1) == '2'
   local kind = second and name:sub(1, -2) or name
-  if ARGV[2] == 'leaderless' and (kind == 'numbers' or kind == 'list' or kind == 'stream') then
+  if ARGV[2] == 'leaderless' and kind == 'stream' then
     call('ZADD', key, 1, 3)
     if not single then call('ZADD', key, 2, 1, 3, 2) end
   elseif kind == 'string' then
