@@ -121,7 +121,7 @@ final class Advisor {
         return switch (best.protocol()) {
             case PASSIVE ->
                 "Its reads can be stale, and a write that no other replica has fetched is lost with its disk.";
-            case ACTIVE -> "It merges concurrent writes, so it has no SET NX, lists, scripts or transactions.";
+            case ACTIVE -> "It merges concurrent writes, so it has no safe locks or queues, and no streams.";
             case RAFT ->
                 "It supports all Redis commands. One leader serves the namespace; in this run it was in "
                         + best.leader() + ".";

@@ -6,8 +6,8 @@ import io.murmur.client.internal.typed.Words;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for the bits of a string. Offset 0 is the highest bit of the first byte. Writes require a `raft` or `paxos`
-/// namespace.
+/// Commands for the bits of a string. Offset 0 is the highest bit of the first byte. Leaderless writes need
+/// `conditions = best-effort`.
 public interface BitCommands extends CommandSender {
     /// Sets a bit, and returns its previous value.
     default boolean setbit(String key, long offset, boolean value) {

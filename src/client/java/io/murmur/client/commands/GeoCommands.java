@@ -11,8 +11,7 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for geospatial indexes, which require a `raft` or `paxos` namespace. An index is a sorted set, so `zrem`
-/// removes a member.
+/// Commands for geospatial indexes. An index is a sorted set, so `zrem` removes a member.
 ///
 /// @param <V> the type of the values
 public interface GeoCommands<V> extends CommandSender, ValueEncoding<V> {

@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for hashes. Lifetimes of single fields require a `raft` or `paxos` namespace.
+/// Commands for hashes.
 ///
 /// @param <V> the type of the values
 public interface HashCommands<V> extends CommandSender, ValueEncoding<V> {

@@ -9,8 +9,8 @@ import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for lists, which require a `raft` or `paxos` namespace. The first (left) element has the index 0, and the
-/// last (right) one also has the index -1.
+/// Commands for lists. The first (left) element has the index 0, and the last (right) one also has the index -1.
+/// Leaderless lists lack `linsert`, `lset` and blocking, and pop only with `conditions = best-effort`.
 ///
 /// A blocking pop is not retried, so its element is lost if its reply is lost.
 ///

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for sets. Popping, moving and storing results require a `raft` or `paxos` namespace.
+/// Commands for sets. Popping and moving leaderless members need `conditions = best-effort`.
 ///
 /// @param <V> the type of the values
 public interface SetCommands<V> extends CommandSender, ValueEncoding<V> {

@@ -9,8 +9,8 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for strings and counters. Commands with a condition, and those that change a part of a string, require a
-/// `raft` or `paxos` namespace.
+/// Commands for strings and counters. Commands with a condition, and those that change a part of a string, need
+/// `conditions = best-effort` on leaderless keys.
 ///
 /// @param <V> the type of the values
 public interface StringCommands<V> extends CommandSender, ValueEncoding<V> {

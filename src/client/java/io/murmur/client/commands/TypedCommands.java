@@ -24,13 +24,14 @@ public interface TypedCommands<V> extends DataCommands<V> {
         call("SET", key, encodeValue(value), "PX", Words.millis(timeToLive));
     }
 
-    /// Sets a key only if it does not exist, and returns whether the key was set. Requires `raft` or `paxos`.
+    /// Sets a key only if it does not exist, and returns whether the key was set. A leaderless key needs
+    /// `conditions = best-effort`.
     default boolean setIfAbsent(String key, V value) {
         return Replies.flag(call("SETNX", key, encodeValue(value)));
     }
 
-    /// Sets a key with an expiry time only if it does not exist, and returns whether the key was set. Requires
-    /// `raft` or `paxos`.
+    /// Sets a key with an expiry time only if it does not exist, and returns whether the key was set. A leaderless
+    /// key needs `conditions = best-effort`.
     default boolean setIfAbsent(String key, V value, Duration timeToLive) {
         return Replies.isPresent(call("SET", key, encodeValue(value), "NX", "PX", Words.millis(timeToLive)));
     }

@@ -12,8 +12,8 @@ final class ProtocolNote {
 
     private static final String PROTOCOL_KEY = "murmur.namespaces.default.protocol";
     private static final String NEEDS_RAFT =
-            " Lists, streams, scripts, transactions and conditional writes such as SET NX need protocol = raft."
-                    + " Except for transactions, they also work with protocol = paxos.";
+            " Queues, streams and locks need protocol = raft or paxos. Scripts, pops and conditional writes such as"
+                    + " SET NX also run with conditions = best-effort, but two clients can then both win.";
 
     private ProtocolNote() {}
 

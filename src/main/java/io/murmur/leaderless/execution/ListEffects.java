@@ -7,10 +7,10 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-/// Combines consecutive changes of one list into few mutations, for [KeyEffects]. At any time it holds either pushes
-/// to one end, or removals. Mutable.
 import java.util.function.Consumer;
 
+/// Combines consecutive changes of one list into few mutations, for [KeyEffects]. At any time it holds either pushes
+/// to one end, or removals. Mutable.
 final class ListEffects {
 
     private final Consumer<Mutation> sink;

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for the bits of a string. Offset 0 is the highest bit of the first byte. Writes require a `raft` or `paxos`
-/// namespace.
+/// Commands for the bits of a string. Offset 0 is the highest bit of the first byte. Leaderless writes need
+/// `conditions = best-effort`.
 public interface AsyncBitCommands extends AsyncCommandSender {
     /// Sets a bit, and returns its previous value.
     default CompletableFuture<Boolean> setbit(String key, long offset, boolean value) {

@@ -13,8 +13,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for geospatial indexes, which require a `raft` or `paxos` namespace. An index is a sorted set, so `zrem`
-/// removes a member.
+/// Commands for geospatial indexes. An index is a sorted set, so `zrem` removes a member.
 ///
 /// @param <V> the type of the values
 public interface AsyncGeoCommands<V> extends AsyncCommandSender, ValueEncoding<V> {

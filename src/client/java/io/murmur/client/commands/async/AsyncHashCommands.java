@@ -15,7 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for hashes. Lifetimes of single fields require a `raft` or `paxos` namespace.
+/// Commands for hashes.
 ///
 /// @param <V> the type of the values
 public interface AsyncHashCommands<V> extends AsyncCommandSender, ValueEncoding<V> {

@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
-/// Commands for Lua scripts and functions, which require a `raft` or `paxos` namespace.
+/// Commands for Lua scripts and functions. On leaderless keys, those that may write need `conditions = best-effort`.
 ///
 /// Pass all keys that a script uses as `keys`, because they decide where it runs and make its retries safe. Each of the
 /// `arguments` is a string, a byte array or a number.

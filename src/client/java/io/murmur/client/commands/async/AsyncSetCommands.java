@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for sets. Popping, moving and storing results require a `raft` or `paxos` namespace.
+/// Commands for sets. Popping and moving leaderless members need `conditions = best-effort`.
 ///
 /// @param <V> the type of the values
 public interface AsyncSetCommands<V> extends AsyncCommandSender, ValueEncoding<V> {

@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 /// Commands for sorted sets. The member with the lowest score has the rank 0, and the one with the highest score also
 /// has the rank -1. Bounds are inclusive. [ZRange] also has exclusive bounds and pages.
 ///
-/// Popping, removing ranges and combining sets require a `raft` or `paxos` namespace.
+/// Popping leaderless members needs `conditions = best-effort`, and cannot block.
 ///
 /// @param <V> the type of the values
 public interface AsyncSortedSetCommands<V> extends AsyncCommandSender, ValueEncoding<V> {

@@ -11,8 +11,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
-/// Commands for strings and counters. Commands with a condition, and those that change a part of a string, require a
-/// `raft` or `paxos` namespace.
+/// Commands for strings and counters. Commands with a condition, and those that change a part of a string, need
+/// `conditions = best-effort` on leaderless keys.
 ///
 /// @param <V> the type of the values
 public interface AsyncStringCommands<V> extends AsyncCommandSender, ValueEncoding<V> {

@@ -27,13 +27,14 @@ public interface AsyncTypedCommands<V> extends AsyncDataCommands<V> {
                 .thenAccept(reply -> {});
     }
 
-    /// Sets a key only if it does not exist, and returns whether the key was set. Requires `raft` or `paxos`.
+    /// Sets a key only if it does not exist, and returns whether the key was set. A leaderless key needs
+    /// `conditions = best-effort`.
     default CompletableFuture<Boolean> setIfAbsent(String key, V value) {
         return call("SETNX", key, encodeValue(value)).thenApply(reply -> Replies.flag(reply));
     }
 
-    /// Sets a key with an expiry time only if it does not exist, and returns whether the key was set. Requires
-    /// `raft` or `paxos`.
+    /// Sets a key with an expiry time only if it does not exist, and returns whether the key was set. A leaderless
+    /// key needs `conditions = best-effort`.
     default CompletableFuture<Boolean> setIfAbsent(String key, V value, Duration timeToLive) {
         return call("SET", key, encodeValue(value), "NX", "PX", Words.millis(timeToLive))
                 .thenApply(reply -> Replies.isPresent(reply));

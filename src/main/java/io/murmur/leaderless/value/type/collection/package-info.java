@@ -1,5 +1,5 @@
-/// The collections: sets, hashes and sorted sets. They all consist of named elements. The elements of hashes and
-/// sorted sets can also be counters.
+/// The collections: lists, sets, hashes and sorted sets. They all consist of named elements. The elements of hashes
+/// and sorted sets can also be counters.
 ///
 /// [io.murmur.leaderless.value.type.collection.ElementChange] describes the changes that clients make, and
 /// [io.murmur.leaderless.value.type.collection.CollectionView] computes the elements that readers see.

@@ -113,7 +113,7 @@ public record DataDependencies(
         return object.typeAt(namespaces.of(key).conflict(), expiryOptions.now());
     }
 
-    /// Returns whether the key holds a set, a hash or a sorted set.
+    /// Returns whether the key holds a collection.
     boolean isCollection(Key key, StoredObject object) {
         // Only a key that has an element can be a collection. This check is cheaper than `typeOf`.
         for (Sibling sibling : object.siblings()) {
