@@ -15,6 +15,7 @@ final class ExplanationText {
     private static final String COUNTER_PREFIX = "added in all";
     private static final String FIELD_PREFIX = "field ";
     private static final String MEMBER_PREFIX = "member ";
+    private static final String LIST_PREFIX = "list element";
 
     /// Clearer wording for some values of [Explanation.Version#fate], which says what effect a version has on
     /// reads. The values themselves are fixed, because they are part of the JSON document.
@@ -122,7 +123,7 @@ final class ExplanationText {
         if (kind.startsWith(VALUE_PREFIX)) {
             return value + kind.substring(VALUE_PREFIX.length());
         }
-        if (kind.startsWith(FIELD_PREFIX)) {
+        if (kind.startsWith(FIELD_PREFIX) || kind.startsWith(LIST_PREFIX)) {
             return kind + ": " + value;
         }
         if (kind.startsWith(MEMBER_PREFIX) && !version.preview().isEmpty()) {
@@ -134,7 +135,7 @@ final class ExplanationText {
     private static boolean isCollection(Explanation explanation) {
         String type = explanation.type();
         // The suffix matches both sets and sorted sets.
-        return type != null && (type.endsWith("set") || type.equals("hash"));
+        return type != null && (type.endsWith("set") || type.equals("hash") || type.equals("list"));
     }
 
     private static String joinNames(List<String> replicas) {

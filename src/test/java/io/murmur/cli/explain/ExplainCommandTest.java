@@ -12,6 +12,7 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -186,6 +187,12 @@ final class ExplainCommandTest {
         assertEquals(0, run("user:1"));
         assertTells("it is a sorted set of 1 member, because the latest write determines the type.");
         assertTells("b/5: member ann, score 1.5 -- visible");
+        Element item = new Element(KeyType.LIST, ListNames.ofPush(1, DOT, false));
+        know(List.of(), new Sibling(DOT, 0, OPERATION, Value.of("login"), null, item));
+        assertEquals(0, run("user:1"));
+        assertTells("A read of a single value returns nothing: it is a list of 1 element, because the"
+                + " latest write determines the type.");
+        assertTells("b/5: list element: \"login\", 5 bytes -- visible");
         know(List.of(), new Sibling(DOT, 0, OPERATION, null, null, new Element(KeyType.SET, Value.of("ann"))));
         assertEquals(0, run("user:1"));
         assertTells("b/5: member ann -- visible");

@@ -28,7 +28,7 @@ public record ListsKeepOrder(List<Access> accesses, CallOrder order) implements 
             }
         }
         shown.forEach((pair, read) -> {
-            Access opposite = shown.get(new Pair(pair.list(), pair.right(), pair.left()));
+            Access opposite = shown.get(new Pair(pair.list(), /* left= */ pair.right(), /* right= */ pair.left()));
             if (opposite != null) {
                 history.violate("no single order: " + pair + " in " + read + " and in " + opposite);
             }

@@ -161,7 +161,7 @@ public final class LeaderlessTransactions {
         } else if (strict != null) {
             return abort(": this transaction needs keys of a namespace with protocol = raft, or with conditions ="
                     + " best-effort, because it decides on what it reads, or does more on several keys than either"
-                    + " reading or overwriting them.  "
+                    + " reading or overwriting them. A removal after a read counts as a decision. "
                     + strict.errorSuffix());
         } else if (!dependencies.cluster().hasLeaderlessCommands()
                 && !(watched.isEmpty() && worksWithEarlierReleases(queued))) {
