@@ -638,5 +638,12 @@ public enum Safeguard {
     COUNT_INHERITS_FIELD_EXPIRY,
     /// A pushed element gets a position beyond those that its replica holds. Protects: pushes keep their order although
     /// clocks differ.
-    PUSH_BEYOND_KNOWN_ENDS
+    PUSH_BEYOND_KNOWN_ENDS,
+    /// A new expiry keeps the one that had passed before its series began. Protects: expired values do not come back.
+    KEEP_EXPIRY_BEFORE_SERIES,
+    /// An increment does not continue a count that only a concurrent expiry keeps alive. Protects: no increment ends
+    /// with an expiry time that had passed before it.
+    NEW_COUNT_AFTER_PASSED_EXPIRY,
+    /// A fallback node does not add to a key whose earlier events it may have handed off. Protects: G4.
+    REFUSE_HANDED_OFF_KEY
 }

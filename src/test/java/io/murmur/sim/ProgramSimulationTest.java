@@ -85,7 +85,15 @@ class ProgramSimulationTest {
 
     /// Each seed detects the missing safeguard.
     @ParameterizedTest
-    @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 12", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 49"})
+    @CsvSource({
+        "READ_BEFORE_EXECUTING, 11",
+        "RECORD_EFFECTS, 12",
+        "FOLLOW_OWN_WRITES, 25",
+        "EXECUTE_ONCE, 49",
+        "KEEP_EXPIRY_BEFORE_SERIES, 535971",
+        "NEW_COUNT_AFTER_PASSED_EXPIRY, 507453",
+        "REFUSE_HANDED_OFF_KEY, 559895"
+    })
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(
                 off,

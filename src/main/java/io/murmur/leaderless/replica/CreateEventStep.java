@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.CausalPast;
@@ -21,12 +22,14 @@ final class CreateEventStep {
     private final BatchDraft draft;
     private final NamespaceSource namespaces;
     private final Terms.Rules rules;
+    private final ClusterState cluster;
     private final DotAssignment dotAssignment;
 
-    CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules) {
+    CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules, ClusterState cluster) {
         this.draft = draft;
         this.namespaces = namespaces;
         this.rules = rules;
+        this.cluster = cluster;
         this.dotAssignment = new DotAssignment(draft, namespaces);
     }
 
@@ -51,6 +54,11 @@ final class CreateEventStep {
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
         refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
+        boolean replacesAll = mutation.replacesKey()
+                && (request.past() == null || !request.attempt().isFirst());
+        if (refusal == null && !replacesAll && replica.mayHaveHandedOff(request.key(), current, cluster)) {
+            refusal = Refusal.NOT_AN_OWNER;
+        }
         if (refusal != null) {
             draft.refuse(loaded, refusal);
             return;

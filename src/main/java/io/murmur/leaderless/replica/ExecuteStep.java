@@ -146,6 +146,10 @@ final class ExecuteStep implements CommandRunner.Keys {
         refusal = past.context().counterOf(replica.self()) > lastCounter
                 ? Refusal.FOREIGN_CONTEXT
                 : context.batch().refusalFor(mutation);
+        if (!mutation.replacesKey()
+                && replica.mayHaveHandedOff(key, current, context.batch().cluster())) {
+            refusal = Refusal.NOT_AN_OWNER;
+        }
         // The limits of a key are checked only in a first attempt.
         refusal = refusal == null ? mutation.refusalOf(current, termsOf(Attempt.FIRST, past)) : refusal;
         if (refusal == Refusal.TOO_MANY_ELEMENTS) {

@@ -136,7 +136,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     private void handle(BatchDraft draft, LaneCommand.Handle handle, Now now) {
         handle.corrections().forEach(correction -> draft.record(new Recorded(correction, null, true)));
-        CreateEventStep create = new CreateEventStep(draft, namespaces, rules);
+        CreateEventStep create = new CreateEventStep(draft, namespaces, rules, handle.cluster());
         MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle);
         PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
         EvictStep evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);

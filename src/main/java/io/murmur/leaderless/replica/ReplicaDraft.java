@@ -1,11 +1,13 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -20,6 +22,7 @@ final class ReplicaDraft {
     private final boolean usesLeases;
     private final boolean remembersOperations;
     private final boolean detectsOldCopy;
+    private final boolean refusesHandedOffKeys;
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
     private long lastCounter;
     private long hybridTime;
@@ -32,6 +35,7 @@ final class ReplicaDraft {
         this.usesLeases = safeguards.has(Safeguard.COUNTER_LEASE);
         this.remembersOperations = safeguards.has(Safeguard.REMEMBER_OPERATIONS);
         this.detectsOldCopy = safeguards.has(Safeguard.STOP_ON_OLD_COPY);
+        this.refusesHandedOffKeys = safeguards.has(Safeguard.REFUSE_HANDED_OFF_KEY);
         this.lastCounter = state.lastCounter();
         this.hybridTime = state.hybridTime();
     }
@@ -88,6 +92,16 @@ final class ReplicaDraft {
     void recordPurge(long time) {
         purgeCount++;
         hybridTime(time);
+    }
+
+    /// Returns whether a new event on this fallback node could supersede events that it has handed off
+    /// ([DroppedKeys]). The keys that this batch has dropped are not among those yet.
+    boolean mayHaveHandedOff(Key key, StoredObject current, ClusterState cluster) {
+        if (cluster.isReplica(state.partition()) || !refusesHandedOffKeys) {
+            return false;
+        }
+        long known = current.context().counterOf(self());
+        return state.droppedKeys().mayLackEvents(key, known) || (purgeCount > 0 && known < lastCounter);
     }
 
     boolean hasSeen(OperationId operation) {

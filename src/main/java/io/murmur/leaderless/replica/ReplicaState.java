@@ -26,6 +26,7 @@ public final class ReplicaState {
     private final ActorId self;
     private final PartitionClock clock;
     private final OperationWindow operations;
+    private final DroppedKeys droppedKeys = new DroppedKeys();
     private MerkleTree tree = new MerkleTree();
     private boolean treeIsComplete = true;
     private long clockDigest;
@@ -72,6 +73,7 @@ public final class ReplicaState {
                 tree.change(keyHash, digest, 0);
                 hybridTime = Math.max(hybridTime, time);
                 purgeEpoch++;
+                droppedKeys.add(keyHash, lastCounter);
             }
             case ReplicaEvent.ObjectChanged changed -> evolveChanged(changed);
         }
@@ -160,6 +162,10 @@ public final class ReplicaState {
     public void replaceTree(MerkleTree rebuiltTree) {
         tree = rebuiltTree;
         treeIsComplete = true;
+    }
+
+    DroppedKeys droppedKeys() {
+        return droppedKeys;
     }
 
     OperationWindow operations() {
@@ -252,6 +258,7 @@ public final class ReplicaState {
         state.hybridTime = hybridTime;
         state.liveKeyCounts[0] = liveKeyCounts;
         state.purgeEpoch = purgeEpoch;
+        state.droppedKeys.addAll(purgeEpoch == 0 ? 0 : state.lastCounter);
         return state;
     }
 

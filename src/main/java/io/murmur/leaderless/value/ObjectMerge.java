@@ -29,10 +29,12 @@ public final class ObjectMerge {
 
     private final boolean dropsCoveredSiblings;
     private final boolean tracksSupersededTotals;
+    private final boolean keepsExpiryBeforeSeries;
 
     public ObjectMerge(Safeguards safeguards) {
         this.dropsCoveredSiblings = safeguards.has(Safeguard.MERGE_BY_CONTEXT);
         this.tracksSupersededTotals = safeguards.has(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS);
+        this.keepsExpiryBeforeSeries = safeguards.has(Safeguard.KEEP_EXPIRY_BEFORE_SERIES);
     }
 
     /// Returns the merge (least upper bound) of `left` and `right`.
@@ -95,16 +97,20 @@ public final class ObjectMerge {
     ///
     /// The writer's context is not merged into the object. It may cover values that only other replicas hold, and a
     /// merge would then delete those values there. The last expiry that has already passed is kept, because the new
-    /// expiry would otherwise bring back expired values.
+    /// expiry would otherwise bring back expired values. So is the last one that had passed at the new expiry's
+    /// issue time: the new expiry overrides those that have passed since, so they hide nothing.
     ///
     /// @param wallMillis the time that decides whether a value has expired
     public StoredObject expire(StoredObject current, Sibling written, long wallMillis) {
         Expiry expiry = Objects.requireNonNull(written.expiry());
         VersionVector writerContext = Objects.requireNonNull(expiry.appliesTo());
         List<Sibling> kept = new ArrayList<>(current.siblings());
+        long seriesMillis = keepsExpiryBeforeSeries ? Math.min(wallMillis, expiry.issuedMillis()) : wallMillis;
         kept.removeIf(sibling -> sibling.isExpiry()
                 && writerContext.covers(sibling.dot())
-                && (expiry.hasPassed(wallMillis) || !isLatestPassedExpiry(sibling, current, wallMillis)));
+                && (expiry.hasPassed(wallMillis)
+                        || !(isLatestPassedExpiry(sibling, current, wallMillis)
+                                || isLatestPassedExpiry(sibling, current, seriesMillis))));
         kept.add(written);
         return sortedObject(current.context().with(written.dot()), kept, current);
     }

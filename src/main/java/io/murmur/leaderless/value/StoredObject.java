@@ -228,6 +228,17 @@ public final class StoredObject {
         return latest;
     }
 
+    /// Returns whether an expiry event of `value` has passed. A concurrent event can keep the value alive, but its
+    /// second round may still learn of that expiry, and put it into force.
+    public boolean hasPassedExpiryOf(Sibling value, long wallMillis) {
+        for (Sibling event : expiries) {
+            if (Math.max(atMillis(event), issuedAt(event)) <= wallMillis && event.setsExpiryOf(value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
     /// Returns whether an expiry event would apply to a part that is added at the given time.
     public boolean hasPendingExpiry(long millis) {
         return expiries.stream().anyMatch(event -> Math.max(atMillis(event), issuedAt(event)) > millis);

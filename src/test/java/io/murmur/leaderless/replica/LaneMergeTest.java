@@ -17,6 +17,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
@@ -437,5 +438,30 @@ class LaneMergeTest {
         assertInstanceOf(
                 ReplicaReply.Refused.class,
                 replyOf(withoutSafeguard.handle(withoutSafeguard.merge("sloppy:k", object))));
+    }
+
+    @Test
+    void aSubstituteDoesNotAddToAKeyThatItHasHandedOff() {
+        TestLane substitute = TestLane.ofSubstitute(0xD, Safeguards.ALL);
+        assertTrue(increments(substitute, "sloppy:k"));
+        assertTrue(increments(substitute, "sloppy:k"));
+        substitute.handle(release(substitute, "sloppy:k"));
+        assertFalse(increments(substitute, "sloppy:k"));
+        assertTrue(increments(substitute, "sloppy:other"));
+
+        substitute.restart(true);
+        assertFalse(increments(substitute, "sloppy:k"));
+        substitute.snapshot();
+        substitute.restart(true);
+        assertFalse(increments(substitute, "sloppy:k"));
+
+        substitute.write("sloppy:k", "10", null);
+        assertTrue(increments(substitute, "sloppy:k"));
+    }
+
+    private static boolean increments(TestLane target, String key) {
+        var increment = new ReplicaRequest.CreateEvent(
+                target.routing(), Key.of(key), new CounterAdd(1), null, target.operation(), Attempt.FIRST);
+        return !target.handle(increment).events().isEmpty();
     }
 }

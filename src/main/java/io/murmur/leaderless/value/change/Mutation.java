@@ -117,6 +117,11 @@ public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded,
         return this instanceof OfWholeKey;
     }
 
+    /// Returns whether this write replaces the key's contents, instead of building on them.
+    default boolean replacesKey() {
+        return isOfWholeKey() && !(this instanceof Expire);
+    }
+
     /// Returns whether the reply reports what the write changed, and so depends on the order of writes. Concurrent
     /// writes of this kind must be executed one after the other. For example, the first of two `DEL` commands
     /// counts the key, and the second does not.

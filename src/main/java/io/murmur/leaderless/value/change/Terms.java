@@ -8,6 +8,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.function.Predicate;
@@ -54,5 +55,19 @@ public record Terms(
     public @Nullable Expiry expiryOf(StoredObject current, Predicate<Sibling> selector) {
         long expiresAtMillis = current.keyExpiryTime(selector, wallMillis);
         return expiresAtMillis == Expiry.NEVER || expiresAtMillis <= wallMillis ? null : Expiry.at(expiresAtMillis);
+    }
+
+    /// Returns whether the next increment may be added to a count, instead of starting a new one.
+    public boolean mayContinue(Sibling count, StoredObject current) {
+        return current.expiryTimeOf(count) > wallMillis
+                && !(current.hasPassedExpiryOf(count, wallMillis)
+                        && isEnabled(Safeguard.NEW_COUNT_AFTER_PASSED_EXPIRY));
+    }
+
+    /// Returns whether one of the selected counts includes an increment, and has not expired.
+    public boolean isInLiveCount(Dot increment, StoredObject current, Predicate<Sibling> selector) {
+        return current.siblings().stream()
+                .anyMatch(count ->
+                        count.includes(increment) && selector.test(count) && current.expiryTimeOf(count) > wallMillis);
     }
 }

@@ -61,7 +61,7 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         long wallMillis = terms.wallMillis();
         BigDecimal previous = Objects.requireNonNull(CollectionView.exactNumberOf(current, element(), wallMillis));
-        RunningTotal count = ElementSum.currentTotalOf(current, element(), terms.self(), wallMillis);
+        RunningTotal count = ElementSum.continuedTotalOf(current, element(), terms);
         Amount total =
                 Amount.afterIncrement(count, 0, events.first(), wallMillis).plusFraction(result.subtract(previous));
         return List.of(CollectionStep.newCount(element(), total, current, events, terms));

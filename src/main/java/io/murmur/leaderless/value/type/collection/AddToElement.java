@@ -82,9 +82,9 @@ public record AddToElement(
     /// the first round is not counted any more.
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
-        RunningTotal currentTotal = ElementSum.currentTotalOf(current, element(), terms.self(), terms.wallMillis());
+        RunningTotal currentTotal = ElementSum.continuedTotalOf(current, element(), terms);
         boolean isAlreadyCounted =
-                ElementSum.isCounted(current, element(), currentTotal, before) && terms.isEnabled(Safeguard.ADD_ONCE);
+                ElementSum.isCounted(current, element(), before, terms) && terms.isEnabled(Safeguard.ADD_ONCE);
         Amount newTotal =
                 Amount.afterIncrement(currentTotal, isAlreadyCounted ? 0 : amount, events.first(), terms.wallMillis());
         return List.of(CollectionStep.newCount(element(), newTotal, current, events, terms));

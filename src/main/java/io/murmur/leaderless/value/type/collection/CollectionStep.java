@@ -40,7 +40,9 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                 : sibling -> sibling.isDelete()
                         || (hasExpired(sibling)
                                 ? removesExpired
-                                : nameIn(names, change.type(), sibling) != null && change.replaces(sibling, terms));
+                                : nameIn(names, change.type(), sibling) != null
+                                        && change.replaces(sibling, terms)
+                                        && !isOtherCount(sibling));
         Predicate<Sibling> isHiddenByLastWriter = lostToLastWriter();
         Predicate<Sibling> endsWithLifetime =
                 isRevert || !current.hasFieldLifetimes() ? _ -> false : endedLifetimes(names, removesExpired);
@@ -64,6 +66,14 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                                 || (endsExpiry && isPendingExpiry(sibling)),
                         effectiveChange.createSiblings(inherited, adjustedEvents, terms));
         return new Changed(current, after, List.copyOf(existingElements(names)));
+    }
+
+    /// Returns whether the change is an increment that does not continue this count, which must therefore stay.
+    private boolean isOtherCount(Sibling count) {
+        return (change instanceof AddToElement || change instanceof AddFractionToElement)
+                && !Objects.equals(
+                        count.elementTotal(),
+                        ElementSum.continuedTotalOf(current, Objects.requireNonNull(count.element()), terms));
     }
 
     /// Returns whether the key ends with this change. Only a second round knows the elements of other replicas.

@@ -9,6 +9,7 @@ import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.type.counter.CounterView;
 import io.murmur.leaderless.value.type.counter.Increments;
 import io.murmur.leaderless.version.ActorId;
@@ -112,26 +113,34 @@ public final class ElementSum {
         return number == null ? 0 : number;
     }
 
-    /// Returns the writer's latest count that has not expired, which the next increment continues. Returns null if
-    /// the next increment starts a new count.
+    /// Returns the writer's latest count that has not expired, or null if there is none.
     public static @Nullable RunningTotal currentTotalOf(
             StoredObject object, Element element, ActorId self, long wallMillis) {
-        RunningTotal last = null;
+        Sibling count = currentCountOf(object, element, self, wallMillis);
+        return count == null ? null : count.elementTotal();
+    }
+
+    private static @Nullable Sibling currentCountOf(
+            StoredObject object, Element element, ActorId self, long wallMillis) {
+        Sibling last = null;
         for (Sibling sibling : object.siblings()) {
             RunningTotal amount = sibling.elementTotal();
             boolean isSameWriter = amount != null && sibling.isWrittenBy(self) && element.equals(sibling.element());
-            last = isSameWriter && object.expiryTimeOf(sibling) > wallMillis ? amount : last;
+            last = isSameWriter && object.expiryTimeOf(sibling) > wallMillis ? sibling : last;
         }
         return last;
     }
 
-    /// Returns whether the increment of `event` is included in the writer's current count and has not been
-    /// superseded.
-    public static boolean isCounted(
-            StoredObject object, Element element, @Nullable RunningTotal currentTotal, @Nullable Dot event) {
-        return currentTotal != null
-                && event != null
-                && currentTotal.since() <= event.counter()
+    /// Like [#currentTotalOf], but returns null if the next increment must not continue that count.
+    static @Nullable RunningTotal continuedTotalOf(StoredObject object, Element element, Terms terms) {
+        Sibling count = currentCountOf(object, element, terms.self(), terms.wallMillis());
+        return count != null && terms.mayContinue(count, object) ? count.elementTotal() : null;
+    }
+
+    /// Returns whether the increment of `event` has neither expired nor been superseded.
+    static boolean isCounted(StoredObject object, Element element, @Nullable Dot event, Terms terms) {
+        return event != null
+                && terms.isInLiveCount(event, object, count -> element.equals(count.element()))
                 && !object.superseded().ofElements().covers(element, event);
     }
 }

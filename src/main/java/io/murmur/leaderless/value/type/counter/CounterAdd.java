@@ -3,7 +3,6 @@ package io.murmur.leaderless.value.type.counter;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
@@ -89,24 +88,22 @@ public record CounterAdd(long amount, @Nullable Dot before) implements TypeChang
 
     /// Returns whether the first round has added the amount, and that increment is still counted.
     private boolean isAlreadyCounted(StoredObject current, Terms terms) {
-        Sibling currentCount = before == null ? null : currentCountOf(current, terms);
-        RunningTotal total = currentCount == null ? null : currentCount.keyTotal();
-        if (before == null || total == null || !terms.isEnabled(Safeguard.ADD_ONCE)) {
+        if (before == null || !terms.isEnabled(Safeguard.ADD_ONCE)) {
             return false;
         }
         Totals.Entry superseded = current.superseded().entryOf(before.actor());
-        return total.since() <= before.counter()
+        return terms.isInLiveCount(before, current, count -> count.keyTotal() != null)
                 && (superseded == null || superseded.dot().counter() < before.counter());
     }
 
-    /// Returns this writer's latest count. Returns null if there is none or it has expired, so that the next
+    /// Returns this writer's latest count. Returns null if there is none or it may have expired, so that the next
     /// increment starts a new count.
     static @Nullable Sibling currentCountOf(StoredObject current, Terms terms) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {
             last = sibling.keyTotal() != null && sibling.isWrittenBy(terms.self()) ? sibling : last;
         }
-        return last == null || current.expiryTimeOf(last) <= terms.wallMillis() ? null : last;
+        return last == null || !terms.mayContinue(last, current) ? null : last;
     }
 
     /// Removes the expired count that includes the increment of the first round. Otherwise the increment would count
