@@ -30,6 +30,9 @@ public final class Key implements Comparable<Key> {
 
     private static final int NAME_OFFSET = DATABASE_MARKER.length + 1;
 
+    /// The hidden database of the [element rows][#elementRow].
+    private static final int ELEMENT_ROWS = 31;
+
     private final byte[] bytes;
     private final long hash;
     /// The slot plus one, or 0 until it is first needed. A race is harmless, because all threads compute the same
@@ -89,6 +92,34 @@ public final class Key implements Comparable<Key> {
         return (databases >>> database() & 1) != 0;
     }
 
+    /// Returns the key of a row that holds one element of this leaderless collection. It has the same slot.
+    ///
+    /// @param id at most 255 bytes that identify the element
+    public Key elementRow(byte[] id) {
+        byte[] name = Arrays.copyOf(bytes, bytes.length + id.length + 1);
+        System.arraycopy(id, 0, name, bytes.length, id.length);
+        name[name.length - 1] = (byte) id.length;
+        return inDatabase(ELEMENT_ROWS, name);
+    }
+
+    public boolean isElementRow() {
+        return bytes.length > NAME_OFFSET && bytes[NAME_OFFSET - 1] == ELEMENT_ROWS && isReserved(bytes);
+    }
+
+    /// Returns the collection of an [element row][#elementRow]. Any other key is its own owner.
+    public Key owner() {
+        return isElementRow() ? new Key(Arrays.copyOfRange(bytes, NAME_OFFSET, idOffset())) : this;
+    }
+
+    /// Returns the id of an [element row][#elementRow].
+    public byte[] elementId() {
+        return Arrays.copyOfRange(bytes, idOffset(), bytes.length - 1);
+    }
+
+    private int idOffset() {
+        return Math.max(NAME_OFFSET, bytes.length - 1 - (bytes[bytes.length - 1] & 0xFF));
+    }
+
     /// Returns the offset of the name in [#bytes].
     public int nameOffset() {
         return database() == 0 ? 0 : NAME_OFFSET;
@@ -113,7 +144,7 @@ public final class Key implements Comparable<Key> {
     public int slot() {
         short slotPlusOne = slot;
         if (slotPlusOne == 0) {
-            slotPlusOne = (short) (SlotHash.slotOf(bytes) + 1);
+            slotPlusOne = (short) (SlotHash.slotOf(owner().bytes) + 1);
             slot = slotPlusOne;
         }
         return slotPlusOne - 1;
@@ -142,6 +173,9 @@ public final class Key implements Comparable<Key> {
 
     @Override
     public String toString() {
+        if (isElementRow()) {
+            return owner() + " (element " + new String(elementId(), StandardCharsets.UTF_8) + ")";
+        }
         String name = new String(name(), StandardCharsets.UTF_8);
         return database() == 0 ? name : name + " (database " + database() + ")";
     }

@@ -645,5 +645,18 @@ public enum Safeguard {
     /// with an expiry time that had passed before it.
     NEW_COUNT_AFTER_PASSED_EXPIRY,
     /// A fallback node does not add to a key whose earlier events it may have handed off. Protects: G4.
-    REFUSE_HANDED_OFF_KEY
+    REFUSE_HANDED_OFF_KEY,
+    /// A replica refuses an element row that its head does not cover. Protects: G7, and no overwritten element
+    /// vanishes.
+    ROW_NEEDS_HEAD,
+    /// A replica counts the events of a delta of rows as complete only if it has those before them. Protects: G2.
+    ROWS_NEED_BASE,
+    /// The row of a deleted counter keeps its sums. Protects: a concurrent increment brings back no deleted ones.
+    KEEP_DELETED_SUMS,
+    /// A head is not purged before the rows that it has deleted. Protects: G6.
+    PURGE_ROWS_BEFORE_HEAD,
+    /// A collection without elements ends only on a replica that has all its rows. Protects: G4.
+    END_ONLY_COMPLETE_COLLECTION,
+    /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.
+    REPEAT_CHANGE_ON_ROWS
 }

@@ -20,7 +20,7 @@ public enum OperationKind {
 
     public static OperationKind of(ClientOperation operation) {
         return switch (operation) {
-            case ClientOperation.Get _ -> GET;
+            case ClientOperation.Get _, ClientOperation.Query _ -> GET;
             case ClientOperation.Put put -> put.mutation().isRemoval() ? DELETE : PUT;
             case ClientOperation.Execute _ -> PUT;
             case ClientOperation.InSession(var inner, _) -> of(inner);

@@ -135,8 +135,10 @@ record MessageDispatcher(
     /// lost it. The sender retries such a change, and the queued copies would otherwise fill the memory. An object
     /// that anti-entropy has fetched is not dropped, because it is sent only once.
     private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
-        boolean isRetriedBySender = change.request() instanceof ReplicaRequest.Merge merge
-                && merge.askedAt() == ReplicaRequest.Merge.UNASKED;
+        boolean isRetriedBySender = (change.request() instanceof ReplicaRequest.Merge merge
+                        && merge.askedAt() == ReplicaRequest.Merge.UNASKED)
+                || (change.request() instanceof ReplicaRequest.MergeRows rows
+                        && rows.askedAt() == ReplicaRequest.Merge.UNASKED);
         boolean isDropped =
                 isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
         // A dropped change counts as delivered, because false would report that the inbox is full.

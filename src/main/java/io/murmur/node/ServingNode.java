@@ -449,6 +449,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         consensus.scriptInfo(),
                         opened.lanes(),
                         settings),
+                tracker::hasLeaderlessCommands,
                 cluster,
                 settings.replica(),
                 gate,

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Reads the stored objects and index rows of leaderless namespaces. An object holds the siblings and the context of
@@ -122,5 +123,21 @@ public final class ObjectTable {
             return true;
         });
         return liveDots;
+    }
+
+    /// Returns a row that [RowWriter#writeLocal] has written, or null if there is none.
+    public byte @Nullable [] local(int partition, byte[] key) throws StorageFailure {
+        return tables.get(Family.OBJECTS, Keys.local(partition, key), readMode);
+    }
+
+    /// Passes the keys and values of the local rows before `end` to `visitor`, in order, until it returns false.
+    public void scanLocal(int partition, byte[] from, byte[] end, BiPredicate<byte[], byte[]> visitor)
+            throws StorageFailure {
+        tables.scan(
+                Family.OBJECTS,
+                Keys.local(partition, from),
+                Keys.local(partition, end),
+                ReadMode.ONCE,
+                (key, value) -> visitor.test(Arrays.copyOfRange(key, Short.BYTES, key.length), value));
     }
 }

@@ -5,6 +5,7 @@ import io.murmur.machine.Key;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.WriteOperations;
+import org.jspecify.annotations.Nullable;
 
 /// Collects the rows that are written atomically with a journal record.
 public final class RowWriter {
@@ -36,5 +37,14 @@ public final class RowWriter {
 
     public void deleteDot(int partition, Dot dot) {
         operations.delete(Family.DOTS, Keys.dot(partition, dot));
+    }
+
+    /// Writes a row that a replica derives from a large collection, or deletes it if `value` is null.
+    public void writeLocal(int partition, byte[] key, byte @Nullable [] value) {
+        if (value == null) {
+            operations.delete(Family.OBJECTS, Keys.local(partition, key));
+        } else {
+            operations.put(Family.OBJECTS, Keys.local(partition, key), value);
+        }
     }
 }

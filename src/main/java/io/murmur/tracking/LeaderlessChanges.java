@@ -29,7 +29,9 @@ public final class LeaderlessChanges {
         // Purging a deleted key changes nothing for readers.
         if (tracking.isActive()
                 && (row.before().isAlive() || !row.after().siblings().isEmpty())) {
-            tracking.changed(row.key(), writerOf(row));
+            if (!row.key().isElementRow() || !row.addedDots().isEmpty()) {
+                tracking.changed(row.key().owner(), writerOf(row));
+            }
         }
     }
 
@@ -75,8 +77,13 @@ public final class LeaderlessChanges {
             long expiresAt = sibling.isValue() ? object.expiryTimeOf(sibling) : Expiry.NEVER;
             nextExpiry = expiresAt > nowMillis ? Math.min(nextExpiry, expiresAt) : nextExpiry;
         }
-        if (nextExpiry != Expiry.NEVER) {
-            tracking.scheduleExpiry(key, nextExpiry);
+        expireAt(key, nextExpiry, tracking);
+    }
+
+    /// Invalidates a key when a value that was read expires.
+    public static void expireAt(Key key, long millis, Tracking tracking) {
+        if (millis != Expiry.NEVER && tracking.isActive()) {
+            tracking.scheduleExpiry(key, millis);
         }
     }
 }

@@ -309,6 +309,7 @@ final class ThreeNodes {
                 data,
                 new LaneDecider(namespaces, ReplicaLimits.DEFAULT, Safeguards.ALL),
                 () -> TestRunners.create(Safeguards.ALL),
+                () -> true,
                 cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> !full.contains(self), () -> true, () -> false),

@@ -413,6 +413,11 @@ public final class History {
                 creates.put(create.routing().correlation(), create);
             } else if (message instanceof ReplicaRequest.Execute execute) {
                 programs.put(execute.routing().correlation(), execute.operation());
+            } else if (message instanceof ReplicaRequest.ChangeRows change) {
+                programs.put(change.routing().correlation(), change.operation());
+                history.judged(change.foundBefore() == null ? "rows.writes" : "rows.secondRounds");
+            } else if (message instanceof ReplicaReply.RowsHeld held && held.page() != null) {
+                history.judged(held.page().hasMore() ? "rows.pages" : "rows.transfers");
             } else if (message instanceof ReplicaReply.Postponed) {
                 history.judged("calls.postponed");
             }
@@ -451,7 +456,7 @@ public final class History {
 
         void note(Recorded durable) {
             RowChange row = durable.row();
-            if (row == null) {
+            if (row == null || row.key().isElementRow()) {
                 return;
             }
             if (durable.event() instanceof ReplicaEvent.Purged) {
@@ -460,6 +465,12 @@ public final class History {
             row.after().siblings().stream()
                     .filter(sibling -> isOwnDelete(sibling) && history.creating(row.key(), sibling.dot()) == null)
                     .forEach(sibling -> noteOwnDelete(row, sibling));
+            row.after().siblings().stream()
+                    .filter(mark -> mark.operation()
+                                    .equals(OperationId.ofCorrections(mark.dot().actor()))
+                            && history.creating(row.key(), mark.dot()) == null)
+                    .forEach(mark -> history.created(new Creating(
+                            mark.dot(), row.key(), mark.operation(), row.after(), Attempt.FIRST, world.nanos())));
         }
 
         /// Returns whether a node deleted an expired value or evicted a key, without a client request.

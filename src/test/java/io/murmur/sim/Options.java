@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.replica.ReplicaLimits;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.sim.epochs.SimEpochs;
 import java.util.SplittableRandom;
 
@@ -431,7 +432,11 @@ record Options(
     }
 
     ReplicaLimits limits() {
-        return new ReplicaLimits(leaseSize, 64, 100, 500, 100);
+        return limits(RowLimits.above(0));
+    }
+
+    ReplicaLimits limits(RowLimits rows) {
+        return new ReplicaLimits(leaseSize, 64, 100, 500, 100, rows);
     }
 
     ReplicationLimits replicationLimits() {

@@ -5,6 +5,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -78,9 +79,16 @@ final class ProgramClient {
     private void read(Key key) {
         var operation = new History.Operation(++sequence, key, null, true, world.nanos());
         cluster.history().add(operation);
-        submit(new ClientOperation.Get(key, 0), operation, outcome -> {
-            if (outcome instanceof Outcome.Read(var object)) {
-                session = session.merge(object.context());
+        // A plain read of a large collection, as for `EXISTS`, repairs only its head.
+        boolean readsRows = nodes.get(node).usesRows() && random.nextInt(4) != 0;
+        submit(readsRows ? SimContent.queryOf(key, 0) : new ClientOperation.Get(key, 0), operation, outcome -> {
+            StoredObject object = SimContent.objectOf(outcome);
+            if (outcome instanceof Outcome.Executed) {
+                cluster.history().judged("rows.reads");
+            }
+            if (object != null && (readsRows || !object.hasRows())) {
+                session = session.merge(
+                        outcome instanceof Outcome.Executed executed ? executed.context() : object.context());
                 log.addRead(callOf(operation, Call.Kind.PLAIN, true, "read " + object), key, object);
             }
         });

@@ -15,13 +15,16 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.storage.model.ModelDataDirectory;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.ToIntFunction;
@@ -47,12 +50,16 @@ final class SimDisk {
         private long chain;
         private boolean clean;
 
+        /// The local rows of large collections. Their keys name the collection, so all partitions share one map.
+        private final TreeMap<Value, Value> local = new TreeMap<>();
+
         Content copy() {
             Content copy = new Content();
             copy.dataDirectory = dataDirectory.copy();
             copy.starts = starts;
             copy.chain = chain;
             copy.clean = clean;
+            copy.local.putAll(local);
             return copy;
         }
     }
@@ -120,6 +127,23 @@ final class SimDisk {
         corrupt.removeAll(rowsOf(batch.recorded()).keySet());
         batch.onDisk().run();
         batch.step().accept(durable.dataDirectory);
+        writeLocal(batch, durable.local);
+    }
+
+    private static void writeLocal(Batch batch, Map<Value, Value> local) {
+        batch.recorded()
+                .forEach(recorded ->
+                        recorded.localRows().forEach(row -> local.compute(row.key(), (_, _) -> row.value())));
+    }
+
+    /// Returns the local rows as a read finds them. The caller must not modify them.
+    NavigableMap<Value, Value> local() {
+        if (inFlight.stream().noneMatch(SimDisk::mayBeLost)) {
+            return durable.local;
+        }
+        var visible = new TreeMap<>(durable.local);
+        inFlight.stream().filter(SimDisk::mayBeLost).forEach(batch -> writeLocal(batch, visible));
+        return visible;
     }
 
     /// Simulates a power failure: any prefix of the batches in flight may have reached the disk.

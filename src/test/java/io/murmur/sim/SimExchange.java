@@ -131,6 +131,8 @@ final class SimExchange implements Holdings {
         this.surveyor = new LaneSurveyor(
                 this::living,
                 (partition, segment) -> segment(partition, segment).sum(),
+                new SimRowStore(shell.disk(), shell::load),
+                shell.rowLimits(),
                 cluster.safeguards());
     }
 

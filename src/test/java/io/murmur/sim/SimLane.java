@@ -11,6 +11,7 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Refusal;
@@ -42,6 +43,8 @@ final class SimLane {
         StoredObject load(Key key);
 
         SimDisk disk();
+
+        RowLimits rowLimits();
 
         /// Returns the live parts of the events that are about to become void, or null if there are none.
         Loaded.@Nullable Damage remainsOf(ReplicaRequest.VoidVote vote);
@@ -193,7 +196,15 @@ final class SimLane {
         if (runner != null) {
             runner.beginBatch();
         }
-        var handle = new LaneCommand.Handle(shell.known(), batch, shell.closed(), List.of(), false, runner);
+        var handle = new LaneCommand.Handle(
+                shell.known(),
+                batch,
+                shell.closed(),
+                List.of(),
+                false,
+                runner,
+                new SimRowStore(shell.disk(), shell::load),
+                true);
         carryOut(decider.decide(state, handle, shell.now()));
     }
 

@@ -32,6 +32,9 @@ import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.PendingCollections;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Refusal;
@@ -65,6 +68,7 @@ import org.jspecify.annotations.Nullable;
 final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     private static final long HEARTBEAT_MILLIS = 100;
+    private static final long MAINTENANCE_MILLIS = 40;
     private static final long REPLACED_MILLIS = 500;
     /// The longest time for which the kernel keeps unsynced writes in memory.
     private static final long KERNEL_MILLIS_MAX = 400;
@@ -88,6 +92,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private @Nullable SimExchange exchange;
     private @Nullable Rebuild bootstrap;
     private EnvelopeCheck check;
+    private RowLimits rowLimits = RowLimits.above(0);
     private boolean alive;
     private boolean lostData;
     private boolean isOldCopy;
@@ -131,7 +136,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         boolean clean = disk.open(self.boot());
         check = new EnvelopeCheck(self, cluster.safeguards());
         LaneDecider decider =
-                new LaneDecider(this::namespaces, cluster.options().limits(), cluster.safeguards());
+                new LaneDecider(this::namespaces, cluster.options().limits(rowLimits), cluster.safeguards());
         this.decider = decider;
         var settings = new CoordinatorSettings(cluster.options().replicationLimits(), cluster.safeguards());
         // The correlation ids of a real coordinator never look like those of a lane.
@@ -160,6 +165,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             Capacities capacities = limit.capacitiesOf(self.node());
             lanes.forEach(lane -> lane.evictWith(new SimEviction(cluster, this, lane.state(), capacities)));
             every(SimEviction.TICK_MILLIS, () -> List.copyOf(lanes).forEach(SimLane::pump));
+        }
+        if (usesRows()) {
+            every(MAINTENANCE_MILLIS, this::maintainRows);
         }
         every(HEARTBEAT_MILLIS, this::sendHeartbeats);
         sendHeartbeats();
@@ -729,5 +737,30 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     @Override
     public List<SimLane> lanes() {
         return lanes;
+    }
+
+    void useRows(RowLimits limits) {
+        rowLimits = limits;
+    }
+
+    boolean usesRows() {
+        return rowLimits.headElements() > 0;
+    }
+
+    @Override
+    public RowLimits rowLimits() {
+        return rowLimits;
+    }
+
+    private void maintainRows() {
+        var pending = new PendingCollections();
+        pending.load(new SimRowStore(disk, this::load), 0);
+        for (Key key : pending.next(Integer.MAX_VALUE)) {
+            var step = new ReplicaRequest.MaintainRows(
+                    new Routing(Routing.NO_REPLY, partitionOf(key), known().epochOf(partitionOf(key))), key);
+            if (alive && load(key) != null) {
+                laneOf(step).enqueue(self.node(), step, Deadline.NEVER);
+            }
+        }
     }
 }

@@ -8,6 +8,8 @@ import io.murmur.leaderless.replica.ReplicaState;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.DerivedRows;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
@@ -103,7 +105,9 @@ public final class Simulation {
         }
 
         private String testName() {
-            if (options.contains(EXECUTING)) {
+            if (options.contains(WITH_ROWS)) {
+                return "RowsSimulationTest";
+            } else if (options.contains(EXECUTING)) {
                 return "ProgramSimulationTest";
             } else if (options.contains(EVICTING)) {
                 return "LeaderlessEvictionSimulationTest";
@@ -121,6 +125,7 @@ public final class Simulation {
     private static final String ACROSS_REGIONS = ", across regions";
     private static final String EVICTING = ", with eviction";
     private static final String EXECUTING = ", with programs";
+    private static final String WITH_ROWS = ", with rows ";
     /// One in this many runs with eviction also moves replicas.
     private static final int SEEDS_PER_MOVING_EVICTION = 8;
     /// One in this many runs with programs also moves replicas.
@@ -159,7 +164,8 @@ public final class Simulation {
     private enum Load {
         PLAIN,
         EVICTED,
-        PROGRAMS
+        PROGRAMS,
+        EVICTED_PROGRAMS
     }
 
     private Simulation(long seed, Safeguards safeguards, boolean moves, boolean hasRegions) {
@@ -168,7 +174,7 @@ public final class Simulation {
 
     private Simulation(
             long seed, Safeguards safeguards, boolean moves, boolean hasRegions, boolean batchesPurges, Load load) {
-        boolean evicts = load == Load.EVICTED;
+        boolean evicts = load == Load.EVICTED || load == Load.EVICTED_PROGRAMS;
         this.seed = seed;
         this.world = new World(seed);
         this.random = world.stream();
@@ -177,6 +183,7 @@ public final class Simulation {
                 .filter(drawn -> !moves || drawn.allowsMoves())
                 .filter(drawn -> !evicts || SimLimit.suits(seed, drawn))
                 .map(drawn -> evicts && drawn.passive() && draws.nextInt(3) == 0 ? drawn.readingOneReplica() : drawn)
+                .filter(drawn -> load != Load.EVICTED_PROGRAMS || drawn.keys() > 1)
                 .filter(drawn -> load != Load.PROGRAMS || suitsPrograms(seed, drawn))
                 .map(drawn -> load == Load.PROGRAMS && drawn.passive() && draws.nextInt(3) != 0
                         ? drawn.readingOneReplica()
@@ -188,6 +195,7 @@ public final class Simulation {
             case PLAIN -> unlimited;
             case EVICTED -> unlimited.evicting();
             case PROGRAMS -> unlimited.executing();
+            case EVICTED_PROGRAMS -> unlimited.executing().evicting();
         };
         Workload workload = drawn.workload();
         this.log = workload == null ? null : new AccessLog(workload, drawn.history(), options.conflict());
@@ -256,6 +264,50 @@ public final class Simulation {
         return new Simulation(seed, Safeguards.ALL, seed % SEEDS_PER_MOVING_RUN == 0, true).run();
     }
 
+    /// Runs programs on collections that get rows after a few elements, and whose work takes many steps.
+    static Result runWithRows(long seed, Safeguards safeguards) {
+        var simulation = new Simulation(
+                seed,
+                safeguards,
+                seed % SEEDS_PER_MOVING_PROGRAMS < 2,
+                false,
+                true,
+                seed % 11 == 0 ? Load.EVICTED_PROGRAMS : Load.PROGRAMS);
+        SplittableRandom random = simulation.random;
+        var limits =
+                new RowLimits(1 + random.nextInt(3), random.nextBoolean() ? 4 : 64, random.nextBoolean() ? 0 : 1_000);
+        simulation.nodes.forEach(node -> node.useRows(limits));
+        return simulation.run();
+    }
+
+    private boolean usesRows() {
+        return nodes.getFirst().usesRows();
+    }
+
+    /// Returns the element rows of a key that any node has.
+    private List<Key> rowsOf(Key owner) {
+        return nodes.stream()
+                .flatMap(node -> node.disk().keys().stream())
+                .filter(key -> key.isElementRow() && key.owner().equals(owner))
+                .distinct()
+                .toList();
+    }
+
+    private void noteRows(SimNode node, Key owner) {
+        // Only Merkle trees find the rows that hold nothing but the sums of deleted counts.
+        if (options.exchanges() && cluster.partitionMap().isReplica(node.id(), node.partitionOf(owner))) {
+            rowsOf(owner).forEach(row -> noteHeld(node, row));
+            cluster.history().judged(node.disk().object(owner).hasRows() ? "rows.trees" : "rows.none");
+            DerivedRows.flawsOf(
+                            new SimRowStore(node.disk(), node.disk()::object),
+                            owner,
+                            rowsOf(owner),
+                            options.conflict(),
+                            node.now().wallMillis())
+                    .forEach(flaw -> cluster.history().violate(flaw + "; " + owner + " on " + node.id()));
+        }
+    }
+
     private Result run() {
         if (regions != null) {
             scheduleLinkTimes(regions);
@@ -309,7 +361,8 @@ public final class Simulation {
                         + (epochs == null ? "" : MOVING)
                         + (regions == null ? "" : ACROSS_REGIONS)
                         + (cluster.limit() == null ? "" : EVICTING)
-                        + (log == null ? "" : EXECUTING),
+                        + (log == null ? "" : EXECUTING)
+                        + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),
                 world.traceHash(),
                 world.resultHash(),
                 world.steps(),
@@ -388,7 +441,12 @@ public final class Simulation {
         SimNode victim = nodes.get(random.nextInt(nodes.size()));
         for (int i = 0; i < options.corruptRows(); i++) {
             Key key = cluster.key(random.nextInt(options.keys()));
-            world.after(delayWithinFaults(), () -> victim.corruptRow(key));
+            world.after(
+                    delayWithinFaults(),
+                    () -> victim.corruptRow(
+                            usesRows() && random.nextBoolean()
+                                    ? rowsOf(key).stream().findFirst().orElse(key)
+                                    : key));
         }
     }
 
@@ -481,6 +539,9 @@ public final class Simulation {
             if (!node.hasLostData()) {
                 for (int number = 0; number < options.keys(); number++) {
                     noteHeld(node, cluster.key(number));
+                    if (usesRows()) {
+                        noteRows(node, cluster.key(number));
+                    }
                 }
                 node.lanes().forEach(lane -> lane.state().replicas().forEach(replica -> noteApplied(node, replica)));
             }
@@ -614,18 +675,35 @@ public final class Simulation {
                 operation.end(outcome, world.nanos());
                 if (!(outcome instanceof Outcome.Read(var object))) {
                     cluster.history().violate("not available after the heal: " + operation);
-                } else if (log != null) {
-                    var call = new Call(
+                } else if (object.hasRows()) {
+                    SimScan.patiently(
+                            world,
+                            reader,
+                            SimContent.queryOf(key, replicas.size()),
+                            4000,
+                            rows -> logFinalRead(operation, SimContent.objectOf(rows)));
+                } else {
+                    logFinalRead(operation, object);
+                }
+            });
+        }
+    }
+
+    private void logFinalRead(History.Operation read, @Nullable StoredObject object) {
+        if (object == null) {
+            cluster.history().violate("rows not available after the heal: " + read);
+        } else if (log != null) {
+            log.addRead(
+                    new Call(
                             0,
                             Call.NO_REPLICA,
                             Call.Kind.FINAL,
-                            operation.startNanos(),
+                            read.startNanos(),
                             world.nanos(),
                             true,
-                            "read " + object);
-                    log.addRead(call, key, object);
-                }
-            });
+                            "read " + object),
+                    read.key(),
+                    object);
         }
     }
 
@@ -727,7 +805,10 @@ public final class Simulation {
         }
         if (log != null) {
             checkers.addAll(List.of(new ClocksMatchRows(), new QuorumsAreServed()));
-            checkers.addAll(checkersOfCalls(log.accesses()));
+            // These checkers explain every removal by a call.
+            if (cluster.limit() == null) {
+                checkers.addAll(checkersOfCalls(log.accesses()));
+            }
             return checkers;
         }
         checkers.addAll(List.of(

@@ -18,7 +18,8 @@ record SizeProbe(SimCluster cluster, SimLimit limit, List<SimNode> nodes) {
             if (node.isAlive()) {
                 noteSizes(node);
                 long rows = node.disk().keys().stream()
-                        .filter(key -> PurgeRule.isDeleted(node.disk().object(key)))
+                        .filter(key -> !key.isElementRow()
+                                && PurgeRule.isDeleted(node.disk().object(key)))
                         .count();
                 long counted =
                         node.lanes().stream().mapToLong(SimLane::tombstones).sum();
@@ -58,11 +59,12 @@ record SizeProbe(SimCluster cluster, SimLimit limit, List<SimNode> nodes) {
         for (Key key : node.disk().keys()) {
             StoredObject object = node.disk().object(key);
             if (object.isAlive()
+                    && !key.isElementRow()
                     && node.partitionOf(key) == partition
                     && node.namespaces().of(key).name().equals(namespace)) {
                 int values =
                         object.siblings().stream().mapToInt(Sibling::length).sum();
-                usage = usage.plus(new Usage(1, key.length() + values));
+                usage = usage.plus(new Usage(1, key.length() + Math.max(values, object.statedBytes())));
             }
         }
         return usage;

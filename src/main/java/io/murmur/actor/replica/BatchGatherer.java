@@ -3,8 +3,13 @@ package io.murmur.actor.replica;
 import io.murmur.leaderless.replica.Loaded;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
@@ -84,6 +89,15 @@ final class BatchGatherer {
         if (request instanceof ReplicaRequest.MergeChange delta) {
             return delta.change().memoryBytes();
         }
+        if (request instanceof ReplicaRequest.MergeRows rows) {
+            return rows.delta().memoryBytes();
+        }
+        if (request instanceof ReplicaRequest.ChangeRows change) {
+            Mutation write = change.mutation();
+            return 2 * write.addedBytes()
+                    + RowDelta.ROW_OVERHEAD_BYTES
+                            * (write instanceof ElementRule rule ? rule.names().size() : write.events(Attempt.FIRST));
+        }
         return request instanceof ReplicaRequest.CreateEvent create
                 ? 2 * create.mutation().addedBytes()
                 : 0;
@@ -132,7 +146,9 @@ final class BatchGatherer {
     }
 
     private void refuse(NodeId from, ReplicaRequest.Change request) {
-        outputs.refuse(from, new ReplicaReply.Refused(request.routing().correlation(), Refusal.ROTTEN));
+        if (request.routing().correlation() != Routing.NO_REPLY) {
+            outputs.refuse(from, new ReplicaReply.Refused(request.routing().correlation(), Refusal.ROTTEN));
+        }
     }
 
     /// Returns whether the object exists but its index row is missing. Anti-entropy may have fetched the object for

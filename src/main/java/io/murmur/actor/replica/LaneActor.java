@@ -95,9 +95,12 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
 
         /// Returns the size of the object to merge, or 0 if the command has none.
         default long objectBytes() {
-            return this instanceof Change change && change.request() instanceof ReplicaRequest.Merge merge
+            ReplicaRequest request = this instanceof Change change ? change.request() : null;
+            return request instanceof ReplicaRequest.Merge merge
                     ? merge.object().memoryBytes()
-                    : 0;
+                    : request instanceof ReplicaRequest.MergeRows rows
+                            ? rows.delta().memoryBytes()
+                            : 0;
         }
     }
 
@@ -138,6 +141,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final BatchGatherer gatherer;
     private final LaneOutputs outputs;
     private final LaneTables tables;
+    private final LaneCollections collections;
     private final LaneCapacity capacity;
     private final TimerScheduler<Command> timers;
     private final List<ReplicaEvent.TreeCorrected> corrections = new ArrayList<>();
@@ -183,10 +187,11 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 dependencies.clock().now());
         this.outputs = new LaneOutputs(dependencies, this::onEvicted);
         this.capacity = new LaneCapacity(dependencies, lane, outputs);
-        this.tables = new LaneTables(dependencies);
-        this.gatherer = new BatchGatherer(
-                new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish),
-                outputs);
+        var objects =
+                new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish);
+        this.collections = new LaneCollections(dependencies, objects);
+        this.tables = new LaneTables(dependencies, collections);
+        this.gatherer = new BatchGatherer(objects, outputs);
     }
 
     private void onEvicted(Key key) {
@@ -215,8 +220,12 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         };
     }
 
+    private boolean isBusy(Now now) {
+        return capacity.isBusy(now) || collections.hasWork();
+    }
+
     private void tick() {
-        ticksSlowly = !capacity.isBusy(dependencies.clock().now());
+        ticksSlowly = !isBusy(dependencies.clock().now());
         timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
         // A full inbox wakes the lane anyway.
         boolean _ = inbox.offer(new WorkLeft());
@@ -245,7 +254,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         if (capacity.hasMoreWork(now)) {
             boolean _ = inbox.offer(new WorkLeft());
         }
-        if (ticksSlowly && capacity.isBusy(now)) {
+        if (ticksSlowly && isBusy(now)) {
             ticksSlowly = false;
             timers.startSingleTimer(new TickDue(), TICK);
         }
@@ -270,6 +279,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         // Evictions are decided last, so that a write in the same batch saves its key.
         capacity.takeEvictions()
                 .forEach(eviction -> gatherer.add(dependencies.self().node(), eviction));
+        collections
+                .takeStep(startTime)
+                .forEach(step -> gatherer.add(dependencies.self().node(), step));
         return decide(state);
     }
 
@@ -301,6 +313,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         isStarted = true;
         tables.buildMissingTrees(state);
         capacity.restart();
+        collections.restart(lane.partitions());
         tick();
         ClusterState cluster = dependencies.cluster().get();
         var decision = dependencies
@@ -335,7 +348,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 dependencies.gate().changeRefusals(),
                 corrections,
                 dependencies.gate().acceptsOnlyRemovals(),
-                runnerFor(batch));
+                runnerFor(batch),
+                collections,
+                dependencies.allowsRows().getAsBoolean());
         corrections.clear();
         return execute(dependencies
                 .decider()
@@ -364,6 +379,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.onBatchDurable(batch, state);
             capacity.onBatchDurable(batch);
+            collections.onBatchDurable(batch);
             finish(decision);
         });
     }

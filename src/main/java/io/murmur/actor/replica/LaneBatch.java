@@ -4,8 +4,10 @@ import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.JournalRecord;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.rows.LocalRow;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.storage.RowWriter;
 import io.murmur.storage.StorableEvent;
 import java.util.LinkedHashMap;
@@ -72,6 +74,10 @@ public final class LaneBatch implements StorableEvent {
             RowChange change = entry.row();
             if (change != null) {
                 changes.merge(change.key(), change, RowChange::followedBy);
+            }
+            for (LocalRow row : entry.localRows()) {
+                Value value = row.value();
+                rows.writeLocal(entry.event().partition(), row.key().bytes(), value == null ? null : value.bytes());
             }
         }
         changes.values().forEach(change -> writeRow(change, rows));

@@ -11,6 +11,7 @@ import io.murmur.leaderless.replica.LaneState;
 import io.murmur.leaderless.replica.ReplicaState;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Safeguards;
@@ -38,12 +39,13 @@ final class LaneTables {
     private final LaneSurveyor surveyor;
     private final Supplier<ClusterState> cluster;
 
-    LaneTables(ReplicaDependencies dependencies) {
+    LaneTables(ReplicaDependencies dependencies, RowStore store) {
         this.table = dependencies.dataDirectory().objects();
         this.rows = new TableHoldings(table.uncached());
         this.statistics = dependencies.statistics();
         this.cluster = dependencies.cluster();
-        this.surveyor = new LaneSurveyor(this::liveDots, this::segmentSumOf, Safeguards.ALL);
+        this.surveyor = new LaneSurveyor(
+                this::liveDots, this::segmentSumOf, store, dependencies.limits().rows(), Safeguards.ALL);
     }
 
     void answer(LaneState state, Survey survey, Consumer<SurveyAnswer> answer) {

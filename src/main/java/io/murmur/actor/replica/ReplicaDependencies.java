@@ -11,12 +11,14 @@ import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.storage.DataDirectory;
 import io.murmur.wire.FrameLimits;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The dependencies that all lanes and readers of a node share.
 ///
 /// @param runners creates the runner of a lane
+/// @param allowsRows returns whether all members know large collections
 /// @param cluster returns the current state of the cluster
 /// @param gate decides which requests the replicas may serve at the moment
 /// @param capacities receives the sizes of the replicas, and says when keys must be evicted
@@ -27,6 +29,7 @@ public record ReplicaDependencies(
         DataDirectory dataDirectory,
         LaneDecider decider,
         Supplier<CommandRunner> runners,
+        BooleanSupplier allowsRows,
         Supplier<ClusterState> cluster,
         ReplicaLimits limits,
         ReplicaGate gate,

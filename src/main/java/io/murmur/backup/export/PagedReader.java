@@ -11,6 +11,7 @@ import io.murmur.tool.Pause;
 import io.murmur.tool.redis.Resp;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reads a leaderless or `paxos` namespace page by page. The result is not a snapshot: each key has the value from
 /// the moment at which it was read. Not thread-safe.
@@ -70,27 +71,53 @@ final class PagedReader {
                 throttle.beforePage(namespace.name(), part, partCount, hash);
                 List<Reply> page = Resp.elements(page(
                         namespace.groups().isEmpty() ? part : namespace.groups().get(part), hash));
-                addAll(Resp.elements(page.get(1)), sink);
+                addAll(Resp.elements(page.get(1)), part, sink);
                 cursor = page.getFirst();
             }
             sink.endPart();
         }
     }
 
-    private void addAll(List<Reply> entries, KeySink sink) throws IOException {
+    private void addAll(List<Reply> entries, int part, KeySink sink)
+            throws IOException, CommandFailed, InterruptedException {
         for (Reply entry : entries) {
-            // The fields are the key, its expiry time, its `DUMP` payload and its siblings.
             List<Reply> fields = Resp.elements(entry);
-            DumpedKey key = new DumpedKey(
-                    Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
-                    Resp.number(fields.get(1), DumpedKey.NEVER),
-                    Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
-                    Resp.elements(fields.get(3)).stream()
-                            .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
-                            .toList());
-            throttle.countKey(key);
-            sink.add(key);
+            DumpedKey key =
+                    fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part) : keyOf(fields);
+            if (key != null) {
+                throttle.countKey(key);
+                sink.add(key);
+            }
         }
+    }
+
+    /// The fields are the key, its expiry time, its `DUMP` payload and its siblings.
+    private static DumpedKey keyOf(List<Reply> fields) {
+        return new DumpedKey(
+                Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
+                Resp.number(fields.get(1), DumpedKey.NEVER),
+                Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
+                Resp.elements(fields.get(3)).stream()
+                        .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
+                        .toList());
+    }
+
+    /// Reads a large collection page by page. Returns null if it has been deleted meanwhile.
+    private @Nullable DumpedKey readLarge(byte[] key, int part) throws CommandFailed, InterruptedException {
+        JoinedPages joined = new JoinedPages();
+        long cursor = 0;
+        do {
+            List<Reply> page = Resp.elements(calls.send("ELEMENTS", key, part, cursor, skippedReplicas));
+            DumpedKey piece = page.get(1) instanceof Reply.Array(var fields) ? keyOf(fields) : null;
+            if (Resp.number(page.get(2), 0) == 1) {
+                return piece;
+            }
+            cursor = Resp.number(page.getFirst(), 0);
+            if (piece != null && !joined.add(piece)) {
+                return readLarge(key, part);
+            }
+        } while (cursor != 0);
+        return joined.toKey();
     }
 
     /// Reads one page, with retries. After repeated errors, the node is asked to read one key at a time, because

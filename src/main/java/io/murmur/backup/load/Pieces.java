@@ -88,7 +88,7 @@ final class Pieces {
             } else if (size > pieceBytes) {
                 commands.add(addCommand(key, elements.type(), entry, expiresAt.get(entry.getKey())));
                 continue;
-            } else if (bytes + size > pieceBytes) {
+            } else if (bytes + size > pieceBytes || merged.getLast().size() == COMMAND_ELEMENTS_MAX) {
                 merged.add(new LinkedHashMap<>());
                 bytes = 0;
             }

@@ -109,7 +109,7 @@ public enum Feature {
     NAMESPACE_REMOVAL(16),
 
     /// The first replica of a leaderless key executes commands, transactions and scripts. A namespace can allow
-    /// conditions. Leaderless keys can be lists.
+    /// conditions. Leaderless keys can be lists, and large collections have a row for each element.
     LEADERLESS_COMMANDS(16);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.

@@ -210,8 +210,9 @@ public final class Namespaces implements NamespaceSource {
 
     /// Returns the index of the key's namespace in [#all].
     public int indexOf(Key key) {
+        Key owner = key.owner();
         for (int i = 0; i < prefixes.size(); i++) {
-            if (hasPrefix(key, prefixes.get(i))) {
+            if (hasPrefix(owner, prefixes.get(i))) {
                 // Index 0 is the default namespace, which has no prefix.
                 return i + 1;
             }

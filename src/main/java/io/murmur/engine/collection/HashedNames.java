@@ -61,15 +61,17 @@ public final class HashedNames {
                 .mapToObj(hashAndIndex -> members.get((int) hashAndIndex));
     }
 
-    private static BytesWriter namePrefix(int hash) {
-        return new BytesWriter(MEMBER_OFFSET).u8(MARKER).i32(hash);
+    /// Returns the rank of the first member whose hash is at least `hash`.
+    public static long rankOfHash(Elements elements, long hash) {
+        return elements.rankOf(
+                new BytesWriter(MEMBER_OFFSET).u8(MARKER).i32((int) hash).toByteArray());
     }
 
     public static byte[] memberOf(Element element) {
         return Arrays.copyOfRange(element.name(), MEMBER_OFFSET, element.name().length);
     }
 
-    private static long storedHashOf(Element element) {
+    public static long storedHashOf(Element element) {
         return Integer.toUnsignedLong(new BytesReader(element.name()).skip(1).i32());
     }
 
@@ -96,16 +98,14 @@ public final class HashedNames {
         }
         // A cursor is twice the hash. Cursor 1 therefore also means the beginning, for clients that were told to
         // retry.
-        long fromRank = elements.rankOf(namePrefix((int) (cursor >>> 1)).toByteArray());
+        long fromRank = rankOfHash(elements, cursor >>> 1);
         long nextHash = 0;
         if (elements.size() - fromRank > Math.max(count, cursor <= 1 ? SINGLE_PAGE_MAX : 0)) {
             // The page ends after all elements that share the hash of the last requested one. A result of 0 ends the
             // scan.
             nextHash = (storedHashOf(elements.at(fromRank + count - 1)) + 1) % (1L << Integer.SIZE);
         }
-        long toRank = nextHash == 0
-                ? elements.size()
-                : elements.rankOf(namePrefix((int) nextHash).toByteArray());
+        long toRank = nextHash == 0 ? elements.size() : rankOfHash(elements, nextHash);
         List<Element> page = new ArrayList<>();
         for (Element element : elements.slice(fromRank, toRank)) {
             if (pattern == null || pattern.matches(memberOf(element), call.workspace()::spendSteps)) {

@@ -15,7 +15,7 @@ public record Field(long number, long expiresAt, Value value) {
     /// The marker byte that precedes an expiry time. It is unambiguous, because no encoded `number` begins with 0.
     private static final int EXPIRY_MARKER = 0;
 
-    static Field decode(byte[] stored) {
+    public static Field decode(byte[] stored) {
         BytesReader in = new BytesReader(stored);
         long expiresAt = stored[0] == EXPIRY_MARKER ? in.skip(1).i64() : Item.NEVER;
         return new Field(in.varint(), expiresAt, Value.ofOwned(in.raw(in.remaining())));

@@ -39,8 +39,9 @@ public final class Hash {
         }
     }
 
-    private static final Comparator<NamedField> INSERTION_ORDER =
-            Comparator.comparingLong(entry -> entry.field().number());
+    private static final Comparator<NamedField> INSERTION_ORDER = Comparator.comparingLong(
+                    (NamedField entry) -> entry.field().number())
+            .thenComparing(NamedField::name);
 
     private final Workspace workspace;
     private final Elements elements;
@@ -117,6 +118,14 @@ public final class Hash {
         return isNew;
     }
 
+    /// Sets a field with a fixed insertion number. Such fields are returned in byte order.
+    public void putUnnumbered(byte[] name, Value value, long expiresAt) {
+        byte[] elementName = HashedNames.of(name);
+        Field oldField = stored(elementName);
+        elements.put(elementName, new Field(1, expiresAt, value).encode());
+        expiryIndex.update(elementName, oldField == null ? Item.NEVER : oldField.expiresAt(), expiresAt);
+    }
+
     /// Sets a field, and keeps its expiry time.
     void putKeepingExpiry(byte[] name, byte[] value) {
         put(name, value, expiryOf(name));
@@ -155,7 +164,7 @@ public final class Hash {
     /// Removes a field.
     ///
     /// @return whether it existed
-    boolean remove(byte[] name) {
+    public boolean remove(byte[] name) {
         Field field = find(name);
         if (field != null) {
             byte[] elementName = HashedNames.of(name);

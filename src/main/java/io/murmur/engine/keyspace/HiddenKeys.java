@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.Varints;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import java.util.Arrays;
 
 /// Builds the keys of the internal rows that a partition stores in addition to client keys. These rows are in
 /// databases that clients cannot select. They are replicated, compared and expired like all other rows.
@@ -103,10 +104,21 @@ public final class HiddenKeys {
     }
 
     /// Returns a name for a hidden row that includes its group, so that rows of different groups do not collide.
-    /// Such names exist only in the memory of a transaction coordinator.
+    /// Such names exist only in memory.
     public static Key foreign(int group, Key hidden) {
         return Key.inDatabase(
                 FOREIGN, new BytesWriter(0).varint(group).raw(hidden.bytes()).toByteArray());
+    }
+
+    /// Returns the group in a key of [#foreign], or -1 for any other key.
+    public static int groupOfForeign(Key key) {
+        return key.database() == FOREIGN ? new BytesReader(key.name()).count(Integer.MAX_VALUE) : -1;
+    }
+
+    /// Returns the hidden row in a key of [#foreign].
+    public static Key rowOfForeign(Key key) {
+        return Key.ofOwned(
+                Arrays.copyOfRange(key.bytes(), key.nameOffset() + Varints.sizeOf(groupOfForeign(key)), key.length()));
     }
 
     /// Returns whether a row belongs to a collection. The lock on the key of that collection also covers such a

@@ -51,7 +51,7 @@ public record Members(Elements elements) {
         return isNew;
     }
 
-    boolean remove(byte[] member) {
+    public boolean remove(byte[] member) {
         boolean existed = elements.remove(HashedNames.of(member));
         if (existed) {
             elements.effects().remove(elements.key(), KeyType.SET, member);

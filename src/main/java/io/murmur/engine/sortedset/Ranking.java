@@ -83,7 +83,7 @@ public record Ranking(Elements elements) {
         elements.put(nameOf(toSortableBits(score), member), EMPTY_BYTES);
     }
 
-    boolean remove(byte[] member) {
+    public boolean remove(byte[] member) {
         Double score = scoreOf(member);
         if (score != null) {
             elements.remove(HashedNames.of(member));

@@ -5,7 +5,6 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.value.Sibling;
-import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Budget;
@@ -211,16 +210,19 @@ public final class ClockCatchUp implements ExchangePhase {
     private void store(SyncReply.MissingSent page, Now now, Outputs<ExchangeNotice> out) {
         pendingPage = null;
         long bytes = 0;
-        for (KeyedObject fetched : page.objects()) {
+        for (List<KeyedObject> group : groupByOwner(page.objects())) {
+            KeyedObject fetched = group.getFirst();
             PartitionProgress progress = remaining.get(fetched.partition());
             if (progress == null) {
                 context.requests().fail("the peer sent an object that was not asked for");
                 return;
             }
-            bytes += fetched.object().encoded().length;
+            bytes += group.stream()
+                    .mapToLong(keyed -> keyed.object().encoded().length)
+                    .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
-            context.stores().merge(fetched, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
-            recordSiblings(progress, fetched.object());
+            context.stores().merge(group, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
+            recordSiblings(progress, group);
         }
         context.budget().spend(bytes);
         if (!page.objects().isEmpty()) {
@@ -244,10 +246,25 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
+    /// Returns each object alone, except that the rows of a large collection stay with the head before them.
+    private static List<List<KeyedObject>> groupByOwner(List<KeyedObject> objects) {
+        List<List<KeyedObject>> groups = new ArrayList<>();
+        for (KeyedObject object : objects) {
+            if (groups.isEmpty() || !object.key().isElementRow()) {
+                groups.add(new ArrayList<>(1));
+            }
+            groups.getLast().add(object);
+        }
+        return groups;
+    }
+
     /// Records the events that a fetched object brings. Those of a large collection count as looked up. Otherwise the
     /// peer would send the whole collection again for each page of its events.
-    private void recordSiblings(PartitionProgress progress, StoredObject object) {
-        List<Dot> dots = object.siblings().stream().map(Sibling::dot).toList();
+    private void recordSiblings(PartitionProgress progress, List<KeyedObject> group) {
+        List<Dot> dots = group.stream()
+                .flatMap(keyed -> keyed.object().siblings().stream())
+                .map(Sibling::dot)
+                .toList();
         if (dots.size() <= FEW_SIBLINGS_MAX) {
             progress.merged.addAll(dots);
             return;

@@ -5,6 +5,8 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -12,7 +14,9 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -72,6 +76,25 @@ final class FetchedObjects {
                         routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()));
     }
 
+    /// Sends one object, or a head and its rows.
+    void merge(List<KeyedObject> group, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
+        KeyedObject head = group.getFirst();
+        if (group.size() == 1) {
+            merge(head, epochsAtRequest, now, out);
+            return;
+        }
+        Map<Key, StoredObject> rows = new LinkedHashMap<>();
+        group.subList(1, group.size()).forEach(row -> rows.put(row.key(), row.object()));
+        out.send(
+                self,
+                new ReplicaRequest.MergeRows(
+                        routing(head.partition(), epochsAtRequest.epoch(), now),
+                        head.key(),
+                        0,
+                        new RowDelta(head.object(), rows),
+                        epochsAtRequest.purgeEpoch()));
+    }
+
     /// Events of a key that other nodes know to be purged.
     record PurgedEvents(int partition, long epoch, Key key, List<Dot> dots) {}
 
@@ -118,7 +141,8 @@ final class FetchedObjects {
             // `SEEN_BEFORE` means that a key was purged since the request. The next exchange requests the object
             // again.
             case ReplicaReply.Refused(_, Refusal reason)
-            when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE -> incompletePartitions.add(partition);
+            when reason == Refusal.ROTTEN || reason == Refusal.SEEN_BEFORE || reason == Refusal.BEHIND ->
+                incompletePartitions.add(partition);
             case ReplicaReply.Refused(_, Refusal reason)
             when skipsMoved && reason == Refusal.NOT_AN_OWNER -> incompletePartitions.add(partition);
             case ReplicaReply.StaleEpoch _ when skipsMoved -> incompletePartitions.add(partition);

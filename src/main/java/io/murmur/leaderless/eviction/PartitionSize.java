@@ -69,10 +69,10 @@ final class PartitionSize {
         StoredObject before = row.before();
         StoredObject after = row.after();
         if (before.isKnown()) {
-            tally.count(namespace, row.key(), IndexRow.expiryOf(before), before.valueBytes(), -1);
+            tally.count(namespace, row.key(), IndexRow.expiryOf(before), before.bytesWithRows(), -1);
         }
         if (after.isKnown()) {
-            tally.count(namespace, row.key(), IndexRow.expiryOf(after), after.valueBytes(), 1);
+            tally.count(namespace, row.key(), IndexRow.expiryOf(after), after.bytesWithRows(), 1);
         }
     }
 
@@ -99,7 +99,10 @@ final class PartitionSize {
         running = null;
         work = IndexCursor.ROWS_PER_SEEK;
         IndexCursor.PageEnd end = count.cursor().readPage(rows, (key, row) -> {
-            count.tally().count(namespaces.indexOf(key), key, row.expiresAt(), valueBytesOf(key, row, rows), 1);
+            // The head of a large collection states the size of its rows.
+            if (!key.isElementRow()) {
+                count.tally().count(namespaces.indexOf(key), key, row.expiresAt(), valueBytesOf(key, row, rows), 1);
+            }
             return ++work < rowsMax;
         });
         switch (end) {
@@ -111,14 +114,14 @@ final class PartitionSize {
     }
 
     /// Returns the size of a key's values. Index rows of earlier releases do not contain it.
-    private int valueBytesOf(Key key, IndexRow row, LaneRows rows) {
+    private long valueBytesOf(Key key, IndexRow row, LaneRows rows) {
         if (row.valueBytes() != IndexRow.UNMEASURED || row.expiresAt() == IndexRow.DELETED_AT) {
             return row.valueBytes();
         }
         work += ROWS_PER_OBJECT + row.size() / OBJECT_BYTES_PER_ROW;
         StoredObject object = rows.object(partition, key);
         // The repair of a corrupt object starts a new count.
-        return object == null ? row.size() : object.valueBytes();
+        return object == null ? row.size() : object.bytesWithRows();
     }
 
     private void adopt(Tally tally, Now now) {

@@ -222,7 +222,7 @@ public final class ReplicaSizes {
         boolean hasLimit = false;
         for (Recorded recorded : batch) {
             RowChange row = recorded.row();
-            if (row != null) {
+            if (row != null && !row.key().isElementRow()) {
                 int namespace = namespaces.indexOf(row.key());
                 sizeOf(row.partition()).onChanged(namespace, row);
                 NamespaceCapacity capacity = byNamespace.get(namespace);

@@ -34,7 +34,7 @@ final class Tally {
     ///
     /// @param expiresAt see [io.murmur.leaderless.replica.event.IndexRow#expiresAt]
     /// @param sign 1 to add the row, or -1 to subtract it
-    void count(int namespace, Key key, long expiresAt, int valueBytes, int sign) {
+    void count(int namespace, Key key, long expiresAt, long valueBytes, int sign) {
         if (expiresAt <= beganMillis) {
             tombstones += sign;
             return;
@@ -49,7 +49,7 @@ final class Tally {
     }
 
     /// Returns the bytes with which a key counts towards a limit.
-    static long sizeOf(Key key, int valueBytes) {
+    static long sizeOf(Key key, long valueBytes) {
         return (long) key.length() - key.nameOffset() + valueBytes;
     }
 

@@ -29,6 +29,7 @@ import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 
 /// Turns the effects that the engine reports into mutations. Use one instance per workspace.
@@ -50,10 +51,18 @@ public final class EffectRecorder implements EffectLog {
 
     private final int valueBytesMax;
     private final boolean keepsEffects;
+    private final Predicate<Key> lacksRows;
     private final SortedMap<Key, KeyEffects> byKey = new TreeMap<>();
     private final SortedMap<Key, Pending> pending = new TreeMap<>();
 
     public EffectRecorder(int valueBytesMax, Safeguards safeguards) {
+        this(valueBytesMax, safeguards, _ -> false);
+    }
+
+    /// @param lacksRows tests whether a collection has elements that have not arrived yet. Removing all others must
+    ///     then not delete the key
+    EffectRecorder(int valueBytesMax, Safeguards safeguards, Predicate<Key> lacksRows) {
+        this.lacksRows = lacksRows;
         this.valueBytesMax = valueBytesMax;
         this.keepsEffects = safeguards.has(Safeguard.RECORD_EFFECTS);
     }
@@ -94,7 +103,10 @@ public final class EffectRecorder implements EffectLog {
             Key key = next.getKey();
             Pending done = next.getValue();
             if (done.isWritten
-                    && (done.isReplacing || done.effects.isEmpty() || !keepsEffects || !workspace.has(key))) {
+                    && (done.isReplacing
+                            || done.effects.isEmpty()
+                            || !keepsEffects
+                            || (!workspace.has(key) && !lacksRows.test(key)))) {
                 byKey.put(key, replacementOf(key, workspace));
             } else if (!done.isReplacing) {
                 KeyEffects effects = byKey.computeIfAbsent(key, _ -> new KeyEffects());

@@ -2,13 +2,16 @@ package io.murmur.leaderless.execution;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
@@ -23,6 +26,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.storage.rocks.Keys;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.LongSupplier;
@@ -74,9 +78,10 @@ public final class EngineRunner implements CommandRunner {
     @Override
     public Value run(Value program, Keys keys, Now now) {
         long startNanos = dependencies.nanos().getAsLong();
-        ProgramResult result;
+        Value result;
         try {
-            result = new Execution(Program.decode(program), keys, now, startNanos).run();
+            var execution = new Execution(Program.decode(program), keys, now, startNanos);
+            result = keys.areReadOnly() ? execution.query() : execution.run().encode();
         } catch (Aborted aborted) {
             result = fail(keys, aborted.reply());
         } catch (CommandDefect defect) {
@@ -85,12 +90,14 @@ public final class EngineRunner implements CommandRunner {
             result = fail(keys, Reply.error(malformed.getMessage() + "; nothing was done"));
         }
         batchNanos += dependencies.nanos().getAsLong() - startNanos;
-        return result.encode();
+        return result;
     }
 
-    private static ProgramResult fail(Keys keys, Reply error) {
+    private static Value fail(Keys keys, Reply error) {
         keys.discardChanges();
-        return new ProgramResult(List.of(), error);
+        return keys.areReadOnly()
+                ? new QueryResult(0, Item.NEVER, error).encode()
+                : new ProgramResult(List.of(), error).encode();
     }
 
     /// One program.
@@ -110,18 +117,54 @@ public final class EngineRunner implements CommandRunner {
             this.startNanos = startNanos;
         }
 
-        ProgramResult run() {
-            List<StoredObject> objects = declared.stream().map(this::objectOf).toList();
-            if (program.watched().stream().anyMatch(key -> key.hasChanged(objectOf(key.key()), now.wallMillis()))) {
-                return new ProgramResult(List.of(), Replies.NULL_ARRAY);
+        /// Returns a [QueryResult]. The result is empty for a single key without rows, whose object serves as well.
+        Value query() {
+            Key first = keys.declared().getFirst();
+            if (declared.size() == 1 && treeOf(first) == null) {
+                return Value.EMPTY;
             }
-            var recorder = new EffectRecorder(dependencies.valueBytesMax(), dependencies.safeguards());
-            var workspace = new Workspace(
-                    new VisibleKeys(this, program.commands(), now.wallMillis(), recorder),
+            Workspace workspace = newWorkspace(EffectLog.NONE);
+            int hits = (int) declared.stream().filter(workspace::has).count();
+            long validUntilMillis = workspace.validUntilMillis();
+            Reply reply = ContentPage.isRequestedBy(program)
+                    ? readPage(first, workspace).toReply()
+                    : VisibleKeys.execute(
+                            dependencies.engine(),
+                            program.commands(),
+                            program.isTransaction(),
+                            workspace,
+                            program.client());
+            return new QueryResult(hits, validUntilMillis, reply).encode();
+        }
+
+        private ContentPage readPage(Key key, Workspace workspace) {
+            StoredObject head = objectOf(key);
+            KeyType type = Objects.requireNonNull(head.typeAt(keys.namespace().conflict(), now.wallMillis()));
+            return ContentPage.read(
+                    program.commands().getFirst(), workspace, key, type, keys.pastOf(key), head.bytesWithRows());
+        }
+
+        private Workspace newWorkspace(EffectLog effects) {
+            return new Workspace(
+                    new VisibleKeys(this, program.commands(), now.wallMillis(), effects),
                     now.wallMillis(),
                     new LaneEnvironment(dependencies.node(), dependencies.table(), program.origin(), keys.namespace()),
                     dependencies.random(),
-                    VisibleKeys.bytesMaxFor(objects, dependencies.valueBytesMax()));
+                    VisibleKeys.bytesMaxFor(
+                            declared.stream().map(this::objectOf).toList(), dependencies.valueBytesMax()));
+        }
+
+        @Override
+        public @Nullable StoredKeys treeOf(Key key) {
+            return keys.treeOf(key);
+        }
+
+        ProgramResult run() {
+            if (program.watched().stream().anyMatch(key -> key.hasChanged(objectOf(key.key()), now.wallMillis()))) {
+                return new ProgramResult(List.of(), Replies.NULL_ARRAY);
+            }
+            var recorder = new EffectRecorder(dependencies.valueBytesMax(), dependencies.safeguards(), keys::lacksRows);
+            Workspace workspace = newWorkspace(recorder);
             Reply reply = VisibleKeys.execute(
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());
             workspace.lookups().showScriptCommands();

@@ -34,7 +34,7 @@ public record KeyContent(Content content, long expiry) {
     }
 
     /// Like [#of(StoredObject, ConflictRule, long)], but a collection has only the selected elements, if any.
-    static @Nullable KeyContent of(
+    public static @Nullable KeyContent of(
             StoredObject object, ConflictRule rule, long wallMillis, Predicate<Value> isSelected) {
         KeyType type = object.typeAt(rule, wallMillis);
         if (type == null) {

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.execution;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keys.Contents;
 import io.murmur.engine.keyspace.Client;
@@ -13,6 +14,7 @@ import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
@@ -23,6 +25,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,8 +35,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Shows leaderless keys to the engine. Use one instance per workspace.
 ///
-/// The engine asks for one row at a time, and only for rows that a command needs. Here each key is a single row that is
-/// built from its object. A collection that is stored in pages can be shown through the same method.
+/// The engine asks for one row at a time, and only for rows that a command needs. A key is a single row that is
+/// built from its object, or the local tree of a large collection.
 public final class VisibleKeys implements StoredKeys {
 
     /// The commands whose replies depend only on the elements that their arguments name.
@@ -64,6 +67,16 @@ public final class VisibleKeys implements StoredKeys {
 
         Namespace namespaceOf(Key key);
 
+        /// Returns the elements of a large collection, and null for any other key.
+        default @Nullable StoredKeys treeOf(Key key) {
+            return null;
+        }
+
+        /// Returns the content of any other key, or null if it does not exist.
+        default @Nullable KeyContent contentOf(Key key, long wallMillis, Predicate<Value> isSelected) {
+            return KeyContent.of(objectOf(key), namespaceOf(key).conflict(), wallMillis, isSelected);
+        }
+
         /// See [StoredKeys#checkTime].
         void checkTime();
 
@@ -79,6 +92,9 @@ public final class VisibleKeys implements StoredKeys {
     private final Predicate<Value> isSelected;
     private final Map<Key, Optional<Item>> rows = new TreeMap<>();
     private final OpenTrees openTrees = new OpenTrees();
+
+    /// The large collections. Each numbers its own pages, so it counts as a group, with its position as the number.
+    private final List<Key> treeOwners = new ArrayList<>(1);
 
     /// @param commands the commands that the workspace will execute
     public VisibleKeys(Source source, List<Request> commands, long wallMillis, EffectLog effects) {
@@ -105,7 +121,8 @@ public final class VisibleKeys implements StoredKeys {
     public static long bytesMaxFor(Collection<StoredObject> objects, int valueBytesMax) {
         long bytes = SPARE_BYTES + valueBytesMax;
         for (StoredObject object : objects) {
-            bytes += COPIES_MAX * object.encodedBytesMin();
+            bytes += COPIES_MAX * object.encodedBytesMin()
+                    + (object.hasRows() ? Math.min(object.bytesWithRows(), SPARE_BYTES) : 0);
         }
         return bytes;
     }
@@ -138,16 +155,42 @@ public final class VisibleKeys implements StoredKeys {
 
     @Override
     public @Nullable Item find(Key key) {
+        int group = HiddenKeys.groupOfForeign(key);
+        if (group >= 0) {
+            return Objects.requireNonNull(source.treeOf(treeOwners.get(group))).find(HiddenKeys.rowOfForeign(key));
+        }
         return HiddenKeys.isHidden(key)
                 ? source.hiddenRow(key)
                 : rows.computeIfAbsent(key, this::buildRow).orElse(null);
     }
 
     private Optional<Item> buildRow(Key key) {
-        return Optional.ofNullable(KeyContent.of(
-                        source.objectOf(key), source.namespaceOf(key).conflict(), wallMillis, isSelected))
+        StoredKeys tree = source.treeOf(key);
+        if (tree != null) {
+            StoredObject head = source.objectOf(key);
+            KeyType type =
+                    Objects.requireNonNull(head.typeAt(source.namespaceOf(key).conflict(), wallMillis));
+            return Optional.ofNullable(tree.find(key))
+                    .filter(root -> !root.hasEndedAt(wallMillis))
+                    .map(root -> root.withExpiry(CollectionView.expiryTimeOf(head, type, wallMillis)));
+        }
+        return Optional.ofNullable(source.contentOf(key, wallMillis, isSelected))
                 .map(visible -> Contents.itemOf(
                         visible.content(), visible.expiry() == Lifetime.PLAIN ? Item.NEVER : visible.expiry()));
+    }
+
+    @Override
+    public Key inGroupOf(Key owner, Key hidden) {
+        if (!treeOwners.contains(owner) && source.treeOf(owner) != null) {
+            treeOwners.add(owner);
+        }
+        int group = treeOwners.indexOf(owner);
+        return group < 0 ? hidden : HiddenKeys.foreign(group, hidden);
+    }
+
+    @Override
+    public boolean mayRemoveFields() {
+        return false;
     }
 
     @Override

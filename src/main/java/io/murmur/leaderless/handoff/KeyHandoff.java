@@ -68,6 +68,7 @@ final class KeyHandoff {
     private long correlation;
     private int attempts;
     private boolean isUnread;
+    private boolean awaitsHead;
     private boolean released;
 
     /// The parameters that all keys of a round share.
@@ -188,6 +189,8 @@ final class KeyHandoff {
                 poll.agree(from);
             } else {
                 poll.decline(from);
+                // The head of this row may come later in the round, so the replica must stay in it.
+                awaitsHead |= reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.BEHIND;
                 wasRejectedAsPurged |=
                         reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.SEEN_BEFORE;
             }
@@ -267,9 +270,9 @@ final class KeyHandoff {
         return phase == Phase.DONE;
     }
 
-    /// Returns whether the local object could not be read.
+    /// Returns whether the local object could not be read, or is a row that must wait for its head.
     boolean isUnread() {
-        return isUnread;
+        return isUnread || awaitsHead;
     }
 
     boolean isReleased() {
@@ -278,7 +281,7 @@ final class KeyHandoff {
 
     /// Returns the participating replicas that have not stored the key.
     List<NodeId> replicasWithoutKey() {
-        return object.isKnown() && !released
+        return object.isKnown() && !released && !awaitsHead
                 ? replicas.stream()
                         .filter(replica -> !pushPoll.hasAgreed(replica))
                         .toList()

@@ -19,6 +19,7 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.quorum.Targets;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -127,6 +128,27 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case CoordinatorInput.VoidFound(var gap) -> announceGap(gap, now);
             case CoordinatorInput.Ticked _ -> tick(now);
         }
+        continueRowSyncs(now);
+    }
+
+    /// Starts the [RowSync]s that are due, and continues the commands for which one has ended.
+    private void continueRowSyncs(Now now) {
+        RowSyncs syncs = keyRequests.rows();
+        while (true) {
+            out.setTrace(null);
+            syncs.startDue(turn, now, out);
+            RowSyncs.Completion completion = syncs.nextCompletion();
+            if (completion == null) {
+                return;
+            }
+            ExecuteMachine command = completion.command();
+            if (!command.isDone()) {
+                command.ticket().trace().continueIn(turn);
+                out.setTrace(command.ticket().trace());
+                command.onRowsSynced(completion.sync(), completion.failure(), out);
+                continueParent(command, now);
+            }
+        }
     }
 
     private void tick(Now now) {
@@ -135,14 +157,19 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         scanReads.sweep(scanRead -> tick(scanRead, now));
         programKeys.sweep(request -> tick(request, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
+        List<RequestMachine> large = new ArrayList<>(0);
         requests.sweep(request -> {
             if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
                 outdated.add(request);
             } else {
                 tick(request, now);
+                if (request.workOnRows() != null) {
+                    large.add(request);
+                }
             }
         });
         // This adds and removes requests, so it must not happen during the sweep.
+        large.forEach(request -> continueOnRows(request, now));
         outdated.forEach(request -> continueInCurrentEpoch(request, now));
         out.setTrace(null);
         gapNotices.sweep(notice -> notice.tick(now, out));
@@ -153,6 +180,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (ticket != null && !request.isDone()) {
             beginTraceStep(ticket);
             request.advance(targets.cluster()::isReachable, now, out);
+        } else if (request instanceof RowSync sync) {
+            out.setTrace(null);
+            sync.advance(targets.cluster()::isReachable, now, out);
         }
     }
 
@@ -297,20 +327,30 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void execute(ClientOperation.OfKey operation, Submission submission, List<NodeId> preferred, Now now) {
         switch (operation) {
             case ClientOperation.Get get -> read(submission, get, preferred, now);
-            case ClientOperation.Put put -> write(submission, put, now);
-            case ClientOperation.Execute program -> executeProgram(submission, program, now);
+            case ClientOperation.Query query
+            when query.keys().size() == 1 && !keyRequests.rows().wasLarge(query.key()) ->
+                read(submission, query, preferred, now);
+            case ClientOperation.Put put
+            when !(put.mutation() instanceof ElementChange && keyRequests.rows().wasLarge(put.key())) ->
+                write(submission, put, now);
+            case ClientOperation.Query _, ClientOperation.Put _, ClientOperation.Execute _ ->
+                executeInLane(submission, new LaneWork(operation, null), now);
             case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
     }
 
-    private void read(Submission submission, ClientOperation.Get get, List<NodeId> preferred, Now now) {
+    private void read(Submission submission, ClientOperation.OfKey get, List<NodeId> preferred, Now now) {
         Target target = submission.target();
         int readQuorum = targets.readQuorum(get, target);
         if (!targets.canReach(readQuorum, target)) {
             submission.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
         }
-        start(target, newReadMachine(submission, get.key(), readQuorum, preferred, now), now);
+        ReadMachine read = newReadMachine(submission, get.key(), readQuorum, preferred, now);
+        if (get instanceof ClientOperation.Query query) {
+            read.serve(query);
+        }
+        start(target, read, now);
     }
 
     private ReadMachine newReadMachine(
@@ -380,21 +420,36 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         start(target, machine, now);
     }
 
-    private void executeProgram(Submission submission, ClientOperation.Execute program, Now now) {
+    /// Continues a read or a write that has found a large collection.
+    private void continueOnRows(RequestMachine request, Now now) {
+        LaneWork work = Objects.requireNonNull(request.workOnRows());
+        Ticket ticket = Objects.requireNonNull(request.ticket());
+        Target target = targets.of(work.operation(), requests.nextCorrelation());
+        keyRequests.rows().remember(work.operation().key(), true);
+        out.setTrace(ticket.trace());
+        executeInLane(submissionOf((ClientOperation.OfKey) ticket.operation(), target, ticket, now), work, now);
+    }
+
+    private void executeInLane(Submission submission, LaneWork work, Now now) {
+        ClientOperation.OfKey program = work.operation();
         Target target = submission.target();
         Ticket ticket = submission.ticket();
 
-        var quorums = ExecutionQuorums.of(
-                program.key(),
-                target,
-                levelOf(program, target),
-                !submission.seen().isEmpty(),
-                targets);
+        Level level = levelOf(program, target);
+        boolean hasSession = !submission.seen().isEmpty();
+        if (program instanceof ClientOperation.Put) {
+            // A plain write needs no more replicas than it does for a small collection.
+            level = new Level(1, level.writeQuorum(), level.conflict(), level.pushes());
+        }
+        var quorums = program.isWrite()
+                ? ExecutionQuorums.of(program.key(), target, level, hasSession, targets)
+                : ExecutionQuorums.ofQuery(
+                        target, level, hasSession, namespaces.of(program.key()).repair());
         if (quorums.areReachable(targets)) {
-            var task = new ExecuteMachine.Task(program, submission.seen(), ticket, keyRequests, settings.safeguards());
+            var task = new ExecuteMachine.Task(work, submission.seen(), ticket, keyRequests, settings.safeguards());
             start(target, new ExecuteMachine(task, target, quorums), now);
         } else {
-            ticket.fail(Failure.TOO_FEW_OWNERS, out);
+            ticket.fail(work.hasBegun() ? Failure.UNKNOWN : Failure.TOO_FEW_OWNERS, out);
         }
     }
 
@@ -446,7 +501,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void forward(EventCreator write, Failure refusal, Now now) {
         ClientOperation.OfKey put = write.operation();
         Target target = targets.of(put, requests.nextCorrelation());
-        int writeQuorum = targets.writeQuorum(put, target);
+        int writeQuorum = put.isWrite() ? targets.writeQuorum(put, target) : 1;
         // A replica with a wrong clock cannot create events, but it can store the events of other nodes.
         int availableReplicas = targets.reachableOthers(target).size() + (refusal == Failure.CLOCK_AHEAD ? 1 : 0);
         boolean mayForward = settings.safeguards().has(Safeguard.FORWARD_REFUSED_WRITE);
@@ -538,6 +593,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         long correlation = replied.reply().correlation();
         if (ticket != null) {
             ticket.trace().step(turn, replied.from(), correlation, replied.serviceTime());
+        } else if (machine instanceof RowSync sync) {
+            sync.waiting().removeIf(ExecuteMachine::isDone);
+            sync.waiting()
+                    .forEach(command ->
+                            command.ticket().trace().step(turn, replied.from(), correlation, replied.serviceTime()));
         }
         out.setTrace(ticket == null ? null : ticket.trace());
         table.deliverReply(machine, replied, limits, now, out);
@@ -552,7 +612,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             recordOwnWrite(program, now);
         }
         removeIfDone(table, correlation, machine);
-        if (machine instanceof EventCreator write && write.localRefusal() != null) {
+        if (machine.workOnRows() != null) {
+            continueOnRows(machine, now);
+        } else if (machine instanceof EventCreator write && write.localRefusal() != null) {
             forward(write, write.localRefusal(), now);
         } else if (ticket != null && ticket.parent() != null) {
             continueParent(ticket.parent().request(), now);

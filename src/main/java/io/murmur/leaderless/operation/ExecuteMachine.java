@@ -10,7 +10,6 @@ import io.murmur.leaderless.operation.quorum.ReadRound;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
-import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -38,6 +37,8 @@ import org.jspecify.annotations.Nullable;
 /// 3. **Replicating.** Each changed key is sent to the other replicas. So is a key that the program has only read,
 ///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
 ///
+/// For a large collection, steps 1 and 3 are a [RowSync]. Its reads and plain writes take these steps too ([LaneWork]).
+///
 /// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
 /// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
 final class ExecuteMachine implements EventCreator, ParentRequest {
@@ -56,12 +57,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     /// The operation and its circumstances, which stay the same in every epoch.
     ///
     /// @param seen the events of the partition that the session has seen
-    record Task(
-            ClientOperation.Execute execute,
-            VersionVector seen,
-            Ticket ticket,
-            KeyRequests keyRequests,
-            Safeguards safeguards) {}
+    record Task(LaneWork work, VersionVector seen, Ticket ticket, KeyRequests keyRequests, Safeguards safeguards) {}
 
     private final Task task;
     private final Ticket ticket;
@@ -83,8 +79,11 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     /// The context of each key on which all replicas of the read agreed.
     private final Map<Key, VersionVector> agreed = new TreeMap<>();
 
+    /// The finished pull of each large collection, which knows the versions of other replicas.
+    private final Map<Key, RowSync> pulls = new TreeMap<>();
+
     private int inFlight;
-    private Outcome.@Nullable Executed outcome;
+    private @Nullable Outcome outcome;
     private @Nullable Dot lastEvent;
     private @Nullable Failure localRefusal;
     private boolean isResumed;
@@ -100,7 +99,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         if (quorums.read() != null) {
-            waiting.addAll(task.execute().keys());
+            waiting.addAll(task.work().keys());
         }
         proceed(now, out);
     }
@@ -127,7 +126,19 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private void startRequest(Key key, Now now, Outputs<Outcome> out) {
         Ticket keyTicket = new Ticket(new Ticket.KeyOfParent(this, key), ticket);
         ExecutedKey object = unstored.get(key);
-        if (object == null) {
+        RowSyncs rows = task.keyRequests().rows();
+        if (object == null && rows.wasLarge(key)) {
+            pull(key);
+        } else if (object != null && object.rows() != null) {
+            rows.await(
+                    new RowSync.Goal(
+                            key,
+                            Objects.requireNonNull(quorums.write()),
+                            VersionVector.EMPTY,
+                            object.rows(),
+                            !isResumed),
+                    this);
+        } else if (object == null) {
             Quorum read = Objects.requireNonNull(quorums.read());
             reads.put(key, task.keyRequests().read(key, read, task.seen(), keyTicket, now, out));
         } else if (phase == Phase.READING) {
@@ -151,7 +162,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             if (phase == Phase.REPLICATING) {
                 failReplication(out);
             } else if (read != null) {
-                ticket.fail(failure, out);
+                fail(failure, out);
             } else if (failure == Failure.TRY_AGAIN) {
                 // Most likely, the local replica has purged the key since it was read.
                 outdated.add(key);
@@ -161,7 +172,33 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
     }
 
+    private void pull(Key key) {
+        task.keyRequests()
+                .rows()
+                .await(new RowSync.Goal(key, Objects.requireNonNull(quorums.read()), task.seen(), null, false), this);
+    }
+
+    /// Receives the end of a pull or a push.
+    ///
+    /// @param failure null after a success
+    void onRowsSynced(RowSync sync, @Nullable Failure failure, Outputs<Outcome> out) {
+        inFlight--;
+        if (failure == null) {
+            pulls.put(sync.goal().key(), sync);
+            unstored.remove(sync.goal().key());
+        } else if (phase == Phase.REPLICATING) {
+            failReplication(out);
+        } else {
+            refuse(failure, out);
+        }
+    }
+
     private void onRead(Key key, StoredObject object, ReadRound replies) {
+        if (object.hasRows()) {
+            inFlight++;
+            pull(key);
+            return;
+        }
         if (replies.holderCount() == replies.count()) {
             agreed.put(key, object.context());
         }
@@ -173,15 +210,12 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     private void execute(Now now, Outputs<Outcome> out) {
         if (!ticket.hasTimeLeft(now)) {
-            ticket.fail(Failure.TRY_AGAIN, out);
+            fail(Failure.TRY_AGAIN, out);
             return;
         }
         phase = Phase.EXECUTING;
-        ClientOperation.Execute execute = task.execute();
-        out.send(
-                target.self(),
-                new ReplicaRequest.Execute(target.routing(0), execute.keys(), execute.program(), execute.operation()),
-                ticket.remainingMillis(now));
+
+        out.send(target.self(), task.work().toRequest(target.routing(0)), ticket.remainingMillis(now));
     }
 
     @Override
@@ -202,26 +236,33 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     }
 
     private void refuse(Failure failure, Outputs<Outcome> out) {
-        if (failure.isSpecificToNode()) {
+        if (failure.isSpecificToNode() && !task.work().hasBegun()) {
             localRefusal = failure;
         } else {
-            ticket.fail(failure, out);
+            fail(failure, out);
         }
+    }
+
+    private void fail(Failure failure, Outputs<Outcome> out) {
+        ticket.fail(task.work().hasBegun() ? Failure.UNKNOWN : failure, out);
     }
 
     private void replicate(ReplicaReply.Executed executed, Now now, Outputs<Outcome> out) {
         phase = Phase.REPLICATING;
         VersionVector context = VersionVector.EMPTY;
         for (ExecutedKey key : executed.keys()) {
+            ExecutedKey.Rows rows = key.rows();
             context = context.merge(key.object().context());
+            task.keyRequests()
+                    .rows()
+                    .remember(key.key(), rows != null && key.object().hasRows());
             lastEvent = key.isChanged() ? later(lastEvent, key) : lastEvent;
             if (quorums.write() != null && (key.isChanged() || isReadButNotHeld(key))) {
                 unstored.put(key.key(), key);
                 waiting.add(key.key());
             }
         }
-        outcome = new Outcome.Executed(
-                executed.result(), context, executed.keys().stream().anyMatch(ExecutedKey::isChanged));
+        outcome = task.work().toOutcome(executed, context);
         proceed(now, out);
     }
 
@@ -233,6 +274,14 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     /// Returns whether the reply may depend on a state of the key that a later read could miss.
     private boolean isReadButNotHeld(ExecutedKey key) {
+        ExecutedKey.Rows rows = key.rows();
+        RowSync pull = pulls.get(key.key());
+        if (rows != null
+                && pull != null
+                && pull.holdersOf(rows.version())
+                        >= Objects.requireNonNull(quorums.write()).size()) {
+            return false;
+        }
         return quorums.read() != null
                 && key.object().isKnown()
                 && !key.object().context().equals(agreed.getOrDefault(key.key(), VersionVector.EMPTY))
@@ -255,17 +304,20 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (phase == Phase.REPLICATING) {
             failReplication(out);
         } else {
-            ticket.fail(phase == Phase.EXECUTING ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+            fail(
+                    phase == Phase.EXECUTING && task.work().operation().isWrite() ? Failure.UNKNOWN : Failure.TRY_AGAIN,
+                    out);
         }
     }
 
     private void failReplication(Outputs<Outcome> out) {
-        ticket.fail(Objects.requireNonNull(outcome).hasWritten() ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+        ticket.fail(
+                Objects.requireNonNull(outcome).writtenContext() != null ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
     }
 
     /// Returns whether the program has not been given to the local replica yet.
     boolean isReading() {
-        return phase == Phase.READING;
+        return phase == Phase.READING && !task.work().hasBegun();
     }
 
     @Override
@@ -281,13 +333,22 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     @Override
     public boolean hasEvent() {
-        return phase == Phase.REPLICATING && task.safeguards().has(Safeguard.EXECUTE_ONCE);
+        return task.work().hasBegun()
+                || (phase == Phase.REPLICATING
+                        && task.work().operation().isWrite()
+                        && task.safeguards().has(Safeguard.EXECUTE_ONCE));
     }
 
     /// Returns a new request, so that the requests for single keys in the old epoch end with this one.
     @Override
     public EventCreator inEpoch(Target next, Level nextLevel) {
         abandon();
+        if (phase != Phase.REPLICATING) {
+            Quorum quorum = new Quorum(next, nextLevel.writeQuorum());
+            var again = new ExecuteMachine(task, next, new ExecutionQuorums(quorum, quorum));
+            again.waiting.addAll(task.work().keys());
+            return again;
+        }
         var resumed =
                 new ExecuteMachine(task, next, new ExecutionQuorums(null, new Quorum(next, nextLevel.writeQuorum())));
         resumed.phase = Phase.REPLICATING;
@@ -315,7 +376,9 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     @Override
     public ClientOperation.OfKey operation() {
-        return task.seen().isEmpty() ? task.execute() : new ClientOperation.InSession(task.execute(), task.seen());
+        return task.seen().isEmpty()
+                ? task.work().operation()
+                : new ClientOperation.InSession(task.work().operation(), task.seen());
     }
 
     @Override

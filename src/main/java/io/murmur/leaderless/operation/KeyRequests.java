@@ -21,6 +21,7 @@ import java.util.function.Supplier;
 final class KeyRequests {
 
     private final RequestTable table;
+    private final RowSyncs rows;
     private final CoordinatorSettings settings;
     private final Supplier<Targets> targets;
     private final LongSupplier resendTimeout;
@@ -30,9 +31,14 @@ final class KeyRequests {
     KeyRequests(
             RequestTable table, CoordinatorSettings settings, Supplier<Targets> targets, LongSupplier resendTimeout) {
         this.table = table;
+        this.rows = new RowSyncs(table, settings.limits(), targets, resendTimeout);
         this.settings = settings;
         this.targets = targets;
         this.resendTimeout = resendTimeout;
+    }
+
+    RowSyncs rows() {
+        return rows;
     }
 
     boolean hasRoom() {

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.operation;
 
 import io.murmur.cluster.namespace.ReadRepair;
+import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.quorum.Level;
@@ -78,6 +79,10 @@ final class ReadMachine implements RequestMachine {
     /// Whether the objects of fallback nodes count. It becomes false when a replica refuses the merged object because
     /// it has purged that object. Fallback nodes do not learn of purges.
     private boolean trustsFallbacks = true;
+    /// The query that this read serves unless its key turns out to be large, or null for a plain read.
+    private ClientOperation.@Nullable Query query;
+
+    private @Nullable LaneWork workOnRows;
     private long heldBytes;
     private long retryNanos;
 
@@ -215,6 +220,10 @@ final class ReadMachine implements RequestMachine {
             return;
         }
         List<NodeId> differing = replies.merge();
+        if (query != null && replies.merged().hasRows()) {
+            workOnRows = new LaneWork(query, null);
+            return;
+        }
         // These replicas sent only a digest, which does not match. Request their whole objects.
         differing.forEach(replica -> replies.ask(replica, true, ticket.remainingMillis(now), out));
         if (!differing.isEmpty()) {
@@ -333,6 +342,20 @@ final class ReadMachine implements RequestMachine {
         if (!stopAskingExtraReplicas(now, out)) {
             replies.askUnanswered(ticket.remainingMillis(now), out);
         }
+    }
+
+    void serve(ClientOperation.Query served) {
+        query = served;
+    }
+
+    @Override
+    public @Nullable LaneWork workOnRows() {
+        return workOnRows;
+    }
+
+    @Override
+    public boolean isDone() {
+        return workOnRows != null || ticket.isOver();
     }
 
     /// Returns the current round, with the replies received so far.

@@ -12,7 +12,14 @@ import org.jspecify.annotations.Nullable;
 /// The state machine of one request in flight. [CoordinatorMachine] passes replies and timer ticks to it. A request
 /// delivers its outcome exactly once, through its [Ticket], and is then done.
 sealed interface RequestMachine
-        permits EventCreator, ParentRequest, ReadMachine, PushMachine, GapMachine, ForwardMachine, WaitMachine {
+        permits EventCreator,
+                ParentRequest,
+                ReadMachine,
+                PushMachine,
+                RowSync,
+                GapMachine,
+                ForwardMachine,
+                WaitMachine {
 
     /// Sends the first messages of the request.
     void begin(Now now, Outputs<Outcome> out);
@@ -52,6 +59,12 @@ sealed interface RequestMachine
     /// Returns whether the operation may now move to a later epoch of its partition.
     default boolean maySwitchEpoch() {
         return true;
+    }
+
+    /// Returns how the operation continues after this request has found that its key is a large collection, and
+    /// otherwise null. The request is then done, but has not replied.
+    default @Nullable LaneWork workOnRows() {
+        return null;
     }
 
     /// Notifies this request that another request takes over its ticket.

@@ -25,6 +25,7 @@ import io.murmur.leaderless.value.change.Effect;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
@@ -61,6 +62,7 @@ import org.jspecify.annotations.Nullable;
 /// - **Other replicas know that the value has expired, or know more about the changed elements** ([Effect]). In
 ///   [Learning], the local replica merges their state. A second [Replication] then executes the write again, or
 ///   reverts it if the key has another type.
+/// - **The key is a large collection.** An [ExecuteMachine] takes over ([#workOnRows]).
 /// - **A removal leaves an empty collection that has an expiry time.** A second [Replication] supersedes the expiry.
 /// - **The local replica refuses because of the key's contents.** [RefusalCheck] asks other replicas. If they agree,
 ///   the write fails. If they know more, the local replica merges their state ([Correction]) and tries again.
@@ -114,6 +116,7 @@ final class WriteMachine implements EventCreator {
     /// The events that a second round may supersede if it only has to end an expiry; otherwise null.
     private @Nullable CausalPast emptiedPast;
 
+    private @Nullable LaneWork workOnRows;
     private boolean hasCheckedRefusal;
     private @Nullable Failure localRefusal;
     /// The events of the partition that the write's session has seen. Empty without a session.
@@ -384,6 +387,8 @@ final class WriteMachine implements EventCreator {
         // A retry of this write has already reached the local replica, and may have been executed elsewhere.
         if (refusal == Refusal.LOOKED_UP && firstAttempt == Attempt.FORWARDED) {
             lookUp(now, out);
+        } else if (refusal == Refusal.NEEDS_ROWS) {
+            workOnRows = new LaneWork(put, null);
         } else if (!replication.isCreated() && from.equals(target.self())) {
             onCreateRefused(failureOf(refusal), now, out);
         } else {
@@ -442,6 +447,13 @@ final class WriteMachine implements EventCreator {
         boolean isFirst = replication.number() == Replication.FIRST;
         clientReply.updateReplyNumber(effect, level.conflict(), isFirst);
         mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
+        if (isFirst && !mustRevert && !replication.isRepeated() && hasMissedRows(effect)) {
+            Mutation again = put.mutation().forSecondRound(replication.applied().getFirst());
+            workOnRows = new LaneWork(
+                    new ClientOperation.Put(put.key(), again, null, put.operation(), put.tries(), put.writeQuorum()),
+                    clientReply.existingElements());
+            return;
+        }
         boolean isComplete = !mustRevert && !needsSecondRound(effect);
         if (isComplete && leavesExpiryBehind(effect)) {
             // An element that another client adds between the rounds must stay.
@@ -458,6 +470,19 @@ final class WriteMachine implements EventCreator {
         } else {
             createSecondEvent(now, out);
         }
+    }
+
+    /// Returns whether the collection has become large on other replicas, so that its rows may hold the changed
+    /// elements.
+    private boolean hasMissedRows(Effect effect) {
+        return put.mutation() instanceof ElementChange
+                && !effect.mergedState().rowSpans().stream().allMatch(effect::isLater)
+                && safeguards.has(Safeguard.REPEAT_CHANGE_ON_ROWS);
+    }
+
+    @Override
+    public @Nullable LaneWork workOnRows() {
+        return workOnRows;
     }
 
     private boolean needsSecondRound(Effect effect) {
@@ -581,6 +606,6 @@ final class WriteMachine implements EventCreator {
 
     @Override
     public boolean isDone() {
-        return localRefusal != null || ticket.isOver();
+        return localRefusal != null || workOnRows != null || ticket.isOver();
     }
 }

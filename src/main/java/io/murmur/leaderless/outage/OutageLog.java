@@ -207,7 +207,8 @@ public final class OutageLog {
                 kept = kept == null ? new KeptEvents(row) : kept;
                 if (kept.conflictWith(Objects.requireNonNull(row.after().find(added)))
                         && conflictingPeers.add(ongoing.peer)) {
-                    ongoing.conflicts.add(new ConflictingKey(row.partition(), row.key()));
+                    ongoing.conflicts.add(
+                            new ConflictingKey(row.partition(), row.key().owner()));
                 }
             }
         }
@@ -222,7 +223,8 @@ public final class OutageLog {
             if (ongoing != null && added.isDecision()) {
                 earlier = earlier == null ? new EarlierDecisions(row) : earlier;
                 if (earlier.areConcurrentWith(added) && conflictingPeers.add(ongoing.peer)) {
-                    ongoing.decisions.add(new ConflictingKey(row.partition(), row.key()));
+                    ongoing.decisions.add(
+                            new ConflictingKey(row.partition(), row.key().owner()));
                 }
             }
         }

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.DigestChange;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /// The working copy of a lane while [LaneDecider] decides one batch. It holds the replica counters and the objects as
@@ -63,6 +65,8 @@ final class BatchDraft {
     private final TreeSet<Integer> unpushedPartitions = new TreeSet<>();
     /// The reason why the node must stop, or null if there is none.
     private @Nullable ReplicaNotice fatalNotice;
+
+    private Consumer<Recorded> listener = _ -> {};
 
     /// Creates the draft of one batch.
     ///
@@ -132,6 +136,20 @@ final class BatchDraft {
                 || state.lookedUpOperations().mayHaveForgotten(operation);
     }
 
+    /// Sets the listener that gets each change of an object.
+    void listen(Consumer<Recorded> onChange) {
+        listener = onChange;
+    }
+
+    /// Adds dots to a replica's clock. One event for many dots is cheap even if the clock has many gaps.
+    void recordDots(int partition, List<Dot> dots, boolean synced) {
+        record(new Recorded(
+                new ReplicaEvent.ObjectChanged(
+                        partition, 0, dots, 0, List.of(), new CountChange(0, 0), DigestChange.NONE),
+                null,
+                synced));
+    }
+
     void record(Recorded recorded) {
         events.add(recorded);
         if (recorded.row() != null) {
@@ -140,6 +158,7 @@ final class BatchDraft {
                 computeDigest(interim);
             }
             objects.put(recorded.row().key(), recorded.row().after());
+            listener.accept(recorded);
         }
     }
 

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -23,13 +24,15 @@ final class CreateEventStep {
     private final NamespaceSource namespaces;
     private final Terms.Rules rules;
     private final ClusterState cluster;
+    private final int headElements;
     private final DotAssignment dotAssignment;
 
-    CreateEventStep(BatchDraft draft, NamespaceSource namespaces, Terms.Rules rules, ClusterState cluster) {
+    CreateEventStep(BatchDraft draft, ExecuteStep.Context context) {
         this.draft = draft;
-        this.namespaces = namespaces;
-        this.rules = rules;
-        this.cluster = cluster;
+        this.namespaces = context.namespaces();
+        this.rules = context.rules();
+        this.cluster = context.batch().cluster();
+        this.headElements = context.headElements();
         this.dotAssignment = new DotAssignment(draft, namespaces);
     }
 
@@ -53,6 +56,9 @@ final class CreateEventStep {
                 now.wallMillis());
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
+        if (refusal == null && request.attempt().isFirst() && RowEdit.isNeeded(current, mutation, past, headElements)) {
+            refusal = Refusal.NEEDS_ROWS;
+        }
         refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
         boolean replacesAll = mutation.replacesKey()
                 && (request.past() == null || !request.attempt().isFirst());

@@ -1,191 +1,210 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
-import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.HeadMarks;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.RowEdit;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
-import io.murmur.leaderless.value.change.NewEvents;
+/// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ChangeRows]. The [CommandRunner] executes a program on a
+/// [WriteDraft], and applies each effect to it like an ordinary write.
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
-import io.murmur.leaderless.value.type.collection.CollectionView;
-import io.murmur.leaderless.version.Dot;
-import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.ElementRule;
+import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides one [ReplicaRequest.Execute]. The [CommandRunner] executes the program on a private copy of its keys, and
-/// applies each effect to that copy like an ordinary write. The batch then gets all changes, or none.
-final class ExecuteStep implements CommandRunner.Keys {
-
+final class ExecuteStep {
     private final BatchDraft draft;
+    private final LargeCollections collections;
     private final ReplicaDraft replica;
     private final Loaded loaded;
-    private final ReplicaRequest.Execute request;
     private final Context context;
-
-    private final Map<Key, StoredObject> objectsBefore = new TreeMap<>();
-    private final Map<Key, StoredObject> changedObjects = new TreeMap<>();
-    private final Map<Key, List<Dot>> newDots = new TreeMap<>();
-    /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
-    private final Set<Key> overfilled = new TreeSet<>();
-
-    private long lastCounter;
-    private long hybridTime;
+    private final long correlation;
+    private final SortedMap<Key, StoredObject> objects = new TreeMap<>();
     private @Nullable Refusal refusal;
 
-    /// The circumstances under which a batch executes its programs.
-    record Context(NamespaceSource namespaces, Terms.Rules rules, LaneCommand.Handle batch, Now now) {}
-
-    ExecuteStep(
-            BatchDraft draft, ReplicaDraft replica, Loaded loaded, ReplicaRequest.Execute request, Context context) {
-        this.draft = draft;
-        this.replica = replica;
-        this.loaded = loaded;
-        this.request = request;
-        this.context = context;
-        this.lastCounter = replica.lastCounter();
-        this.hybridTime = replica.hybridTime();
+    /// The circumstances under which a batch is decided.
+    record Context(NamespaceSource namespaces, Terms.Rules rules, RowLimits rows, LaneCommand.Handle batch, Now now) {
+        /// See [RowLimits#headElements].
+        int headElements() {
+            return batch.allowsRows() ? rows.headElements() : 0;
+        }
     }
 
-    void decide(CommandRunner runner) {
-        long correlation = request.routing().correlation();
-        if (replica.hasSeen(request.operation()) && context.rules().safeguards().has(Safeguard.EXECUTE_ONCE)) {
-            draft.replyNow(loaded.from(), new ReplicaReply.Repeated(correlation, StoredObject.ABSENT, false));
-            return;
-        } else if (runner.isBatchFull()) {
-            draft.replyNow(loaded.from(), new ReplicaReply.Postponed(correlation));
+    ExecuteStep(BatchDraft draft, LargeCollections collections, ReplicaDraft replica, Loaded loaded, Context context) {
+        this.draft = draft;
+        this.collections = collections;
+        this.replica = replica;
+        this.loaded = loaded;
+        this.context = context;
+        this.correlation = loaded.request().routing().correlation();
+    }
+
+    void execute(ReplicaRequest.Execute request, CommandRunner runner) {
+        if (!request.isQuery() && repliesAsDuplicate(request.operation())) {
             return;
         }
         for (int i = 0; i < loaded.objects().size(); i++) {
             Key key = request.keys().get(i);
-            objectsBefore.put(key, draft.objectOf(key, loaded.objects().get(i)));
+            objects.put(key, draft.objectOf(key, loaded.objects().get(i)));
         }
-        Value result = runner.run(request.program(), this, context.now());
-        if (refusal == null && overfilled.stream().anyMatch(this::hasGrownTooLarge)) {
-            refusal = Refusal.TOO_MANY_ELEMENTS;
+        var write = new WriteDraft(collections, replica, context, objects, request.operation());
+        if (runner.isBatchFull()
+                || objects.keySet().stream()
+                        .anyMatch(key -> write.current(key).hasRows()
+                                && !write.collectionOf(key).prepareTree())) {
+            draft.replyNow(loaded.from(), new ReplicaReply.Postponed(correlation));
+            return;
         }
-        if (refusal != null) {
-            draft.refuse(loaded, refusal);
-        } else {
-            // Even a command without effects may have read changes of this batch, so its reply waits for the disk.
-            draft.replyAfterDurable(loaded.from(), new ReplicaReply.Executed(correlation, result, recordChanges()));
+        reply(write, runner.run(request.program(), new ProgramKeys(request, write), context.now()));
+    }
+
+    void changeRows(ReplicaRequest.ChangeRows request) {
+        List<Value> foundBefore = request.foundBefore();
+        if (foundBefore == null && repliesAsDuplicate(request.operation())) {
+            return;
         }
-    }
-
-    private boolean hasGrownTooLarge(Key key) {
-        return sizeOf(changedObjects.get(key))
-                > Math.max(context.rules().elementsMax(), sizeOf(objectsBefore.get(key)));
-    }
-
-    private int sizeOf(@Nullable StoredObject object) {
-        return object == null
-                ? 0
-                : CollectionView.namesOf(object, context.now().wallMillis()).size();
-    }
-
-    private List<ExecutedKey> recordChanges() {
-        if (!changedObjects.isEmpty()) {
-            replica.useCountersUpTo(lastCounter);
-            replica.hybridTime(hybridTime);
-            replica.markSeen(request.operation());
+        objects.put(request.key(), draft.objectOf(request.key(), loaded));
+        var write = new WriteDraft(collections, replica, context, objects, request.operation());
+        var rows = new RowEdit(write, request.key());
+        Mutation mutation = request.mutation();
+        Set<Value> existing = new TreeSet<>(Objects.requireNonNullElse(foundBefore, List.of()));
+        if (mutation instanceof ElementRule change
+                && !mutation.isIncrement()
+                && change.names().size() <= WriteDraft.ROWS_MAX) {
+            existing.addAll(rows.existingOf(change));
         }
-        DotAssignment assignment = new DotAssignment(draft, context.namespaces());
-        List<ExecutedKey> keys = new ArrayList<>(objectsBefore.size());
-        objectsBefore.forEach((key, before) -> {
-            StoredObject after = changedObjects.getOrDefault(key, before);
-            List<Dot> dots = newDots.get(key);
-            List<Dot> applied = dots == null
-                    ? List.of()
-                    : assignment.recordRow(
-                            new RowChange(request.routing().partition(), key, before, after),
-                            new NewEvents(dots, hybridTime),
-                            request.operation(),
-                            context.now());
-            keys.add(new ExecutedKey(key, after, applied, before.context()));
-        });
-        return keys;
+        refusal = write.apply(request.key(), mutation, request.past());
+        long number = mutation instanceof AddToElement increment
+                ? rows.numberAfter(increment)
+                : mutation instanceof PutElements put ? put.entries().size() - existing.size() : existing.size();
+        boolean existed =
+                objects.firstEntry().getValue().isAliveAt(context.now().wallMillis());
+        reply(
+                write,
+                Value.ofOwned(new BytesWriter(1 + Long.BYTES)
+                        .u8(existed ? 1 : 0)
+                        .i64(number)
+                        .toByteArray()));
     }
 
-    @Override
-    public List<Key> declared() {
-        return request.keys();
-    }
-
-    @Override
-    public @Nullable StoredObject objectOf(Key key) {
-        return changedObjects.getOrDefault(key, objectsBefore.get(key));
-    }
-
-    @Override
-    public Namespace namespace() {
-        return context.namespaces().of(request.keys().getFirst());
-    }
-
-    @Override
-    public boolean apply(Key key, Mutation mutation) {
-        StoredObject current = Objects.requireNonNull(objectOf(key));
-        CausalPast past = CreateEventStep.localPast(current, mutation);
-        // A context cannot cover an event that this replica has not created yet. If it does, it belongs elsewhere.
-        refusal = past.context().counterOf(replica.self()) > lastCounter
-                ? Refusal.FOREIGN_CONTEXT
-                : context.batch().refusalFor(mutation);
-        if (!mutation.replacesKey()
-                && replica.mayHaveHandedOff(key, current, context.batch().cluster())) {
-            refusal = Refusal.NOT_AN_OWNER;
+    private boolean repliesAsDuplicate(OperationId operation) {
+        boolean isDuplicate =
+                replica.hasSeen(operation) && context.rules().safeguards().has(Safeguard.EXECUTE_ONCE);
+        if (isDuplicate) {
+            draft.replyNow(loaded.from(), new ReplicaReply.Repeated(correlation, StoredObject.ABSENT, false));
         }
-        // The limits of a key are checked only in a first attempt.
-        refusal = refusal == null ? mutation.refusalOf(current, termsOf(Attempt.FIRST, past)) : refusal;
-        if (refusal == Refusal.TOO_MANY_ELEMENTS) {
-            overfilled.add(key);
-            refusal = null;
-        } else if (refusal != null) {
-            return false;
-        }
-        Attempt attempt = mutation.attemptAfterRead(current);
-        List<Dot> dots = new ArrayList<>();
-        for (int count = mutation.events(attempt); count > 0; count--) {
-            dots.add(new Dot(replica.self(), ++lastCounter));
-        }
-        hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
-        changedObjects.put(
-                key,
-                mutation.applyTo(current, new NewEvents(dots, hybridTime), termsOf(attempt, past))
-                        .after());
-        newDots.computeIfAbsent(key, _ -> new ArrayList<>()).addAll(dots);
-        return true;
+        return isDuplicate;
     }
 
-    private Terms termsOf(Attempt attempt, CausalPast past) {
-        return new Terms(
-                context.rules(),
-                namespace().conflict(),
-                replica.self(),
-                request.operation(),
-                attempt,
-                past,
-                context.now().wallMillis());
+    private void reply(WriteDraft write, Value result) {
+        Refusal reason = refusal == null ? write.refusalOfAll() : refusal;
+        if (reason != null) {
+            draft.refuse(loaded, reason);
+            return;
+        }
+        Supplier<List<ExecutedKey>> keys = write.record(draft);
+        // Even a command without effects may have read changes of this batch, so its reply waits for the disk.
+        collections.replyAtEnd(() ->
+                draft.replyAfterDurable(loaded.from(), new ReplicaReply.Executed(correlation, result, keys.get())));
     }
 
-    @Override
-    public void discardChanges() {
-        changedObjects.clear();
-        newDots.clear();
+    private final class ProgramKeys implements CommandRunner.Keys {
+        private final ReplicaRequest.Execute request;
+        private final WriteDraft write;
+
+        ProgramKeys(ReplicaRequest.Execute request, WriteDraft write) {
+            this.request = request;
+            this.write = write;
+        }
+
+        @Override
+        public List<Key> declared() {
+            return request.keys();
+        }
+
+        @Override
+        public boolean areReadOnly() {
+            return request.isQuery();
+        }
+
+        @Override
+        public @Nullable StoredObject objectOf(Key key) {
+            return objects.containsKey(key) ? write.current(key) : null;
+        }
+
+        @Override
+        public @Nullable StoredKeys treeOf(Key key) {
+            LocalCollection local =
+                    objects.getOrDefault(key, StoredObject.ABSENT).hasRows()
+                            ? write.collectionOf(key).local()
+                            : null;
+            return local == null || local.type() == null ? null : page -> find(local, page);
+        }
+
+        private @Nullable Item find(LocalCollection local, Key page) {
+            try {
+                return local.tree().find(page);
+            } catch (RowStore.Damaged _) {
+                local.invalidateTree();
+                refusal = Refusal.ROTTEN;
+                throw new Aborted("TRYAGAIN", "a page of the collection is damaged; nothing was done");
+            }
+        }
+
+        @Override
+        public boolean lacksRows(Key key) {
+            StoredObject head = objects.getOrDefault(key, StoredObject.ABSENT);
+            return head.hasRows()
+                    && !HeadMarks.areRowsWithin(
+                            write.collectionOf(key).version().complete(), head);
+        }
+
+        @Override
+        public CausalPast pastOf(Key key) {
+            return write.pastOf(key);
+        }
+
+        @Override
+        public Namespace namespace() {
+            return context.namespaces().of(request.keys().getFirst());
+        }
+
+        @Override
+        public boolean apply(Key key, Mutation mutation) {
+            refusal = refusal == null ? write.apply(key, mutation, null) : refusal;
+            return refusal == null;
+        }
+
+        @Override
+        public void discardChanges() {
+            write.discard();
+        }
     }
 }

@@ -2,6 +2,7 @@ package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
@@ -24,14 +25,27 @@ public sealed interface LaneCommand {
     ///     batch
     /// @param acceptsRemovals whether a full disk still has enough space for changes that delete keys or elements
     /// @param runner executes the programs of the batch, or null if it has none
+    /// @param allowsRows whether all members know large collections
     record Handle(
             ClusterState cluster,
             List<Loaded> batch,
             Set<Refusal> refusals,
             List<ReplicaEvent.TreeCorrected> corrections,
             boolean acceptsRemovals,
-            @Nullable CommandRunner runner)
+            @Nullable CommandRunner runner,
+            RowStore store,
+            boolean allowsRows)
             implements LaneCommand {
+
+        public Handle(
+                ClusterState cluster,
+                List<Loaded> batch,
+                Set<Refusal> refusals,
+                List<ReplicaEvent.TreeCorrected> corrections,
+                boolean acceptsRemovals,
+                @Nullable CommandRunner runner) {
+            this(cluster, batch, refusals, corrections, acceptsRemovals, runner, RowStore.EMPTY, false);
+        }
 
         public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> refusals) {
             this(cluster, batch, refusals, List.of(), false);

@@ -9,6 +9,7 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -136,11 +137,14 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     private void handle(BatchDraft draft, LaneCommand.Handle handle, Now now) {
         handle.corrections().forEach(correction -> draft.record(new Recorded(correction, null, true)));
-        CreateEventStep create = new CreateEventStep(draft, namespaces, rules, handle.cluster());
-        MergeStep merge = new MergeStep(draft, namespaces, limits, safeguards, handle);
-        PurgeStep purge = new PurgeStep(draft, namespaces, handle.cluster(), limits, safeguards);
+        var execution = new ExecuteStep.Context(namespaces, rules, limits.rows(), handle, now);
+        var collections = new LargeCollections(draft, execution);
+        draft.listen(collections::onChanged);
+        CreateEventStep create = new CreateEventStep(draft, execution);
+        MergeStep merge = new MergeStep(draft, collections, namespaces, limits, safeguards, handle);
+        PurgeStep purge = new PurgeStep(draft, collections, namespaces, handle.cluster(), limits, safeguards);
         EvictStep evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
-        var execution = new ExecuteStep.Context(namespaces, rules, handle, now);
+        RowsStep rows = new RowsStep(draft, collections, merge, execution);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
             ClusterState cluster = handle.cluster();
@@ -158,38 +162,53 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             } else if (refusal != null) {
                 draft.refuse(loaded, refusal);
             } else {
-                switch (loaded.request()) {
-                    case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
-                    case ReplicaRequest.Execute request ->
-                        new ExecuteStep(draft, replica, loaded, request, execution)
-                                .decide(Objects.requireNonNull(handle.runner()));
-                    case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
-                    case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
-                    case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
-                    case ReplicaRequest.MergeChange request ->
-                        merge.mergeDelta(replica, loaded, request, isReplica, now);
-                    case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
-                    case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
-                    case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
-                    case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
-                    case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
-                    case ReplicaRequest.Purge request ->
-                        purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
-                    case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
-                    case ReplicaRequest.PurgeBatch request ->
-                        purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
-                    case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
-                    case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
+                try {
+                    switch (loaded.request()) {
+                        case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
+                        case ReplicaRequest.Execute request ->
+                            new ExecuteStep(draft, collections, replica, loaded, execution)
+                                    .execute(request, Objects.requireNonNull(handle.runner()));
+                        case ReplicaRequest.ChangeRows request ->
+                            new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
+                        case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
+                        case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
+                        case ReplicaRequest.MaintainRows request ->
+                            collections.of(replica, request.key(), loaded.object());
+                        case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
+                        case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
+                        case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
+                        case ReplicaRequest.MergeChange request ->
+                            merge.mergeDelta(replica, loaded, request, isReplica, now);
+                        case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
+                        case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
+                        case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
+                        case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
+                        case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
+                        case ReplicaRequest.Purge request ->
+                            purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
+                        case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
+                        case ReplicaRequest.PurgeBatch request ->
+                            purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
+                        case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
+                        case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
+                    }
+                } catch (RowStore.Damaged _) {
+                    // Each step reads its rows before it records anything.
+                    draft.refuse(loaded, Refusal.ROTTEN);
                 }
             }
         }
+        collections.finish();
     }
 
     private boolean writesReservedKey(ReplicaRequest.Change request) {
         boolean isReserved = request instanceof ReplicaRequest.CreateEvent create
                 ? isReserved(create.key())
-                : request instanceof ReplicaRequest.Execute execute
-                        && execute.keys().stream().anyMatch(this::isReserved);
+                : request instanceof ReplicaRequest.ChangeRows change
+                        ? isReserved(change.key())
+                        : request instanceof ReplicaRequest.Execute execute
+                                && !execute.isQuery()
+                                && execute.keys().stream().anyMatch(this::isReserved);
         return isReserved && safeguards.has(Safeguard.REFUSE_RESERVED_KEYS);
     }
 
@@ -217,7 +236,10 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.Evict _ -> false;
-            case ReplicaRequest.RemovePurged _ -> true;
+            case ReplicaRequest.ChangeRows change -> mayBeFallback(change.key(), partition, cluster);
+            case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
+            case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
+            case ReplicaRequest.RemovePurged _, ReplicaRequest.MaintainRows _ -> true;
             case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
             case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
             case ReplicaRequest.Restore _,
@@ -233,15 +255,24 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> handle.refusalFor(create.mutation());
+            case ReplicaRequest.ChangeRows change -> handle.refusalFor(change.mutation());
+            case ReplicaRequest.MaintainRows _ ->
+                handle.hasRefusal(Refusal.DISK_FULL) && !handle.acceptsRemovals() ? Refusal.DISK_FULL : null;
+            case ReplicaRequest.Execute query
+            when query.isQuery() -> handle.hasRefusal(Refusal.BOOTSTRAPPING) ? Refusal.BOOTSTRAPPING : null;
             // Only its effects show whether a program needs space.
             case ReplicaRequest.Execute _ -> handle.refusalBesidesDisk();
             case ReplicaRequest.Evict _ -> handle.refusalFor(new Mutation.Delete());
-            case ReplicaRequest.Merge _, ReplicaRequest.MergeChange _, ReplicaRequest.Release _ -> null;
+            case ReplicaRequest.Merge _,
+                    ReplicaRequest.MergeChange _,
+                    ReplicaRequest.MergeRows _,
+                    ReplicaRequest.Release _ -> null;
             case ReplicaRequest.FillVoid _,
                     ReplicaRequest.RemovePurged _,
                     ReplicaRequest.Restore _,
                     ReplicaRequest.Joined _ -> handle.hasRefusal(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
+                    ReplicaRequest.ReadRows _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,
                     ReplicaRequest.BatchChange _,

@@ -10,9 +10,11 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -25,9 +27,13 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// Decides the requests that merge an object from another replica into this replica. Replication and repair both use
 /// such a merge, so a merge is never deduplicated by operation id. This class also restores damaged rows.
@@ -40,6 +46,7 @@ final class MergeStep {
     private static final int LINEAR_SEARCH_MAX = 8;
 
     private final BatchDraft draft;
+    private final LargeCollections collections;
     private final NamespaceSource namespaces;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
@@ -49,6 +56,7 @@ final class MergeStep {
 
     MergeStep(
             BatchDraft draft,
+            LargeCollections collections,
             NamespaceSource namespaces,
             ReplicaLimits limits,
             Safeguards safeguards,
@@ -56,6 +64,7 @@ final class MergeStep {
         this.isDiskFull = batch.hasRefusal(Refusal.DISK_FULL);
         this.acceptsRemovals = batch.acceptsRemovals();
         this.draft = draft;
+        this.collections = collections;
         this.namespaces = namespaces;
         this.limits = limits;
         this.safeguards = safeguards;
@@ -85,39 +94,149 @@ final class MergeStep {
     }
 
     private void decide(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Merge request, Now now) {
-        List<Dot> dots = dotsOf(request.object(), request.applied());
-        if (abortIfOldCopy(replica, dots)) {
+        if (abortIfOldCopy(replica, dotsOf(request.object(), request.applied()))) {
             return;
         }
         if (isDroppedAsDuplicate(replica, request)) {
             draft.replyStored(loaded, StoredObject.ABSENT);
             return;
         }
-        StoredObject current = draft.objectOf(request.key(), loaded);
-        List<Sibling> purgedSiblings = seenBefore(replica, current, request);
-        if (PurgeRule.wouldResurrectValue(purgedSiblings, request.object(), now.wallMillis())) {
-            draft.refuse(loaded, Refusal.SEEN_BEFORE);
-            return;
-        }
-        if (!purgedSiblings.isEmpty()) {
-            dots = dotsOf(request.object(), PurgeRule.appliedWithout(purgedSiblings, request.applied()));
-        }
-        StoredObject after = objectMerge.merge(current, PurgeRule.without(purgedSiblings, request.object()));
-        RowChange row = new RowChange(request.routing().partition(), request.key(), current, after)
-                .withProvenance(sourceOf(request), now);
-        dots.removeIf(dot -> replica.state().clock().covers(dot));
-        List<OperationId> operations = newOperations(replica, request.object(), row);
+        StoredObject head = request.key().isElementRow()
+                ? collections.objectOf(
+                        request.routing().partition(), request.key().owner())
+                : null;
+        Merged merged = merge(replica, request, draft.objectOf(request.key(), loaded), head, now);
         // If the key's index row is damaged, the merge must rewrite it even if the object does not change.
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
-        if (!dots.isEmpty() || !operations.isEmpty() || !after.equals(current) || !isIndexed) {
-            if (isDiskFull && !(acceptsRemovals && addsNoValue(current, after))) {
-                draft.refuse(loaded, Refusal.DISK_FULL);
-                return;
-            }
-            recordMerge(replica, row, new NewIds(dots, operations), isIndexed, now);
+        Refusal refusal = refusalOf(merged, isIndexed);
+        if (refusal != null) {
+            draft.refuse(loaded, refusal);
+            return;
+        }
+        if (merged.isNew() || !isIndexed) {
+            recordMerge(replica, merged.row(), merged.ids(), isIndexed, now);
         }
         // The acknowledgement also reports the siblings of which the sender does not know.
-        draft.replyStored(loaded, UnseenBySender.of(after, request.object(), request.applied()));
+        draft.replyStored(loaded, UnseenBySender.of(merged.row().after(), request.object(), request.applied()));
+    }
+
+    /// Merges a head and its rows, all or none.
+    ///
+    /// @return the reason why nothing was merged, or null
+    @Nullable
+    Refusal mergeRows(
+            ReplicaDraft replica, ReplicaRequest.MergeRows request, StoredObject head, boolean isReplica, Now now) {
+        int partition = request.routing().partition();
+        long askedAt = isReplica ? request.askedAt() : replica.purgeEpoch();
+        Map<Key, StoredObject> received = new LinkedHashMap<>();
+        received.put(request.key(), head);
+        received.putAll(request.delta().rows());
+        List<Merged> all = new ArrayList<>(received.size());
+        Set<Dot> dots = new TreeSet<>();
+        for (Map.Entry<Key, StoredObject> object : received.entrySet()) {
+            var single =
+                    new ReplicaRequest.Merge(request.routing(), object.getKey(), object.getValue(), List.of(), askedAt);
+            Merged merged = merge(
+                    replica,
+                    single,
+                    collections.objectOf(partition, single.key()),
+                    all.isEmpty() ? null : all.getFirst().row().after(),
+                    now);
+            Refusal refusal =
+                    abortIfOldCopy(replica, merged.ids().dots()) ? Refusal.BOOTSTRAPPING : refusalOf(merged, true);
+            if (refusal != null) {
+                return refusal;
+            }
+            dots.addAll(merged.ids().dots());
+            all.add(merged);
+        }
+        List<Dot> applied = request.delta().applied();
+        if (abortIfOldCopy(replica, applied)) {
+            return Refusal.BOOTSTRAPPING;
+        }
+        if (all.stream().noneMatch(Merged::wasSeenBefore)) {
+            applied.stream().filter(dot -> !replica.state().clock().covers(dot)).forEach(dots::add);
+        }
+        for (Merged merged : all) {
+            RowChange row = applied.isEmpty() ? merged.row() : merged.row().withProvenance(Provenance.Source.SENT, now);
+            if (!row.after().equals(row.before())) {
+                // Changes of rows are never retried, so only the operations in the head are remembered.
+                recordMerge(
+                        replica,
+                        row,
+                        new NewIds(
+                                List.of(),
+                                row.key().isElementRow()
+                                        ? List.of()
+                                        : merged.ids().operations()),
+                        true,
+                        now);
+                if (row.key().isElementRow()
+                        && ElementRows.correctsCount(row.after(), Objects.requireNonNull(received.get(row.key())))) {
+                    collections
+                            .of(replica, request.key(), all.getFirst().row().after())
+                            .announce(row.key());
+                }
+            }
+        }
+        if (!dots.isEmpty()) {
+            draft.recordDots(
+                    partition, List.copyOf(dots), namespaces.of(request.key()).synced());
+        }
+        return null;
+    }
+
+    /// A merge that has not been recorded yet.
+    ///
+    /// @param refusal why it must not be recorded, or null
+    private record Merged(
+            RowChange row,
+            NewIds ids,
+            boolean wasSeenBefore,
+            @Nullable Refusal refusal) {
+        boolean isNew() {
+            return !ids.dots().isEmpty()
+                    || !ids.operations().isEmpty()
+                    || !row.after().equals(row.before());
+        }
+    }
+
+    /// @param head the head of an element row, and null for any other object
+    private Merged merge(
+            ReplicaDraft replica,
+            ReplicaRequest.Merge request,
+            StoredObject current,
+            @Nullable StoredObject head,
+            Now now) {
+        StoredObject received =
+                head == null ? request.object() : ElementRows.withoutDeleted(head, request.object(), safeguards);
+        StoredObject kept = head == null ? current : ElementRows.withoutDeleted(head, current, safeguards);
+        List<Sibling> purgedSiblings = seenBefore(replica, current, received, request.askedAt());
+        StoredObject accepted = PurgeRule.without(purgedSiblings, received);
+        Refusal refusal = null;
+        if (PurgeRule.wouldResurrectValue(purgedSiblings, received, now.wallMillis())) {
+            refusal = Refusal.SEEN_BEFORE;
+        } else if (head != null && ElementRows.isAheadOf(head, accepted) && safeguards.has(Safeguard.ROW_NEEDS_HEAD)) {
+            refusal = Refusal.BEHIND;
+        }
+        RowChange row = new RowChange(
+                        request.routing().partition(), request.key(), current, objectMerge.merge(kept, accepted))
+                .withProvenance(sourceOf(request), now);
+        List<Dot> dots = dotsOf(request.object(), PurgeRule.appliedWithout(purgedSiblings, request.applied()));
+        dots.removeIf(dot -> replica.state().clock().covers(dot));
+        return new Merged(
+                row,
+                new NewIds(dots, newOperations(replica, request.object(), row)),
+                !purgedSiblings.isEmpty(),
+                refusal);
+    }
+
+    private @Nullable Refusal refusalOf(Merged merged, boolean isIndexed) {
+        boolean lacksSpace = isDiskFull
+                && (merged.isNew() || !isIndexed)
+                && !(acceptsRemovals
+                        && addsNoValue(merged.row().before(), merged.row().after()));
+        return merged.refusal() == null && lacksSpace ? Refusal.DISK_FULL : merged.refusal();
     }
 
     private void recordMerge(ReplicaDraft replica, RowChange row, NewIds newIds, boolean isIndexed, Now now) {
@@ -165,7 +284,13 @@ final class MergeStep {
             return;
         }
         List<Dot> uncoveredDots = new ArrayList<>(damage.dots());
-        uncoveredDots.removeIf(dot -> after.context().covers(dot));
+        uncoveredDots.removeIf(request.object().context()::covers);
+        if (request.key().isElementRow()) {
+            StoredObject head = collections.objectOf(
+                    request.routing().partition(), request.key().owner());
+            uncoveredDots.removeIf(dot -> dot.counter() <= RowSpan.deletedUpTo(head, dot.actor()));
+            after = ElementRows.withoutDeleted(head, after, safeguards);
+        }
         if (!uncoveredDots.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
             draft.refuse(loaded, Refusal.ROTTEN);
             return;
@@ -175,8 +300,7 @@ final class MergeStep {
         RowChange row = new RowChange(partition, request.key(), StoredObject.ABSENT, after, damage.dots(), null)
                 .withProvenance(Provenance.Source.RESTORED, now);
         NewIds newIds = new NewIds(dots, newOperations(replica, after, row));
-        CountChange count =
-                new CountChange(request.key().database(), (after.isAlive() ? 1 : 0) - (damage.isLiving() ? 1 : 0));
+        CountChange count = CountChange.of(request.key(), damage.isLiving(), after.isAlive());
         long digest = after.isKnown() ? ObjectDigest.contentOf(after) : 0;
         DigestChange digestChange = new DigestChange(true, damage.digest(), digest);
         record(replica, row, newIds, new Effects(count, digestChange, true), now);
@@ -218,13 +342,11 @@ final class MergeStep {
 
     /// Returns the siblings in the request that this replica once held and has dropped. The list is empty if this
     /// node asked for the object after its last purge, because such an object may bring them back.
-    private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, ReplicaRequest.Merge request) {
-        boolean mayRestorePurged =
-                request.askedAt() == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
+    private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, StoredObject received, long askedAt) {
+        boolean mayRestorePurged = askedAt == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
         return mayRestorePurged
                 ? List.of()
-                : PurgeRule.seenBefore(
-                        current, request.object(), replica.state().clock());
+                : PurgeRule.seenBefore(current, received, replica.state().clock());
     }
 
     /// Returns true only in tests that switch the safeguard off, to show that merges must not be deduplicated.

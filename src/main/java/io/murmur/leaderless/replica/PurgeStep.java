@@ -40,6 +40,7 @@ final class PurgeStep {
     private static final long SEQUENCE_MASK = OperationId.firstSequenceAt(1) - 1;
 
     private final BatchDraft draft;
+    private final LargeCollections collections;
     private final NamespaceSource namespaces;
     private final ClusterState cluster;
     private final ReplicaLimits limits;
@@ -47,6 +48,7 @@ final class PurgeStep {
 
     PurgeStep(
             BatchDraft draft,
+            LargeCollections collections,
             NamespaceSource namespaces,
             ClusterState cluster,
             ReplicaLimits limits,
@@ -54,6 +56,7 @@ final class PurgeStep {
         this.cluster = cluster;
         this.limits = limits;
         this.draft = draft;
+        this.collections = collections;
         this.namespaces = namespaces;
         this.safeguards = safeguards;
     }
@@ -61,7 +64,9 @@ final class PurgeStep {
     /// Votes on the purge of a key. If the namespace does not sync its writes, a vote in favour forces a sync first.
     void vote(ReplicaDraft replica, Loaded loaded, ReplicaRequest.PurgeVote request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        boolean agrees = hasDigest(current, request.digest()) && mayPurge(current, replica, now);
+        boolean agrees = hasDigest(current, request.digest())
+                && mayPurge(current, replica, now)
+                && !collections.hasDeletedRows(request.routing().partition(), request.key(), current);
         if (agrees && needsSync(request.key())) {
             forceSync(replica);
         }
@@ -90,7 +95,8 @@ final class PurgeStep {
             if (!PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
                 // An object that has not expired here yet may have expired by the clock of the scan.
                 votes.add(hasDigest(current, key.digest()) ? KeyVote.NOT_YET : KeyVote.OBSOLETE);
-            } else if (!hasDigest(current, key.digest())) {
+            } else if (!hasDigest(current, key.digest())
+                    || collections.hasDeletedRows(request.routing().partition(), key.key(), current)) {
                 votes.add(KeyVote.NOT_YET);
             } else if (mayPurge(current, replica, now)) {
                 votes.add(KeyVote.AGREES);
@@ -233,7 +239,7 @@ final class PurgeStep {
                 // Only the initiator creates the delete. The others keep the key until that delete reaches them.
                 replaceWithDelete(replica, key.key(), current, now);
             }
-            if (isInitiator && current.isAlive()) {
+            if (isInitiator && current.isAlive() && !key.key().isElementRow()) {
                 draft.publishAfterDurable(new ReplicaNotice.KeyExpired(key.key()));
             }
         }
@@ -247,7 +253,9 @@ final class PurgeStep {
     /// An expiry time that a count has inherited from its field is part of that count, and so is not separate.
     private static boolean hasSeparateExpiry(StoredObject object) {
         return object.isAlive()
-                && (object.hasFieldLifetimes() || object.siblings().stream().anyMatch(Sibling::isExpiry));
+                && (object.hasFieldLifetimes()
+                        || object.hasRows()
+                        || object.siblings().stream().anyMatch(Sibling::isExpiry));
     }
 
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the

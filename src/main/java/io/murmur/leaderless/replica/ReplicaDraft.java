@@ -133,8 +133,11 @@ final class ReplicaDraft {
     /// after a crash the replica skips all counters that it may have used. A dot in a causal context is no such
     /// proof, because clients supply those contexts.
     boolean isUnknownOwnEvent(Dot dot) {
-        return detectsOldCopy
-                && dot.counter() > state.lastCounter()
-                && dot.actor().equals(state.self());
+        return detectsOldCopy && isUnknownToState(dot);
+    }
+
+    /// Returns whether `dot` is an event of this replica that did not exist before this batch.
+    boolean isUnknownToState(Dot dot) {
+        return dot.counter() > state.lastCounter() && dot.actor().equals(state.self());
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.leaderless.rows.RowLimits;
 /// The limits of a replica.
 ///
 /// @param leaseSize the number of event counters that a replica reserves at a time. A crash skips at most this number
@@ -8,8 +9,15 @@ package io.murmur.leaderless.replica;
 /// @param siblingsMax the maximum number of siblings of a key. A write that would exceed it is refused
 /// @param clockGuardMillis how far a received timestamp may be ahead of the local clock and still advance the hybrid
 ///     clock
-/// @param elementsMax the maximum number of elements of a collection. A write that would exceed it is refused
-public record ReplicaLimits(long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax) {
+/// @param elementsMax the maximum number of elements of a collection without rows
 
-    public static final ReplicaLimits DEFAULT = new ReplicaLimits(10_000, 256, 100, 500, 10_000);
+public record ReplicaLimits(
+        long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax, RowLimits rows) {
+
+    public static final ReplicaLimits DEFAULT = new ReplicaLimits(10_000, 256, 100, 500, 10_000, RowLimits.DEFAULT);
+
+    /// Creates the limits of a replica that makes no collection large.
+    public ReplicaLimits(long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax) {
+        this(leaseSize, windowSize, siblingsMax, clockGuardMillis, elementsMax, RowLimits.above(0));
+    }
 }

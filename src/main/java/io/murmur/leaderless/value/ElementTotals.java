@@ -135,7 +135,7 @@ public record ElementTotals(List<Entry> entries) {
 
     /// Returns these entries together with the entries of increments that have not been superseded. The author of a
     /// write receives both kinds, so that the write can say which totals it supersedes.
-    ElementTotals withLiveIncrements(Collection<Entry> liveIncrements) {
+    public ElementTotals withLiveIncrements(Collection<Entry> liveIncrements) {
         TreeSet<Entry> all = new TreeSet<>(ORDER);
         all.addAll(entries);
         all.addAll(liveIncrements);
@@ -177,6 +177,8 @@ public record ElementTotals(List<Entry> entries) {
             if (total != null && element != null && sibling.isWrittenBy(writer)) {
                 Long known = starts.get(element);
                 starts.put(element, known == null ? total.since() : Math.min(known, total.since()));
+            } else if (sibling.part() instanceof RowSpan span && sibling.isWrittenBy(writer)) {
+                starts.put(RowSpan.RECORDED_AS, span.since());
             }
         }
         return starts;

@@ -188,6 +188,8 @@ public final class ObjectMerge {
             Element element = sibling.element();
             if (added != null && element != null && !sibling.isWrittenBy(supersedingDot.actor())) {
                 otherWritersEntries.add(new ElementTotals.Entry(element, sibling.dot(), added, supersedingDot));
+            } else if (sibling.part() instanceof RowSpan && !sibling.isWrittenBy(supersedingDot.actor())) {
+                otherWritersEntries.add(RowSpan.supersededUpTo(sibling.dot(), supersedingDot));
             }
         }
         return before.with(before.ofElements().afterSuperseding(supersedingDot, otherWritersEntries, kept));
@@ -220,7 +222,9 @@ public final class ObjectMerge {
             if (!past.context().covers(sibling.dot())) {
                 continue;
             }
-            if (sibling.part() instanceof RunningTotal added) {
+            if (sibling.part() instanceof RowSpan) {
+                ofElements.add(RowSpan.supersededUpTo(sibling.dot(), supersedingDot));
+            } else if (sibling.part() instanceof RunningTotal added) {
                 Element element = added.element();
                 if (element == null) {
                     superseded = superseded.with(new Totals.Entry(sibling.dot(), added));

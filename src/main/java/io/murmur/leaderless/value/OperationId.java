@@ -13,6 +13,9 @@ import java.util.HexFormat;
 ///     never seen, even if clocks differ
 public record OperationId(long origin, long sequence) implements Comparable<OperationId> {
 
+    /// Stands for the id of a program that only reads.
+    public static final OperationId NONE = new OperationId(0, 0);
+
     private static final int COUNTER_BITS = 20;
 
     /// The high 32 bits of the origin of a decision. Stored events contain it, so it must never change.
@@ -27,6 +30,11 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
     /// displace those of clients from the replicas' windows.
     public static OperationId ofEvictions(ActorId writer) {
         return new OperationId(writer.incarnation(), 0);
+    }
+
+    /// Like [#ofEvictions], for the events with which a replica corrects a large collection.
+    public static OperationId ofCorrections(ActorId writer) {
+        return new OperationId(writer.incarnation(), 1);
     }
 
     /// Returns the origin for those operations of `origin` that decide on a value that they have read, such as

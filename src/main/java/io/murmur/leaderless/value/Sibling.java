@@ -52,6 +52,12 @@ public record Sibling(
         return part == null ? null : part.element();
     }
 
+    /// Returns the name of the element whose value, count or lifetime this is, and otherwise null.
+    public @Nullable Value elementName() {
+        Element element = element();
+        return part instanceof FieldLifetime lifetime ? lifetime.field() : element == null ? null : element.name();
+    }
+
     /// Returns the running total if this is an increment of an element, and otherwise null.
     public @Nullable RunningTotal elementTotal() {
         return part instanceof RunningTotal total && total.element() != null ? total : null;
@@ -130,7 +136,8 @@ public record Sibling(
         return expiryCovers(other.dot) || (other.part != null && other.sinceMillis() < passedAtMillis);
     }
 
-    private long sinceMillis() {
+    /// Returns the wall-clock time at which this event was created, or at which its count began.
+    public long sinceMillis() {
         return part instanceof RunningTotal total ? total.sinceMillis() : HybridTime.millisOf(hybridTime);
     }
 

@@ -37,6 +37,7 @@ public final class StoredObject {
     private final List<Sibling> siblings;
     private final Totals superseded;
     private final List<Sibling> expiries;
+    private final List<Sibling> rowSpans;
     private final @Nullable FieldLifetimes lifetimes;
     private final long expiresAt;
     private final int valueBytes;
@@ -56,14 +57,20 @@ public final class StoredObject {
         long latest = Long.MIN_VALUE;
         int bytes = 0;
         KeyType type = null;
+        List<Sibling> spans = List.of();
         for (int i = 0; i < siblings.size(); i++) {
             Sibling sibling = siblings.get(i);
             bytes += sibling.length();
+            if (sibling.part() instanceof RowSpan) {
+                spans = new ArrayList<>(spans);
+                spans.add(sibling);
+            }
             type = sibling.isValue() ? commonType(type, sibling.element()) : type;
             if (latest != Expiry.NEVER && sibling.isValue()) {
                 latest = Math.max(latest, expiryTimeOf(sibling));
             }
         }
+        this.rowSpans = spans;
         this.expiresAt = latest;
         this.valueBytes = bytes;
         this.onlyType = type == KeyType.STRING ? null : type;
@@ -135,6 +142,21 @@ public final class StoredObject {
         return siblings;
     }
 
+    /// Returns whether this is the head of a large collection, which has elements in rows of their own.
+    public boolean hasRows() {
+        return !rowSpans.isEmpty();
+    }
+
+    /// Returns the siblings that are [RowSpan]s. The caller must not modify the list.
+    public List<Sibling> rowSpans() {
+        return rowSpans;
+    }
+
+    /// Returns the expiry events. The caller must not modify the list.
+    public List<Sibling> expiries() {
+        return expiries;
+    }
+
     /// Returns the superseded increments of each writer.
     public Totals superseded() {
         return superseded;
@@ -154,6 +176,9 @@ public final class StoredObject {
                     liveIncrements.add(new ElementTotals.Entry(element, sibling.dot(), runningTotal, sibling.dot()));
                 }
             }
+        }
+        for (Sibling span : rowSpans) {
+            liveIncrements.add(RowSpan.supersededUpTo(span.dot(), span.dot()));
         }
         boolean hasElementIncrements = !liveIncrements.isEmpty();
         return new CausalPast(
@@ -195,6 +220,9 @@ public final class StoredObject {
     /// Returns the expiry time that `value` has as the field of a hash, or [Expiry#NEVER].
     public long fieldExpiryTimeOf(Sibling value) {
         Part part = value.part();
+        if (part instanceof RowSpan) {
+            return RowNote.endOf(value, siblings);
+        }
         long inherited = part == null ? Expiry.NEVER : part.inheritedFieldExpiry();
         return lifetimes == null ? inherited : lifetimes.expiryTimeOf(value, inherited);
     }
@@ -208,7 +236,7 @@ public final class StoredObject {
     public boolean hasFieldExpiry() {
         for (int i = 0; i < siblings.size() && lifetimes == null; i++) {
             Part part = siblings.get(i).part();
-            if (part != null && part.inheritedFieldExpiry() != Expiry.NEVER) {
+            if (part != null && fieldExpiryTimeOf(siblings.get(i)) != Expiry.NEVER) {
                 return true;
             }
         }
@@ -251,7 +279,7 @@ public final class StoredObject {
     /// - Among concurrent expiry events, the latest expiry time wins.
     /// - An expiry that had passed before the next one was issued stays in force, so expired values never come
     ///   back.
-    private long keyExpiryTimeOf(Sibling value) {
+    public long keyExpiryTimeOf(Sibling value) {
         Expiry valueExpiry = value.expiry();
         long valueExpiryMillis = valueExpiry == null ? Expiry.NEVER : valueExpiry.atMillis();
         if (expiries.isEmpty()) {
@@ -427,6 +455,28 @@ public final class StoredObject {
     /// Returns the total length of the values and elements, including concurrent and expired ones.
     public int valueBytes() {
         return valueBytes;
+    }
+
+    /// Like [#valueBytes], but includes the rows of a large collection, as its last writer knew them.
+    public long bytesWithRows() {
+        return Math.max(valueBytes, statedBytes());
+    }
+
+    /// Returns the size in the latest [RowSpan] or [RowNote], or 0 if the object has no rows.
+    public long statedBytes() {
+        long bytes = 0;
+        long latest = 0;
+        for (int i = 0; hasRows() && i < siblings.size(); i++) {
+            Sibling sibling = siblings.get(i);
+            long stated = sibling.part() instanceof RowSpan span
+                    ? span.bytes()
+                    : sibling.part() instanceof RowNote note ? note.bytes() : -1;
+            if (stated >= 0 && sibling.hybridTime() >= latest) {
+                latest = sibling.hybridTime();
+                bytes = stated;
+            }
+        }
+        return bytes;
     }
 
     /// Returns a lower bound for the length of [#encoded], without encoding the object.

@@ -110,6 +110,23 @@ public final class VersionVector {
         return new VersionVector(Arrays.copyOf(mergedActors, size), Arrays.copyOf(mergedCounters, size));
     }
 
+    /// Returns this context with the events of `actor` up to `counter`, which may be 0.
+    public VersionVector raisedTo(ActorId actor, long counter) {
+        return counter == 0 ? this : with(new Dot(actor, counter));
+    }
+
+    /// Returns the greatest context that both this context and `other` cover.
+    public VersionVector intersect(VersionVector other) {
+        if (other.dominates(this)) {
+            return this;
+        }
+        VersionVector common = EMPTY;
+        for (int i = 0; i < actors.length; i++) {
+            common = common.raisedTo(actors[i], Math.min(counters[i], other.counterOf(actors[i])));
+        }
+        return common;
+    }
+
     private int compareHeads(int i, VersionVector other, int j) {
         if (i == actors.length) {
             return 1;

@@ -74,6 +74,13 @@ public final class OperationTrace {
         }
     }
 
+    /// Starts a step after a wait, unless the operation already has one in this turn.
+    public void continueIn(Turn currentTurn) {
+        if (!currentTurn.equals(turn)) {
+            step(currentTurn);
+        }
+    }
+
     private @Nullable RemoteCall findUnanswered(NodeId node, long correlation) {
         for (RemoteCall call : hops) {
             if (!call.isAnswered() && call.matches(node, correlation)) {

@@ -11,6 +11,7 @@ import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.leaderless.replica.ReplicaLimits;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.machine.Safeguards;
 import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.MemoryPlan;
@@ -143,12 +144,17 @@ final class LimitReader {
 
     ReplicaLimits replica(MembershipSettings membership) {
         ConfigReader replica = murmurConfig.at("replica");
+        int elementsMax = replica.integer("elements-max", 1, 10_000);
+        int rowsAbove = replica.integer("rows-above", 0, 10_000);
+        // An operator who has lowered the limit wants it for all collections.
+        boolean isLimited = elementsMax < ReplicaLimits.DEFAULT.elementsMax();
         return new ReplicaLimits(
                 replica.integer("lease-size", 16, MILLION),
                 replica.integer("operation-window", 1, 1 << 16),
                 replica.integer("siblings-max", 1, 1_000),
                 membership.clockGuardMillis(),
-                replica.integer("elements-max", 1, 10_000));
+                elementsMax,
+                RowLimits.above(isLimited ? 0 : rowsAbove));
     }
 
     CoordinatorSettings coordinator() {

@@ -59,7 +59,7 @@ public final class DatabaseCheck {
                         Keys.partitionStart(0),
                         Keys.partitionStart(0xFFFF),
                         Database.ReadMode.ONCE,
-                        (_, _) -> count.incrementAndGet() > 0);
+                        (key, _) -> count.addAndGet(Keys.isOfClientKey(key) ? 1 : 0) >= 0);
         return count.get();
     }
 

@@ -13,6 +13,9 @@ public final class Keys {
     /// The length of the partition and the hash, which precede the user's key in object and index rows.
     public static final int PREFIX_BYTES = 10;
 
+    /// Is added to the partition in a [#local] key. It is above all partitions.
+    public static final int LOCAL_PARTITIONS = 0x4000;
+
     private static final int KIND_EVENT = 1;
     private static final int KIND_HIGHEST = 0;
 
@@ -61,9 +64,22 @@ public final class Keys {
         return new BytesWriter(PREFIX_BYTES).u16(partition).i64(hash).toByteArray();
     }
 
+    /// Returns whether a row in the table of the objects is neither local nor an element.
+    public static boolean isOfClientKey(byte[] rowKey) {
+        return partitionAt(rowKey, 0) < LOCAL_PARTITIONS && !keyOf(rowKey).isElementRow();
+    }
+
     /// Returns the user's key in the key of an object or index row.
     public static Key keyOf(byte[] rowKey) {
         return Key.ofOwned(new BytesReader(rowKey).skip(PREFIX_BYTES).raw(rowKey.length - PREFIX_BYTES));
+    }
+
+    /// Returns the key of a row that a replica derives from a large collection. It is in the table of the objects.
+    public static byte[] local(int partition, byte[] key) {
+        return new BytesWriter(Short.BYTES + key.length)
+                .u16(LOCAL_PARTITIONS + partition)
+                .raw(key)
+                .toByteArray();
     }
 
     /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).

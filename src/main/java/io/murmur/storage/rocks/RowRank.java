@@ -21,7 +21,9 @@ final class RowRank {
     static int of(int familyId, byte[] bytes, int start, int end) {
         // The second byte of a key is the lower byte of its partition, which is the same in the whole buffer.
         int first = bytes[start + 2] & 0xFF;
-        int next = familyId == Family.DOTS.id() ? end - 2 : start + 3;
+        int next = familyId == Family.DOTS.id() || Keys.partitionAt(bytes, start) >= Keys.LOCAL_PARTITIONS
+                ? end - 2
+                : start + 3;
         return tableOf(familyId) << TABLE_SHIFT
                 | (bytes[start] & 0x3F) << 24
                 | first << 16

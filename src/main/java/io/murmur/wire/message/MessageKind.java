@@ -100,6 +100,9 @@ public enum MessageKind {
             ReplicaReply.PurgeBatchVoted.class,
             ReplyBodies::writePurgeBatchVoted,
             ReplyBodies::readPurgeBatchVoted),
+    READ_ROWS(80, MEMBER, ReplicaRequest.ReadRows.class, RowBodies::writeReadRows, RowBodies::readReadRows),
+    MERGE_ROWS(81, MEMBER, ReplicaRequest.MergeRows.class, RowBodies::writeMergeRows, RowBodies::readMergeRows),
+    ROWS_HELD(82, MEMBER, ReplicaReply.RowsHeld.class, RowBodies::writeRowsHeld, RowBodies::readRowsHeld),
 
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),

@@ -28,6 +28,7 @@ final class OperationField {
 
     private static final int CONFIRM = 7;
     private static final int EXECUTE = 8;
+    private static final int QUERY = 9;
 
     /// The flags of a write. They use the two bits that [MutationField] leaves free.
     private static final int FLAG_RETRY = 4;
@@ -47,6 +48,11 @@ final class OperationField {
                 Fields.writeKeys(keys, out.u8(EXECUTE));
                 Fields.writeValue(program, out);
                 id.writeTo(out);
+            }
+            case ClientOperation.Query(var keys, var program, var readQuorum) -> {
+                Fields.writeKeys(keys, out.u8(QUERY));
+                Fields.writeValue(program, out);
+                Fields.writeAmount(readQuorum, out);
             }
             case ClientOperation.InSession(var inner, var sessionEvents) -> {
                 sessionEvents.writeTo(out.u8(IN_SESSION));
@@ -76,7 +82,9 @@ final class OperationField {
         return switch (tag) {
             case GET -> new ClientOperation.Get(Fields.readKey(in), Fields.readAmount(in));
             case PUT -> readPut(in);
-            case EXECUTE -> readExecute(in);
+            case EXECUTE ->
+                new ClientOperation.Execute(readKeysOfProgram(in), Fields.readValue(in), OperationId.readFrom(in));
+            case QUERY -> new ClientOperation.Query(readKeysOfProgram(in), Fields.readValue(in), Fields.readAmount(in));
             case LIST ->
                 new ClientOperation.List(
                         Fields.readPartition(in), in.i64(), Fields.readAmount(in), Fields.readDatabase(in));
@@ -100,13 +108,13 @@ final class OperationField {
         throw new MalformedBytes("only reads and writes of keys are in a session");
     }
 
-    private static ClientOperation.Execute readExecute(BytesReader in) {
+    private static List<Key> readKeysOfProgram(BytesReader in) {
         List<Key> keys = Fields.readKeys(in);
         if (keys.isEmpty()
                 || keys.stream().anyMatch(key -> key.slot() != keys.getFirst().slot())) {
             throw new MalformedBytes("a program has no key, or keys of several slots");
         }
-        return new ClientOperation.Execute(keys, Fields.readValue(in), OperationId.readFrom(in));
+        return keys;
     }
 
     private static void writePut(Put put, BytesWriter out) {

@@ -181,6 +181,7 @@ final class ReaderActorTest {
                         ReplicaLimits.DEFAULT,
                         Safeguards.ALL),
                 () -> TestRunners.create(Safeguards.ALL),
+                () -> true,
                 () -> cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> true, () -> true, () -> false),

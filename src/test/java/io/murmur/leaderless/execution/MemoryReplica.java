@@ -3,6 +3,7 @@ package io.murmur.leaderless.execution;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -133,6 +134,26 @@ public final class MemoryReplica {
         Draft(ClientOperation.Execute execute, long wallMillis) {
             this.execute = execute;
             this.wallMillis = wallMillis;
+        }
+
+        @Override
+        public boolean areReadOnly() {
+            return false;
+        }
+
+        @Override
+        public @Nullable StoredKeys treeOf(Key key) {
+            return null;
+        }
+
+        @Override
+        public boolean lacksRows(Key key) {
+            return false;
+        }
+
+        @Override
+        public CausalPast pastOf(Key key) {
+            return objectOf(key).past();
         }
 
         @Override

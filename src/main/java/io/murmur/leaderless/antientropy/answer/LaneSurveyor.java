@@ -6,6 +6,8 @@ import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.LaneState;
 import io.murmur.leaderless.replica.ReplicaState;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.IntervalSet;
 import io.murmur.leaderless.version.PartitionClock;
@@ -27,6 +29,8 @@ public final class LaneSurveyor {
 
     private final DotTable dots;
     private final RowSums rowSums;
+    private final RowStore store;
+    private final RowLimits limits;
     private final Safeguards safeguards;
 
     /// Finds live events in the dot index of the table.
@@ -50,7 +54,14 @@ public final class LaneSurveyor {
         Long sumOf(int partition, int segment);
     }
 
+    /// Creates the surveyor of a lane without large collections.
     public LaneSurveyor(DotTable dots, RowSums rowSums, Safeguards safeguards) {
+        this(dots, rowSums, RowStore.EMPTY, RowLimits.DEFAULT, safeguards);
+    }
+
+    public LaneSurveyor(DotTable dots, RowSums rowSums, RowStore store, RowLimits limits, Safeguards safeguards) {
+        this.store = store;
+        this.limits = limits;
         this.safeguards = safeguards;
         this.dots = dots;
         this.rowSums = rowSums;
@@ -138,15 +149,16 @@ public final class LaneSurveyor {
     private SurveyAnswer missing(LaneState lane, Survey.OfMissing survey, ClusterState cluster) {
         List<SurveyAnswer.Missing> replicas = new ArrayList<>();
         LookupBudget budget = new LookupBudget(survey.dotsMax());
+        var rows = new MissingRows(store, limits, (long) survey.dotsMax() * Responder.ASSUMED_OBJECT_BYTES);
         for (ReplicaClock requesterClock : survey.known()) {
             ReplicaState replica = lane.replica(requesterClock.partition());
             boolean isSource =
                     (cluster.isReplica(requesterClock.partition()) || !safeguards.has(Safeguard.FETCH_FROM_REPLICAS))
                             && cluster.epochOf(requesterClock.partition()) == requesterClock.epoch();
-            if (budget.hasRemaining() && replica != null && isSource) {
+            if (budget.hasRemaining() && rows.hasRoom() && replica != null && isSource) {
                 SurveyAnswer.Missing missing = missing(replica, requesterClock.clock(), budget);
                 if (missing != null) {
-                    replicas.add(missing);
+                    replicas.add(rows.addTo(missing, requesterClock.clock()));
                 }
             }
         }

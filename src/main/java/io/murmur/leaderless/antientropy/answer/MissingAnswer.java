@@ -2,12 +2,14 @@ package io.murmur.leaderless.antientropy.answer;
 
 import io.murmur.leaderless.antientropy.message.KeyedObject;
 import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -43,9 +45,18 @@ final class MissingAnswer {
         TreeMap<Key, StoredObject> addedObjects = new TreeMap<>();
         Dot lastDot = null;
         for (SurveyAnswer.LiveDot liveDot : replica.living()) {
+            Key owner = liveDot.key().owner();
+            RowDelta collection = replica.collections().get(owner);
+            if (collection != null
+                    && !addedObjects.containsKey(owner)
+                    && !tryAdd(replica.partition(), owner, collection, addedObjects)) {
+                isPageFull = true;
+                break;
+            }
             StoredObject alreadyAdded = addedObjects.get(liveDot.key());
-            StoredObject object =
-                    alreadyAdded != null ? alreadyAdded : holdings.object(replica.partition(), liveDot.key());
+            StoredObject object = alreadyAdded != null || liveDot.key().isElementRow()
+                    ? alreadyAdded
+                    : holdings.object(replica.partition(), liveDot.key());
             if (object == null || !object.context().covers(liveDot.dot())) {
                 // The object is unreadable or does not contain the event: a row was lost.
                 markUnread(liveDot.dot(), unread);
@@ -77,6 +88,20 @@ final class MissingAnswer {
         }
         bytes += size;
         objects.add(new KeyedObject(partition, key, object));
+        return true;
+    }
+
+    /// Adds the head of a large collection, directly followed by its rows.
+    private boolean tryAdd(int partition, Key owner, RowDelta collection, Map<Key, StoredObject> added) {
+        int size = Math.toIntExact(collection.encodedBytes());
+        if (!objects.isEmpty() && bytes + size > bytesMax) {
+            return false;
+        }
+        bytes += size;
+        objects.add(new KeyedObject(partition, owner, collection.head()));
+        collection.rows().forEach((key, row) -> objects.add(new KeyedObject(partition, key, row)));
+        added.put(owner, collection.head());
+        added.putAll(collection.rows());
         return true;
     }
 

@@ -35,7 +35,7 @@ public final class Responder {
 
     /// The assumed size of a small object. It limits the number of events to look up to about the number that fits
     /// into the page.
-    private static final int ASSUMED_OBJECT_BYTES = 128;
+    static final int ASSUMED_OBJECT_BYTES = 128;
 
     /// Maximum length of a plain list of items. For longer ones a sketch must be requested.
     public static final int ITEMS_MAX = 16_384;

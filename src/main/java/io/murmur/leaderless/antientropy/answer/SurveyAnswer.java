@@ -2,12 +2,15 @@ package io.murmur.leaderless.antientropy.answer;
 
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /// A lane's reply to a [Survey]. It describes the lane's durable clocks or Merkle trees at one moment. An *item* is a
@@ -53,13 +56,27 @@ public sealed interface SurveyAnswer {
     ///     ones
     /// @param coversKnown whether the replica's clock contains all dots that the requester knows
     /// @param isComplete whether `looked` contains all other dots of the replica's clock
+    /// @param collections the head and the missing rows of each large collection in `living`, unless they are
+    ///     damaged
     record Missing(
             int partition,
             long root,
             List<LiveDot> living,
             PartitionClock looked,
             boolean coversKnown,
-            boolean isComplete) {
+            boolean isComplete,
+            Map<Key, RowDelta> collections) {
+
+        public Missing(
+                int partition,
+                long root,
+                List<LiveDot> living,
+                PartitionClock looked,
+                boolean coversKnown,
+                boolean isComplete) {
+            this(partition, root, living, looked, coversKnown, isComplete, Collections.emptyMap());
+        }
+
         public Missing {
             living = List.copyOf(living);
         }

@@ -122,6 +122,23 @@ public sealed interface ClientOperation extends Message {
         }
     }
 
+    /// Reads keys that may be large collections. A replica executes the program on them, and the outcome is
+    /// [Outcome.Executed]. For a single key without rows, the outcome is that of [Get].
+    ///
+    /// @param keys as in [Execute]
+    /// @param readQuorum the read quorum R, or 0 to use the namespace's R
+    record Query(java.util.List<Key> keys, Value program, int readQuorum) implements OfKey {
+        public Query {
+            keys = java.util.List.copyOf(keys);
+            Invariant.check(!keys.isEmpty(), "a program needs a key");
+        }
+
+        @Override
+        public Key key() {
+            return keys.getFirst();
+        }
+    }
+
     /// An operation in a causal session. A read returns nothing older than the events of the partition that the
     /// session has seen. A write supersedes all values of the key that the session has seen.
     ///

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.operation.quorum;
 
+import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -29,6 +30,23 @@ public record ExecutionQuorums(
         return new ExecutionQuorums(
                 reads ? new Quorum(readTarget, readQuorum) : null,
                 level.pushes() ? new Quorum(target, writeQuorum) : null);
+    }
+
+    /// Selects the quorums of a read of large collections. Its write quorum is that of a blocking read repair.
+    public static ExecutionQuorums ofQuery(Target target, Level level, boolean hasSession, ReadRepair repair) {
+        boolean asksOthers = level.readQuorum() > 1 || target.isLeaving();
+        boolean repairs = asksOthers
+                && repair == ReadRepair.BLOCKING
+                && target.fallbacks().isEmpty();
+        return new ExecutionQuorums(
+                asksOthers || hasSession ? new Quorum(target, level.readQuorum()) : null,
+                repairs
+                        ? new Quorum(
+                                target,
+                                Math.min(
+                                        level.readQuorum(),
+                                        level.requiredHolders(target.voters().size())))
+                        : null);
     }
 
     /// Returns whether enough replicas are reachable for both quorums.

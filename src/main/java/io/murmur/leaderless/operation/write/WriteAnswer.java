@@ -6,6 +6,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.change.Effect;
 import io.murmur.machine.Value;
+import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +24,10 @@ public final class WriteAnswer {
     public void recordCreated(ReplicaReply.EventCreated event) {
         existed |= event.existed();
         existingElements.addAll(event.found());
+    }
+
+    public List<Value> existingElements() {
+        return List.copyOf(existingElements);
     }
 
     /// Sets whether the key had a visible value before.

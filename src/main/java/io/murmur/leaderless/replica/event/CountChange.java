@@ -14,6 +14,13 @@ public record CountChange(int database, int delta) {
     private static final int DELTA_BITS = 2;
     private static final int DELTA_MAX = 1;
 
+    /// Returns the change for one object. An element row is no key.
+    public static CountChange of(Key key, boolean wasAlive, boolean isAlive) {
+        return key.isElementRow()
+                ? new CountChange(0, 0)
+                : new CountChange(key.database(), (isAlive ? 1 : 0) - (wasAlive ? 1 : 0));
+    }
+
     /// Writes the database and the delta as one byte. For database 0, the byte is the same as in versions that have
     /// only one database.
     void writeTo(BytesWriter out) {

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 /// @param expiresAt the wall-clock time in milliseconds from which no value is visible. It is [#DELETED_AT] if the
 ///     key has no value, and [Expiry#NEVER] if a value does not expire
 /// @param size the length of the encoded object
-/// @param valueBytes the size of the values ([StoredObject#valueBytes]), or [#UNMEASURED]
+/// @param valueBytes the size of the values ([StoredObject#bytesWithRows]), or [#UNMEASURED]
 /// @param provenance how the object reached this replica, or null if that was not recorded. Replicas with the same
 ///     object may differ in this field and in whether they have measured the values
 /// @param onlyFieldsExpire whether the key has no expiry time, and ends only because all its fields have one
@@ -22,7 +22,7 @@ public record IndexRow(
         long expiresAt,
         ObjectDigest digest,
         int size,
-        int valueBytes,
+        long valueBytes,
         @Nullable Provenance provenance,
         boolean onlyFieldsExpire) {
 
@@ -63,10 +63,10 @@ public record IndexRow(
 
     /// Like [#of(StoredObject, Provenance)], but with the size of the values, which earlier releases cannot read.
     public static IndexRow measured(StoredObject object, @Nullable Provenance provenance) {
-        return of(object, object.isAlive() ? object.valueBytes() : UNMEASURED, provenance);
+        return of(object, object.isAlive() ? object.bytesWithRows() : UNMEASURED, provenance);
     }
 
-    private static IndexRow of(StoredObject object, int valueBytes, @Nullable Provenance provenance) {
+    private static IndexRow of(StoredObject object, long valueBytes, @Nullable Provenance provenance) {
         long expiresAt = expiryOf(object);
         boolean onlyFieldsExpire = expiresAt != Expiry.NEVER
                 && object.hasFieldExpiry()
@@ -125,7 +125,7 @@ public record IndexRow(
         }
         ObjectDigest digest = new ObjectDigest(in.i64(), in.i64());
         int size = in.count(Integer.MAX_VALUE);
-        int valueBytes = (first & FLAG_MEASURED) == 0 ? UNMEASURED : in.count(Integer.MAX_VALUE);
+        long valueBytes = (first & FLAG_MEASURED) == 0 ? UNMEASURED : Math.max(0, in.varint());
         long expiresAt = state == EXPIRING ? in.i64() : state == LIVING ? Expiry.NEVER : DELETED_AT;
         // The provenance is optional, and comes last.
         Provenance provenance = in.remaining() > 0 ? Provenance.readFrom(in) : null;

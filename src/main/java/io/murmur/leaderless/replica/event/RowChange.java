@@ -63,7 +63,7 @@ public record RowChange(
 
     /// Returns the change of the number of keys with a visible value.
     public CountChange count() {
-        return new CountChange(key.database(), (after.isAlive() ? 1 : 0) - (before.isAlive() ? 1 : 0));
+        return CountChange.of(key, before.isAlive(), after.isAlive());
     }
 
     /// Returns the dots of the siblings that `object` has and `other` does not have.

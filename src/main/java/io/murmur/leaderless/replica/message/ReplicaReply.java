@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica.message;
 
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -8,6 +10,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// A replica's reply to a [ReplicaRequest].
 public sealed interface ReplicaReply extends Message {
@@ -71,6 +74,17 @@ public sealed interface ReplicaReply extends Message {
             keys = List.copyOf(keys);
         }
     }
+
+    /// The durable version of a large collection.
+    ///
+    /// @param isBehind whether the replica lacks events that the session has seen
+    /// @param page the rows that were asked for, if any
+    record RowsHeld(
+            long correlation,
+            int step,
+            RowVersion version,
+            boolean isBehind,
+            @Nullable RowDelta page) implements OfWrite {}
 
     /// The replica has not started a [ReplicaRequest.Execute], because earlier ones have kept other requests waiting.
     /// The coordinator sends it again.

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica.message;
 
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -58,7 +60,46 @@ public sealed interface ReplicaRequest extends Message {
         public Execute {
             keys = List.copyOf(keys);
         }
+
+        /// Returns whether the program only reads.
+        public boolean isQuery() {
+            return operation.equals(OperationId.NONE);
+        }
     }
+
+    /// Like [CreateEvent], for a large collection. The reply is a [ReplicaReply.Executed], whose result is the
+    /// number for the client. Only a coordinator on the same node sends this request.
+    ///
+    /// @param foundBefore if a first round has changed only the head, the elements that it has found there
+    record ChangeRows(
+            Routing routing,
+            Key key,
+            Mutation mutation,
+            @Nullable CausalPast past,
+            OperationId operation,
+            @Nullable List<Value> foundBefore)
+            implements KeyChange {}
+
+    /// Asks for the version of a large collection. The reply is a [ReplicaReply.RowsHeld].
+    ///
+    /// @param step a number that the reply repeats
+    /// @param seen as in [ReadAfter]
+    /// @param known if not null, the reply has the next page for a replica with this version
+    record ReadRows(
+            Routing routing,
+            Key key,
+            int step,
+            VersionVector seen,
+            @Nullable RowVersion known) implements KeyChange {}
+
+    /// Asks the replica to merge rows of a large collection. The reply is a [ReplicaReply.RowsHeld].
+    ///
+    /// @param step a number that the reply repeats
+    /// @param askedAt as in [Merge]
+    record MergeRows(Routing routing, Key key, int step, RowDelta delta, long askedAt) implements KeyChange {}
+
+    /// Asks the replica to continue the pending work of a large collection. Only its own lane creates this request.
+    record MaintainRows(Routing routing, Key key) implements KeyChange {}
 
     /// Asks whether the replica has executed an operation, and for the key's object. The lane handles this request
     /// like a change, in order with the other changes, so that the reply contains only durable data.

@@ -1,6 +1,8 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
@@ -22,6 +24,19 @@ public interface CommandRunner {
         /// with the other keys.
         @Nullable
         StoredObject objectOf(Key key);
+
+        /// Returns whether the program is a read, whose result is a `QueryResult`.
+        boolean areReadOnly();
+
+        /// Returns the elements of a large collection before the program, and null for any other key.
+        @Nullable
+        StoredKeys treeOf(Key key);
+
+        /// Returns whether the head of a large collection stands for rows that this replica may not have.
+        boolean lacksRows(Key key);
+
+        /// Returns the history of a declared key that the program can see.
+        CausalPast pastOf(Key key);
 
         /// Returns the namespace of all keys.
         Namespace namespace();

@@ -4,6 +4,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.FieldLifetime;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
@@ -103,6 +104,7 @@ public final class UnseenBySender {
                 .filter(sibling -> !sent.context().covers(sibling.dot()))
                 .anyMatch(sibling -> sibling.isExpiry()
                         || sibling.part() instanceof FieldLifetime
+                        || sibling.part() instanceof RowSpan
                         || isOneOf(names, isRemoval, sibling.element())
                         || hasOtherType(changedElements.getFirst().type(), sibling));
     }

@@ -58,7 +58,7 @@ public record WriteContent(Content content, long end) implements Mutation {
                 : content instanceof Content.Elements elements ? elements : null;
     }
 
-    private Map<Value, Long> fieldExpiries() {
+    public Map<Value, Long> fieldExpiries() {
         return content instanceof Content.ExpiringHash hash ? hash.expiresAt() : Collections.emptyMap();
     }
 

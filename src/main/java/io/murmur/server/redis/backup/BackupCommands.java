@@ -10,7 +10,9 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.paxos.FenceListing;
 import io.murmur.engine.keys.ListingCommands;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.lock.LockCommands;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
@@ -69,6 +71,7 @@ public final class BackupCommands {
                 .serve("KV.BACKUP BEGIN", this::begin)
                 .serve("KV.BACKUP CUT", requireAllKeys(this::cut))
                 .serveExclusively("KV.BACKUP KEYS", requireAllKeys(this::keys))
+                .serve("KV.BACKUP ELEMENTS", requireAllKeys(this::elements))
                 .serve("KV.BACKUP FENCES", requireAllKeys(this::fences))
                 .serve("KV.BACKUP TOKEN", requireAllKeys(this::token))
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
@@ -252,7 +255,18 @@ public final class BackupCommands {
                 .readAndReply(server.cluster().databases(), request.number(4));
     }
 
-    private KeyPage.Source leaderlessKeys(Call call, String namespace) {
+    /// Handles `ELEMENTS key part cursor unasked`. The reply has the next cursor, the page as an entry of `KEYS`, and 1
+    /// if that entry is the whole key, because the key is no longer large.
+    private void elements(Call call) {
+        Key key = Key.ofOwned(call.request().bytesAt(2));
+        Namespace namespace = dependencies.namespaces().of(key);
+        if (HiddenKeys.isHidden(key) || !namespace.isLeaderless()) {
+            throw new CommandError("the key is not in a leaderless namespace");
+        }
+        leaderlessKeys(call, namespace.name()).readElements(key, call.request().number(4));
+    }
+
+    private LeaderlessKeys leaderlessKeys(Call call, String namespace) {
         List<List<NodeId>> replicas = server.cluster().current().snapshot().replicas();
         // Argument 3 is `part`, and argument 5 is `unasked`.
         int partition = call.request().number(3, 0, replicas.size() - 1);

@@ -1,14 +1,16 @@
 package io.murmur.server.redis.backup;
 
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.copy.DumpedKeys;
+import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -33,14 +35,32 @@ record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace
     @Override
     public CompletableFuture<Reply> read(Key key) {
         CompletableFuture<Reply> reply = new CompletableFuture<>();
-        call.submit(new ClientOperation.Get(key, readQuorum), outcome -> {
-            if (outcome instanceof Outcome.Read(var object)) {
-                DumpedKey dumpedKey = DumpedKeys.of(key, object, dependencies);
-                reply.complete(dumpedKey == null ? Replies.NULL : KeyPage.replyOf(dumpedKey));
-            } else {
-                reply.complete(FailureReplies.of(outcome));
-            }
-        });
+        ContentReader.ofPages(call, dependencies, readQuorum)
+                .read(
+                        key,
+                        0,
+                        (page, object) -> reply.complete(
+                                page.next() == 0 ? entryOf(key, page, object) : Reply.array(Reply.bulk(key.bytes()))),
+                        reply::complete);
         return reply;
+    }
+
+    /// Replies with the next cursor and one page of a collection. [#read] lists only the name of a key that has several
+    /// pages, so that an earlier release fails instead of saving a part.
+    void readElements(Key key, long cursor) {
+        ContentReader.ofPages(call, dependencies, readQuorum)
+                .read(
+                        key,
+                        cursor,
+                        (page, object) -> call.answer(Reply.array(
+                                Reply.number(page.next()),
+                                entryOf(key, page, object),
+                                Reply.number(object.isKnown() ? 1 : 0))),
+                        call::answer);
+    }
+
+    private Reply entryOf(Key key, ContentPage page, StoredObject object) {
+        DumpedKey dumpedKey = DumpedKeys.of(key, page.content(), object, dependencies);
+        return dumpedKey == null ? Replies.NULL : KeyPage.replyOf(dumpedKey);
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.connection;
 
+import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -196,7 +197,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     private void finish(PendingOperation operation) {
-        ReadOrder.Read read = operation.takeRead();
+        ReadOrder.Read read = operation.read();
         WriteRun run = operation.run();
         if (run != null) {
             finishRun(operation, run);
@@ -264,9 +265,16 @@ final class Connection implements Subscriber.Outlet {
         if (causal != null) {
             causal.observe(operation.operation(), outcome);
         }
-        if (operation.operation() instanceof ClientOperation.Get get && outcome instanceof Outcome.Read(var object)) {
+        if (operation.operation() instanceof ClientOperation.OfKey get && outcome instanceof Outcome.Read(var object)) {
             dependencies.lookups().recordRead(operation.command().request(), get.key(), object);
             LeaderlessChanges.onObjectRead(get.key(), object, dependencies.tracking());
+        } else if (operation.operation() instanceof ClientOperation.Query query
+                && outcome instanceof Outcome.Executed executed) {
+            QueryResult result = QueryResult.headerOf(executed.result());
+            dependencies.lookups().recordQuery(operation.command().request(), query.keys(), result.hits());
+            query.keys()
+                    .forEach(
+                            key -> LeaderlessChanges.expireAt(key, result.validUntilMillis(), dependencies.tracking()));
         }
         Outcome delivered = fitsInMemory ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         recordDelivery(operation, System.nanoTime());
@@ -467,14 +475,21 @@ final class Connection implements Subscriber.Outlet {
             if (operation == operationBeingAdmitted) {
                 operation.markNotQueued();
             }
-            if (operation.operation() instanceof ClientOperation.Get get) {
-                operation.setRead(readOrder.begin(get.key()));
+            if (operation.operation() instanceof ClientOperation.OfKey read
+                    && !read.isWrite()
+                    && operation.read() == null) {
+                operation.setRead(readOrder.begin(read.key(), () -> readAgain(operation)));
             }
             CausalSession causal = session.causalSession();
             PendingOperation sent = withWaitingWrites(operation);
             ClientOperation sessionOperation = causal == null ? sent.operation() : causal.bind(sent.operation());
             dependencies.operations().submit(sessionOperation, remainingMillis, sent);
         }
+    }
+
+    private void readAgain(PendingOperation read) {
+        adjustHeldBytes(read.command(), -OutcomeWeight.of(read.outcome()));
+        start(read);
     }
 
     /// Returns the operation of a [WriteRun] that begins with `first`, or else `first`.

@@ -87,10 +87,8 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
     }
 
     /// Returns the value of [#setRead], and clears it because it will refer to the outcome.
-    ReadOrder.@Nullable Read takeRead() {
-        ReadOrder.Read place = read;
-        read = null;
-        return place;
+    ReadOrder.@Nullable Read read() {
+        return read;
     }
 
     PendingCommand command() {
@@ -120,7 +118,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
                     .forEach(write -> write.command.publishKeyEvents((ClientOperation.Put) write.operation, written));
         } else if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             command.publishKeyEvents(put, written);
-        } else if (result instanceof Outcome.Executed executed) {
+        } else if (result instanceof Outcome.Executed executed && isWrite()) {
             command.publishNotices(executed);
         }
         outcomeBytes = OutcomeWeight.of(result);
@@ -181,6 +179,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
     /// command may keep a reference to this object until it replies.
     void deliver(Outcome result) {
         outcome = null;
+        read = null;
         onDone.accept(result);
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.server.redis.connection;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
@@ -29,6 +30,12 @@ final class ReadOrder {
         /// What the earlier reads have returned.
         private StoredObject seen = StoredObject.ABSENT;
 
+        /// The events that earlier reads have seen, if one of them has found a large collection.
+        private VersionVector seenOfRows = VersionVector.EMPTY;
+
+        /// Sends the read again, or is null if that has been done.
+        private @Nullable Runnable retry;
+
         private @Nullable Finished finished;
 
         private Read(Key key) {
@@ -50,7 +57,15 @@ final class ReadOrder {
     /// Records that a read starts. A read that has not started must not delay others, because it may be waiting for
     /// their memory.
     Read begin(Key key) {
+        return begin(key, null);
+    }
+
+    /// @param retry sends the read again. The replies for a large collection cannot be merged, so a read that has seen
+    /// less
+    ///     than an earlier one is repeated after it
+    Read begin(Key key, @Nullable Runnable retry) {
         Read read = new Read(key);
+        read.retry = retry;
         Read previous = lastReads.put(key, read);
         if (previous != null && safeguards.has(Safeguard.MERGE_OVERLAPPING_READS)) {
             previous.next = read;
@@ -72,6 +87,21 @@ final class ReadOrder {
     private @Nullable Read deliver(Read read, Finished finished) {
         Outcome outcome = finished.outcome();
         StoredObject seen = read.seen;
+        VersionVector seenOfRows = read.seenOfRows;
+        VersionVector context = outcome instanceof Outcome.Read(var object)
+                ? object.context()
+                : outcome instanceof Outcome.Executed executed ? executed.context() : null;
+        if (context != null && (outcome instanceof Outcome.Executed || seen.hasRows() || !seenOfRows.isEmpty())) {
+            Runnable retry = read.retry;
+            if (retry != null && !context.dominates(seenOfRows.merge(seen.context()))) {
+                read.retry = null;
+                read.finished = null;
+                retry.run();
+                return null;
+            }
+            seenOfRows = context;
+            seen = StoredObject.ABSENT;
+        }
         if (outcome instanceof Outcome.Read(var object)) {
             seen = objectMerge.merge(object, seen);
             outcome = new Outcome.Read(seen);
@@ -81,6 +111,7 @@ final class ReadOrder {
             lastReads.remove(read.key);
         } else {
             next.seen = seen;
+            next.seenOfRows = seenOfRows;
             next.hasPrevious = false;
         }
         finished.deliver().accept(outcome);

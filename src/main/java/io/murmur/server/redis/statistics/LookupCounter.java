@@ -24,10 +24,20 @@ public record LookupCounter(
     /// command is not one of the [LookupCommands].
     public void recordRead(Request request, Key key, StoredObject object) {
         if (commands.includes(request)) {
-            int hits = exists(key, object) ? 1 : 0;
-            keys.add(hits, 1 - hits, 0);
-            capacities.of(namespaces.of(key).name()).recordLookups(key.database(), hits, 1 - hits);
+            record(key, exists(key, object) ? 1 : 0);
         }
+    }
+
+    /// Counts a read of a large collection. A query of several keys follows their reads, which have been counted.
+    public void recordQuery(Request request, List<Key> read, int hits) {
+        if (read.size() == 1 && commands.includes(request)) {
+            record(read.getFirst(), hits);
+        }
+    }
+
+    private void record(Key key, int hits) {
+        keys.add(hits, 1 - hits, 0);
+        capacities.of(namespaces.of(key).name()).recordLookups(key.database(), hits, 1 - hits);
     }
 
     private boolean exists(Key key, StoredObject object) {

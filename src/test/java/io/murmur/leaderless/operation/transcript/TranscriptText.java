@@ -171,6 +171,10 @@ final class TranscriptText {
             case ReplicaRequest.Read read -> "read " + read.key();
             case ReplicaRequest.ReadAfter read -> "read " + read.key() + " after " + context(read.seen());
             case ReplicaRequest.ListRows list -> "rows, " + list.limit();
+            case ReplicaRequest.ChangeRows _ -> "change rows";
+            case ReplicaRequest.ReadRows _ -> "read rows";
+            case ReplicaRequest.MergeRows _ -> "merge rows";
+            case ReplicaRequest.MaintainRows _ -> "maintain rows";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
         };
@@ -185,6 +189,7 @@ final class TranscriptText {
     private static String reply(ReplicaReply reply) {
         return switch (reply) {
             case ReplicaReply.Executed _ -> "executed";
+            case ReplicaReply.RowsHeld _ -> "held rows";
             case ReplicaReply.Postponed _ -> "postponed";
             case ReplicaReply.EventCreated created ->
                 "minted " + object(created.object()) + applying(created.applied());
@@ -215,6 +220,7 @@ final class TranscriptText {
             case ClientOperation.Get get -> "get " + get.key();
             case ClientOperation.Put put -> verb(put.mutation()) + " " + put.key();
             case ClientOperation.InSession(var inner, var seen) -> operation(inner) + " after " + context(seen);
+            case ClientOperation.Query query -> "query on " + query.keys();
             case ClientOperation.List _ -> "list";
             case ClientOperation.Count _ -> "count";
             case ClientOperation.Confirm confirm -> "confirm " + context(confirm.events());

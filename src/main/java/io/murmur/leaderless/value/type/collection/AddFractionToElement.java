@@ -36,7 +36,7 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
 
     @Override
     public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
-        return CollectionView.exactNumberOf(current, element(), terms.wallMillis()) == null
+        return CollectionView.exactNumberOf(List.of(current), element(), terms.wallMillis()) == null
                 ? Refusal.NOT_A_NUMBER
                 : CollectionStep.refusalIfFull(names(), current, terms);
     }
@@ -60,7 +60,8 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         long wallMillis = terms.wallMillis();
-        BigDecimal previous = Objects.requireNonNull(CollectionView.exactNumberOf(current, element(), wallMillis));
+        BigDecimal previous = Objects.requireNonNullElse(
+                CollectionView.exactNumberOf(List.of(current), element(), wallMillis), BigDecimal.ZERO);
         RunningTotal count = ElementSum.continuedTotalOf(current, element(), terms);
         Amount total =
                 Amount.afterIncrement(count, 0, events.first(), wallMillis).plusFraction(result.subtract(previous));

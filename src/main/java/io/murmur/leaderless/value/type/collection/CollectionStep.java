@@ -5,6 +5,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -167,7 +168,10 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
     /// Returns whether a sibling has expired and may be removed. Increments of the whole key are kept, because their
     /// writer may not know of the removal and would continue the count.
     private boolean hasExpired(Sibling sibling) {
-        return sibling.isValue() && sibling.keyTotal() == null && current.expiryTimeOf(sibling) <= terms.wallMillis();
+        return sibling.isValue()
+                && sibling.keyTotal() == null
+                && !(sibling.part() instanceof RowSpan)
+                && current.expiryTimeOf(sibling) <= terms.wallMillis();
     }
 
     /// Selects the plain values and deletes that are hidden under last-writer-wins. Every write removes them, because

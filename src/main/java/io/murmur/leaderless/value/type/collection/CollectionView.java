@@ -7,6 +7,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
 import java.math.BigDecimal;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -56,29 +57,37 @@ public final class CollectionView {
     ///
     /// @param wallMillis the time that decides whether an element has expired
     public static @Nullable Sibling find(StoredObject object, Element target, long wallMillis) {
+        return find(List.of(object), target, wallMillis);
+    }
+
+    /// Returns an element whose events are spread over a head and a row. They count as concurrent.
+    public static @Nullable Sibling find(List<StoredObject> objects, Element target, long wallMillis) {
         ElementSum sums = new ElementSum(target);
-        Sibling base = collect(object, target, wallMillis, sums);
+        Sibling base = collect(objects, target, wallMillis, sums);
         return sums.isEmpty() ? base : sums.applyTo(base);
     }
 
     /// Returns the number in an element before it is rounded. It is 0 if the element does not exist, and null if it is
     /// not a finite number.
-    static @Nullable BigDecimal exactNumberOf(StoredObject object, Element target, long wallMillis) {
+    public static @Nullable BigDecimal exactNumberOf(List<StoredObject> objects, Element target, long wallMillis) {
         ElementSum sums = new ElementSum(target);
-        return sums.exactNumber(collect(object, target, wallMillis, sums));
+        return sums.exactNumber(collect(objects, target, wallMillis, sums));
     }
 
     /// Adds the increments of an element to `sums`, and returns its last value.
-    private static @Nullable Sibling collect(StoredObject object, Element target, long wallMillis, ElementSum sums) {
+    private static @Nullable Sibling collect(
+            List<StoredObject> objects, Element target, long wallMillis, ElementSum sums) {
         Sibling found = null;
-        for (Sibling sibling : object.siblings()) {
-            if (!target.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
-                continue;
-            }
-            if (sibling.elementTotal() == null) {
-                found = found == null ? sibling : Sibling.lastWriter(found, sibling);
-            } else {
-                sums.add(object, sibling);
+        for (StoredObject object : objects) {
+            for (Sibling sibling : object.siblings()) {
+                if (!target.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
+                    continue;
+                }
+                if (sibling.elementTotal() == null) {
+                    found = found == null ? sibling : Sibling.lastWriter(found, sibling);
+                } else {
+                    sums.add(object, sibling);
+                }
             }
         }
         return found;

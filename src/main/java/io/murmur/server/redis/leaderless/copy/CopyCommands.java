@@ -1,10 +1,13 @@
 package io.murmur.server.redis.leaderless.copy;
 
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
@@ -16,8 +19,10 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Implements `COPY`, `RENAME` and `MOVE` for leaderless (`active` and `passive`) keys, and registers all commands of
 /// this package.
@@ -30,6 +35,10 @@ public final class CopyCommands {
     private static final Reply NO_SUCH_KEY = Reply.error("no such key");
     private static final Reply OLD_KEY_MAY_REMAIN = new Reply.Failure(
             "UNKNOWN", "the new key was written, but the old key may still exist; delete the old key, or retry");
+
+    private static final Reply PARTLY_COPIED = new Reply.Failure(
+            "UNKNOWN",
+            "the target key may have only some of the elements; the source is unchanged. Delete the target, and retry");
 
     private final DataDependencies dependencies;
     private final Arguments arguments;
@@ -62,15 +71,22 @@ public final class CopyCommands {
         if (sourceKey.equals(targetKey)) {
             throw new CommandError("source and destination objects are the same");
         }
-        read(call, sourceKey, sourceObject -> {
-            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
+        readContent(call, sourceKey, source -> {
+            KeyContent content = source.content();
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else if (options.replaces()) {
                 ContentWriter.write(
-                        call, dependencies, new ContentWriter.Target(targetKey, content, null), () -> call.answer(ONE));
+                        call,
+                        dependencies,
+                        new ContentWriter.Target(targetKey, content, null),
+                        () -> copyRest(call, sourceKey, source.next(), targetKey, () -> call.answer(ONE)));
             } else {
-                copyIfAbsent(call, targetKey, content, () -> call.answer(ONE));
+                copyIfAbsent(
+                        call,
+                        targetKey,
+                        content,
+                        () -> copyRest(call, sourceKey, source.next(), targetKey, () -> call.answer(ONE)));
             }
         });
     }
@@ -128,12 +144,21 @@ public final class CopyCommands {
         }
         Key sourceKey = arguments.key(call, 1);
         Key targetKey = arguments.key(call, 1, database);
-        read(call, sourceKey, sourceObject -> {
-            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
+        readContent(call, sourceKey, source -> {
+            KeyContent content = source.content();
             if (content == null) {
                 call.answer(Replies.ZERO);
             } else {
-                copyIfAbsent(call, targetKey, content, () -> delete(call, sourceKey, sourceObject, ONE));
+                copyIfAbsent(
+                        call,
+                        targetKey,
+                        content,
+                        () -> copyRest(
+                                call,
+                                sourceKey,
+                                source.next(),
+                                targetKey,
+                                () -> delete(call, sourceKey, source.past(), ONE)));
             }
         });
     }
@@ -143,8 +168,8 @@ public final class CopyCommands {
     private void rename(Call call) {
         Key sourceKey = arguments.key(call, 1);
         Key targetKey = arguments.key(call, 2);
-        read(call, sourceKey, sourceObject -> {
-            KeyContent content = dependencies.contentOf(sourceKey, sourceObject);
+        readContent(call, sourceKey, source -> {
+            KeyContent content = source.content();
             if (content == null) {
                 call.answer(NO_SUCH_KEY);
             } else if (sourceKey.equals(targetKey)) {
@@ -154,14 +179,19 @@ public final class CopyCommands {
                         call,
                         dependencies,
                         new ContentWriter.Target(targetKey, content, null),
-                        () -> delete(call, sourceKey, sourceObject, Replies.OK));
+                        () -> copyRest(
+                                call,
+                                sourceKey,
+                                source.next(),
+                                targetKey,
+                                () -> delete(call, sourceKey, source.past(), Replies.OK)));
             }
         });
     }
 
-    private void delete(Call call, Key key, StoredObject objectAsRead, Reply successReply) {
+    private void delete(Call call, Key key, CausalPast pastAsRead, Reply successReply) {
         call.submit(
-                dependencies.newWrite(key, new Mutation.Delete(), objectAsRead.past()),
+                dependencies.newWrite(key, new Mutation.Delete(), pastAsRead),
                 outcome -> call.answer(outcome instanceof Outcome.Written ? successReply : OLD_KEY_MAY_REMAIN));
     }
 
@@ -173,5 +203,54 @@ public final class CopyCommands {
                 call.answer(FailureReplies.of(outcome));
             }
         });
+    }
+
+    private void readContent(Call call, Key key, Consumer<ContentPage> onDone) {
+        ContentReader.ofPages(call, dependencies, 0).read(key, 0, (page, _) -> onDone.accept(page), call::answer);
+    }
+
+    /// Adds the further pages of a large collection to its copy.
+    private void copyRest(Call call, Key source, long cursor, Key target, Runnable onDone) {
+        if (cursor == 0) {
+            onDone.run();
+        } else if (!call.renewTimeout()) {
+            call.answer(PARTLY_COPIED);
+        } else {
+            ContentReader.ofPages(call, dependencies, 0)
+                    .read(
+                            source,
+                            cursor,
+                            (page, object) -> {
+                                if (object.isKnown()) {
+                                    // The source has been deleted or replaced since the first page.
+                                    call.answer(PARTLY_COPIED);
+                                } else {
+                                    addPage(
+                                            call,
+                                            target,
+                                            page.content(),
+                                            () -> copyRest(call, source, page.next(), target, onDone));
+                                }
+                            },
+                            _ -> call.answer(PARTLY_COPIED));
+        }
+    }
+
+    private void addPage(Call call, Key target, @Nullable KeyContent page, Runnable onDone) {
+        call.setRetainedBytes(0);
+        if (page == null) {
+            onDone.run();
+            return;
+        }
+
+        call.submit(
+                dependencies.newWrite(target, new WriteContent(page.content(), page.expiry()), CausalPast.EMPTY),
+                outcome -> {
+                    if (outcome instanceof Outcome.Written) {
+                        onDone.run();
+                    } else {
+                        call.answer(PARTLY_COPIED);
+                    }
+                });
     }
 }

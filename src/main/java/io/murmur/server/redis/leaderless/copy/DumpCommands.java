@@ -5,6 +5,7 @@ import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keys.RestoreOptions;
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -22,6 +23,7 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -49,14 +51,15 @@ final class DumpCommands {
 
     void dump(Call call) {
         Key key = dependencies.arguments().key(call, 1);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (outcome instanceof Outcome.Read(var object)) {
-                KeyContent keyContent = dependencies.contentOf(key, object);
-                call.answer(keyContent == null ? Replies.NULL : Reply.bulk(DumpWriter.write(keyContent.content())));
-            } else {
-                call.answer(FailureReplies.of(outcome));
-            }
-        });
+        ContentReader.ofWholeKeys(call, dependencies)
+                .read(key, 0, (page, _) -> call.answer(payloadOf(page)), call::answer);
+    }
+
+    private static Reply payloadOf(ContentPage page) {
+        KeyContent whole = page.content();
+        return page.next() != 0
+                ? ContentReader.TOO_LARGE
+                : whole == null ? Replies.NULL : Reply.bulk(DumpWriter.write(whole.content()));
     }
 
     void restore(Call call) {

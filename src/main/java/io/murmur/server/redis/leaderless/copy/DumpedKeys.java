@@ -20,8 +20,8 @@ public final class DumpedKeys {
     private DumpedKeys() {}
 
     /// Returns the key with all its concurrent values, or null if the key does not exist.
-    public static @Nullable DumpedKey of(Key key, StoredObject object, DataDependencies dependencies) {
-        KeyContent keyContent = dependencies.contentOf(key, object);
+    public static @Nullable DumpedKey of(
+            Key key, @Nullable KeyContent keyContent, StoredObject object, DataDependencies dependencies) {
         if (keyContent == null) {
             return null;
         }

@@ -118,7 +118,7 @@ public record DataDependencies(
         // Only a key that has an element can be a collection. This check is cheaper than `typeOf`.
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
-            if (element != null && !element.isRemoval()) {
+            if (element != null && sibling.isValue()) {
                 KeyType type = typeOf(key, object);
                 return type != null && type != KeyType.STRING;
             }
@@ -145,5 +145,10 @@ public record DataDependencies(
                                         .of(Key.inDatabase(0, request.bytesAt(keyIndex)))
                                         .errorSuffix())
                 : error;
+    }
+
+    /// Returns whether readers of the key see elements that are not in `object`.
+    public boolean showsRows(Key key, StoredObject object) {
+        return object.hasRows() && isCollection(key, object) && typeOf(key, object) != KeyType.LIST;
     }
 }

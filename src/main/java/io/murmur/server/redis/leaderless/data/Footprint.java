@@ -26,6 +26,8 @@ final class Footprint {
         long rowBytes = 2L * (PREFIX_BYTES + key.length())
                 + object.encoded().length
                 + IndexRow.of(object, ANY_PROVENANCE).encode().length;
-        return rowBytes + object.siblings().size() * (long) (DOT_INDEX_KEY_BYTES + key.length());
+        // Each value of a large collection is in its row and in the tree. The head does not know the number of rows.
+        long elementBytes = object.hasRows() ? 2 * object.bytesWithRows() : 0;
+        return rowBytes + elementBytes + object.siblings().size() * (long) (DOT_INDEX_KEY_BYTES + key.length());
     }
 }

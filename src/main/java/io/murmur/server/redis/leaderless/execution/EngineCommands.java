@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.execution;
 
+import io.murmur.bytes.SlotHash;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -60,9 +61,19 @@ public final class EngineCommands {
     /// their one key, from the moment when they are submitted.
     private boolean mustRunAlone(CommandFacts facts, Request request) {
         boolean readsAllAtOnce = facts.flags().contains("readonly") && !CommandKind.isScript(facts);
+        List<Integer> keys = CommandKeys.positionsOf(facts, request);
         return facts.name().startsWith("SORT")
                 || dependencies.scripts().lacksScriptOf(request)
-                || (!readsAllAtOnce && CommandKeys.positionsOf(facts, request).size() > 1);
+                || (keys.size() > 1 && (!readsAllAtOnce || mayNeedSecondRead(keys, request)));
+    }
+
+    /// Keys of one slot are read again at a replica if one of them is a large collection.
+    private static boolean mayNeedSecondRead(List<Integer> keys, Request request) {
+        return keys.stream()
+                        .map(position -> SlotHash.slotOf(request.bytesAt(position)))
+                        .distinct()
+                        .count()
+                == 1;
     }
 
     /// Looks for the script of an `EVALSHA` if this node lacks it.

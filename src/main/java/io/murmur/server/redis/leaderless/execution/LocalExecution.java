@@ -8,7 +8,10 @@ import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.EffectRecorder;
+import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.execution.Program;
 import io.murmur.leaderless.execution.VisibleKeys;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -18,11 +21,13 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.leaderless.data.ContentReader;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -33,11 +38,15 @@ import java.util.TreeSet;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes a command or a transaction on this node, on the objects that ordinary reads return. Used only on the
 /// connection's event loop.
+///
+/// A read of large collections in one slot is sent to a replica instead, which has their trees. Any other command gets
+/// their whole content.
 ///
 /// This serves all reads. It also serves a command that stores a result from keys of other slots: its effect is one
 /// ordinary write. Each key is read separately, so the keys are no atomic snapshot.
@@ -64,10 +73,16 @@ final class LocalExecution implements VisibleKeys.Source {
     private final Client client;
     private final Map<Key, StoredObject> objects = new TreeMap<>();
 
+    /// The large collections whose content was read, because the command could not be sent to a replica.
+    private final Map<Key, ContentPage> contents = new TreeMap<>();
+
     /// The keys that have to be read. The patterns of `SORT` add more while it runs.
     private final Set<Key> missing = new TreeSet<>();
 
-    private @Nullable Reply failure;
+    /// The first error, or the reply of a replica that has executed the command.
+    private @Nullable Reply answer;
+
+    private boolean showsRows;
     private int pendingReads;
     private long startNanos;
     private int patternKeys;
@@ -91,39 +106,82 @@ final class LocalExecution implements VisibleKeys.Source {
         commands.forEach(command -> missing.addAll(command.keys()));
         if (missing.isEmpty()) {
             execute();
-        } else {
+        } else if (!mayRunAtReplica()) {
             readMissing();
+        } else {
+            List<Key> keys = takeMissing();
+            keys.forEach(key -> call.submit(
+                    keys.size() == 1 ? queryOf(keys) : new ClientOperation.Get(key, 0),
+                    outcome -> onRead(key, outcome)));
         }
     }
 
-    private void readMissing() {
-        pendingReads = missing.size();
-        for (Key key : missing) {
-            call.submit(new ClientOperation.Get(key, 0), outcome -> onRead(key, outcome));
+    private boolean mayRunAtReplica() {
+        for (KeyedCommand command : commands) {
+            if (command.kind() != CommandKind.READ || command.facts().name().startsWith("SORT")) {
+                return false;
+            }
         }
+        return dependencies.cluster().hasLeaderlessCommands()
+                && (missing.size() == 1 || dependencies.areTogether(missing));
+    }
+
+    private ClientOperation queryOf(List<Key> keys) {
+        return new ClientOperation.Query(
+                keys, new Program(requests(), isTransaction, client, List.of(), Program.Origin.PLAIN).encode(), 0);
+    }
+
+    private List<Key> takeMissing() {
+        List<Key> keys = List.copyOf(missing);
+        pendingReads = keys.size();
         missing.clear();
+        return keys;
+    }
+
+    private void readMissing() {
+        ContentReader reader = ContentReader.ofWholeKeys(call, dependencies.data());
+        takeMissing()
+                .forEach(key -> reader.read(key, 0, (page, object) -> onContent(key, page, object), this::onReadEnded));
+    }
+
+    private void onContent(Key key, ContentPage page, StoredObject object) {
+        objects.put(key, object);
+        if (!object.isKnown() && page.content() != null) {
+            contents.put(key, page);
+        }
+        onReadEnded(page.next() == 0 ? null : ContentReader.TOO_LARGE);
     }
 
     private void onRead(Key key, Outcome outcome) {
         if (outcome instanceof Outcome.Read(var object)) {
             objects.put(key, object);
-        } else if (failure == null) {
-            failure = FailureReplies.of(outcome);
+            showsRows |= dependencies.data().showsRows(key, object);
         }
+        onReadEnded(outcome instanceof Outcome.Read ? null : ContentReader.replyOf(outcome));
+    }
+
+    private void onReadEnded(@Nullable Reply reply) {
+        answer = answer == null ? reply : answer;
         if (--pendingReads > 0) {
             return;
         }
-        if (failure == null) {
-            execute();
+        if (answer != null) {
+            onDone.accept(answer);
+        } else if (showsRows) {
+            call.submit(
+                    queryOf(List.copyOf(objects.keySet())), outcome -> onDone.accept(ContentReader.replyOf(outcome)));
         } else {
-            onDone.accept(failure);
+            execute();
         }
+    }
+
+    private List<Request> requests() {
+        return commands.stream().map(LocalExecution::withCurrentCursor).toList();
     }
 
     private void execute() {
         startNanos = System.nanoTime();
-        List<Request> requests =
-                commands.stream().map(LocalExecution::withCurrentCursor).toList();
+        List<Request> requests = requests();
         boolean writes = commands.getFirst().kind() != CommandKind.READ;
         var recorder = writes ? new EffectRecorder(dependencies.valueBytesMax(), Safeguards.ALL) : null;
         long wallMillis = dependencies.cluster().wallMillis();
@@ -132,7 +190,8 @@ final class LocalExecution implements VisibleKeys.Source {
                 wallMillis,
                 dependencies,
                 ThreadLocalRandom.current(),
-                VisibleKeys.bytesMaxFor(objects.values(), dependencies.valueBytesMax()));
+                VisibleKeys.bytesMaxFor(objects.values(), dependencies.valueBytesMax())
+                        + (contents.isEmpty() ? 0 : ContentPage.WHOLE_BYTES_MAX));
         Reply reply;
         try {
             reply = VisibleKeys.execute(dependencies.engine(), requests, isTransaction, workspace, client);
@@ -178,7 +237,11 @@ final class LocalExecution implements VisibleKeys.Source {
     /// If the target is also a source, the write supersedes only what was read, so that concurrent writes survive.
     private void store(Key target, Mutation write, List<Notice> notices, Reply reply) {
         boolean isSource = Collections.frequency(commands.getFirst().keys(), target) > 1;
-        CausalPast past = isSource ? objectOf(target).past() : null;
+        CausalPast past = !isSource
+                ? null
+                : contents.containsKey(target)
+                        ? contents.get(target).past()
+                        : objectOf(target).past();
         call.submit(dependencies.data().newWrite(target, write, past), outcome -> {
             // The connection publishes the events of strings and deletes by itself.
             if (outcome instanceof Outcome.Written && write instanceof WriteContent) {
@@ -206,6 +269,12 @@ final class LocalExecution implements VisibleKeys.Source {
             }
         }
         return object == null ? StoredObject.ABSENT : object;
+    }
+
+    @Override
+    public @Nullable KeyContent contentOf(Key key, long wallMillis, Predicate<Value> isSelected) {
+        ContentPage large = contents.get(key);
+        return large != null ? large.content() : VisibleKeys.Source.super.contentOf(key, wallMillis, isSelected);
     }
 
     @Override

@@ -1,0 +1,153 @@
+package io.murmur.leaderless.execution;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.hash.Field;
+import io.murmur.engine.keyspace.Client;
+import io.murmur.engine.keyspace.Content.Head;
+import io.murmur.engine.keyspace.Element;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.WriteContent;
+import io.murmur.leaderless.value.type.collection.ElementSum;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.List;
+import java.util.Map;
+import java.util.SequencedMap;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/// The content of a key, or a part of a large collection. Pages follow the hashes of the names, like those of `HSCAN`.
+/// Together they have each element that exists all the time exactly once.
+///
+/// @param content null if the key does not exist, or if the page has no element
+/// @param past the history of the key when the page was read
+/// @param next the cursor of the next page, or 0 after the last one
+public record ContentPage(@Nullable KeyContent content, CausalPast past, long next) {
+    /// The name under which a [Program] asks for a page. Clients cannot send it.
+    private static final String COMMAND = "KV.CONTENT";
+
+    private static final int PAGE_ELEMENTS = 1_000;
+    private static final long PAGE_BYTES = 1 << 20;
+
+    /// The size up to which a collection can be read in one piece.
+    public static final long WHOLE_BYTES_MAX = 32 << 20;
+
+    /// Returns the program that reads a page of its only key.
+    ///
+    /// @param wholeElementsMax the size up to which the first page is the whole collection
+    public static Value programFor(long cursor, int wholeElementsMax) {
+        return new Program(
+                        List.of(Request.of(COMMAND, Long.toString(cursor), Integer.toString(wholeElementsMax))),
+                        false,
+                        Client.unrestricted(0, false, 0),
+                        List.of(),
+                        Program.Origin.PLAIN)
+                .encode();
+    }
+
+    static boolean isRequestedBy(Program program) {
+        return !program.isTransaction() && program.commands().getFirst().is(0, COMMAND);
+    }
+
+    /// Reads the page that `request` names from a large collection.
+    static ContentPage read(Request request, Workspace workspace, Key key, KeyType type, CausalPast past, long bytes) {
+        Item item = workspace.find(key);
+        if (item == null) {
+            return new ContentPage(null, past, 0);
+        }
+        Elements elements = Elements.of(workspace, key, ((Head) item.content()).type());
+        long cursor = request.number(1);
+        long from = HashedNames.rankOfHash(elements, cursor);
+        var page = new Collector(
+                type,
+                workspace.untrackedMillis(),
+                cursor == 0 && elements.size() - from <= request.number(2) && bytes <= WHOLE_BYTES_MAX);
+        elements.visit(from, elements.size(), false, (_, element) -> page.add(element));
+        Content content = page.expiresAt.isEmpty()
+                ? new Content.Elements(type, page.values)
+                : new Content.ExpiringHash(page.values, page.expiresAt);
+        return new ContentPage(
+                page.values.isEmpty() ? null : new KeyContent(content, KeyContent.lifetimeOf(item.expiresAt())),
+                past,
+                page.next);
+    }
+
+    private static final class Collector {
+        private final KeyType type;
+        private final long wallMillis;
+        private final boolean isWhole;
+        private final SequencedMap<Value, Value> values = new TreeMap<>();
+        private final Map<Value, Long> expiresAt = new TreeMap<>();
+        private long bytes;
+        private long lastHash;
+        private long next;
+
+        Collector(KeyType type, long wallMillis, boolean isWhole) {
+            this.type = type;
+            this.wallMillis = wallMillis;
+            this.isWhole = isWhole;
+        }
+
+        boolean add(Element element) {
+            long hash = HashedNames.storedHashOf(element);
+            if (!isWhole && hash != lastHash && (values.size() >= PAGE_ELEMENTS || bytes >= PAGE_BYTES)) {
+                next = hash;
+                return false;
+            }
+            lastHash = hash;
+            Value name = Value.ofOwned(HashedNames.memberOf(element));
+            Field field = type == KeyType.HASH ? Field.decode(element.value()) : null;
+            if (field == null) {
+                values.put(
+                        name,
+                        type == KeyType.SET
+                                ? Value.EMPTY
+                                : ElementSum.scoreOf(Ranking.decode(element).score()));
+            } else if (field.expiresAt() <= wallMillis) {
+                return true;
+            } else {
+                values.put(name, field.value());
+                if (field.expires()) {
+                    expiresAt.put(name, field.expiresAt());
+                }
+            }
+            bytes += name.length() + element.value().length;
+            return true;
+        }
+    }
+
+    Reply toReply() {
+        BytesWriter out = new BytesWriter(256).varint(next);
+        past.context().writeTo(out);
+        out.u8(past.totals().isEmpty() ? 0 : 1);
+        if (!past.totals().isEmpty()) {
+            past.totals().writeTo(out);
+        }
+        if (content != null) {
+            new WriteContent(content.content(), content.expiry()).writeTo(out);
+        }
+        return Reply.bulk(out.toByteArray());
+    }
+
+    /// Decodes the reply to [#programFor].
+    public static ContentPage of(Reply.Bulk reply) {
+        BytesReader in = new BytesReader(reply.bytes());
+        long next = in.varint();
+        CausalPast past =
+                CausalPast.validated(VersionVector.readFrom(in), in.u8() == 0 ? Totals.EMPTY : Totals.readFrom(in));
+        WriteContent write = in.isAtEnd() ? null : WriteContent.read(in.skip(1));
+        return new ContentPage(write == null ? null : new KeyContent(write.content(), write.end()), past, next);
+    }
+}

@@ -1,0 +1,303 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.ReplicaEvent;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.rows.ElementRows;
+import io.murmur.leaderless.rows.HeadMarks;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.LocalRow;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowStore;
+import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/// One large collection during a batch. It keeps the [LocalCollection] in step with the head and the rows, and collects
+/// the new events for the other replicas.
+///
+/// It also corrects the head, from which `EXISTS`, `SCAN`, purging and size limits learn about the collection. After
+/// concurrent removals, no writer may have known that the collection is empty, or how large it is.
+final class LargeCollection implements LocalCollection.Source {
+    /// The stated size is corrected if it is wrong by more than this fraction.
+    private static final int SIZE_TOLERANCE_DIVISOR = 16;
+
+    private static final long SIZE_TOLERANCE_BYTES = 1024;
+
+    private final LargeCollections all;
+    private final BatchDraft draft;
+    private final ReplicaDraft replica;
+    private final Key owner;
+    private final ExecuteStep.Context context;
+    private final int partition;
+    private final Namespace namespace;
+    private final LocalCollection local;
+
+    /// The events of the rows that were complete before this batch.
+    private final VersionVector base;
+
+    private final Set<Key> writtenRows = new LinkedHashSet<>();
+    private final List<Dot> applied = new ArrayList<>();
+    private @Nullable VersionVector headBefore;
+    private @Nullable StoredObject followedHead;
+    private ExecutedKey.@Nullable Rows result;
+
+    LargeCollection(
+            LargeCollections all, BatchDraft draft, ReplicaDraft replica, Key owner, ExecuteStep.Context context) {
+        this.all = all;
+        this.draft = draft;
+        this.replica = replica;
+        this.owner = owner;
+        this.context = context;
+        this.partition = replica.state().partition();
+        this.namespace = context.namespaces().of(owner);
+        this.local = new LocalCollection(context.batch().store(), partition, owner);
+        RowVersion version = local.version(StoredObject.ABSENT, appliedInPartition());
+        this.base = version.complete().intersect(version.newest());
+    }
+
+    LocalCollection local() {
+        return local;
+    }
+
+    private boolean isReplica() {
+        return context.batch().cluster().isReplica(partition);
+    }
+
+    /// The clock of any other node may cover rows that it has handed off.
+    private VersionVector appliedInPartition() {
+        return isReplica()
+                ? replica.state().clock().withoutGaps().raisedTo(replica.self(), replica.lastCounter())
+                : VersionVector.EMPTY;
+    }
+
+    RowVersion version() {
+        return local.version(objectOf(owner), appliedInPartition());
+    }
+
+    @Override
+    public StoredObject objectOf(Key key) {
+        return all.objectOf(partition, key);
+    }
+
+    @Override
+    public void sweep(Key key) {
+        StoredObject before = objectOf(key);
+        var row = new RowChange(
+                partition,
+                key,
+                before,
+                ElementRows.withoutDeleted(
+                        objectOf(owner), before, context.rules().safeguards()));
+        if (!row.after().equals(before)) {
+            draft.recordChange(row, List.of(), 0, List.of(), namespace.synced());
+            draft.notifyIfPurgeable(row);
+        }
+    }
+
+    void onChanged(RowChange row, ReplicaEvent event) {
+        boolean isRow = row.key().isElementRow();
+        if (isRow) {
+            local.onRowChanged(row.key(), row.before(), row.after(), row.staleDots());
+        } else if (!row.staleDots().isEmpty()) {
+            local.onHeadRestored();
+        } else {
+            List<Sibling> changed = new ArrayList<>(siblingsOf(row.before(), row.removedDots()));
+            changed.addAll(siblingsOf(row.after(), row.addedDots()));
+            local.onHeadChanged(row.before(), row.after(), changed);
+        }
+        if (event instanceof ReplicaEvent.Purged && !isReplica()) {
+            local.markIncomplete();
+        }
+        if (event instanceof ReplicaEvent.ObjectChanged changed
+                && !changed.applied().isEmpty()
+                && replica.isUnknownToState(changed.applied().getFirst())) {
+            applied.addAll(changed.applied());
+            if (isRow) {
+                writtenRows.add(row.key());
+            } else if (headBefore == null) {
+                headBefore = row.before().context();
+            }
+        }
+    }
+
+    private static List<Sibling> siblingsOf(StoredObject object, List<Dot> dots) {
+        return dots.stream()
+                .map(dot -> Objects.requireNonNull(object.find(dot)))
+                .toList();
+    }
+
+    /// Brings the tree up to date, and returns false if that takes further batches.
+    @SuppressWarnings("ReferenceEquality") // Most reads of a batch find the same head.
+    boolean prepareTree() {
+        long wallMillis = context.now().wallMillis();
+        try {
+            StoredObject head = objectOf(owner);
+            if (head != followedHead || local.isRebuilding()) {
+                followedHead = head;
+                local.follow(head, namespace.conflict(), wallMillis);
+            }
+            all.spend(rowsMax -> local.rebuild(this, rowsMax));
+            local.updateTree(this, wallMillis);
+        } catch (RowStore.Damaged _) {
+            local.invalidateTree();
+        }
+        return !local.isRebuilding();
+    }
+
+    /// Makes the head agree with the tree, and returns false if that must be tried again.
+    boolean correctHead() {
+        KeyType type = prepareTree() ? local.type() : null;
+        if (type == null || !isReplica()) {
+            return true;
+        }
+        StoredObject head = objectOf(owner);
+        boolean endsEarlier = local.endsAt() != Expiry.NEVER
+                && head.rowSpans().stream()
+                        .anyMatch(span -> new Element(type, null).equals(span.element())
+                                && head.fieldExpiryTimeOf(span) > local.endsAt());
+        if (!endsEarlier && !hasWrongSize(head)) {
+            return true;
+        }
+        boolean isComplete = HeadMarks.areRowsWithin(version().complete(), head)
+                || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
+        if (!isComplete || !mayCreateEvents()) {
+            return false;
+        }
+        if (local.count() == 0 && !mayHaveHiddenValues(head)) {
+            createEvent(owner, (event, terms) -> HeadMarks.endRows(head, type, event, terms));
+        } else {
+            var note = new RowNote(
+                    type,
+                    local.bytes(),
+                    local.endsAt(),
+                    local.endsAt() == Expiry.NEVER ? VersionVector.EMPTY : head.context());
+            createEvent(owner, (event, terms) -> HeadMarks.note(head, note, event, terms));
+        }
+        return true;
+    }
+
+    private boolean mayHaveHiddenValues(StoredObject head) {
+        try {
+            return local.hasUndeletedValues(head);
+        } catch (RowStore.Damaged _) {
+            return true;
+        }
+    }
+
+    /// Only the first replica corrects the size, because replicas count expired fields differently.
+    private boolean hasWrongSize(StoredObject head) {
+        return Math.abs(head.statedBytes() - local.bytes())
+                        > SIZE_TOLERANCE_BYTES + local.bytes() / SIZE_TOLERANCE_DIVISOR
+                && context.batch()
+                        .cluster()
+                        .replicasOf(partition)
+                        .nodes()
+                        .getFirst()
+                        .equals(replica.self().node());
+    }
+
+    private boolean mayCreateEvents() {
+        return isReplica() && context.batch().refusalFor(new Mutation.Delete()) == null;
+    }
+
+    /// Adds an empty event to a row, so that the other replicas fetch it. Clocks do not show the sums of deleted
+    /// counts.
+    void announce(Key row) {
+        if (mayCreateEvents()) {
+            createEvent(
+                    row,
+                    (event, terms) -> terms.merge()
+                            .applyElementChange(
+                                    objectOf(row),
+                                    Sibling::isRemoval,
+                                    List.of(new Sibling(
+                                            event.first(),
+                                            event.hybridTime(),
+                                            terms.operation(),
+                                            null,
+                                            null,
+                                            Element.REVERTED))));
+        }
+    }
+
+    private void createEvent(Key key, BiFunction<NewEvents, Terms, StoredObject> change) {
+        Now now = context.now();
+        replica.hybridTime(HybridTime.next(replica.hybridTime(), now.ownMillis()));
+        var event = new NewEvents(List.of(replica.nextDot()), replica.hybridTime());
+        OperationId operation = OperationId.ofCorrections(replica.self());
+        var terms = new Terms(
+                context.rules(),
+                namespace.conflict(),
+                replica.self(),
+                operation,
+                Attempt.SUPERSEDE,
+                CausalPast.EMPTY,
+                now.wallMillis());
+        new DotAssignment(draft, context.namespaces())
+                .recordRow(
+                        new RowChange(partition, key, objectOf(key), change.apply(event, terms)),
+                        event,
+                        operation,
+                        now);
+    }
+
+    void finish() {
+        boolean isCorrect = correctHead();
+        if (prepareTree()) {
+            try {
+                all.spend(rowsMax -> local.free(this, rowsMax));
+            } catch (RowStore.Damaged _) {
+                // The sweep continues when the row has been restored.
+            }
+            prepareTree();
+        }
+        List<LocalRow> changes = local.save(!isCorrect);
+        if (!changes.isEmpty()) {
+            draft.record(new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced(), changes));
+        }
+    }
+
+    /// Returns what the other replicas must hold before a command of this batch is answered.
+    ExecutedKey.Rows result() {
+        if (result == null) {
+            RowVersion version = version();
+            Map<Key, StoredObject> rows = new LinkedHashMap<>();
+            writtenRows.forEach(key -> rows.put(key, objectOf(key)));
+            VersionVector reached =
+                    isReplica() ? base.raisedTo(replica.self(), version.newest().counterOf(replica.self())) : base;
+            result = new ExecutedKey.Rows(
+                    version,
+                    applied.isEmpty() ? null : new RowDelta(objectOf(owner), rows, applied, base, reached, false),
+                    Objects.requireNonNullElse(headBefore, version.head()));
+        }
+        return result;
+    }
+}

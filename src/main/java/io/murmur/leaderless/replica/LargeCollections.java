@@ -1,0 +1,95 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.IntUnaryOperator;
+
+/// The large collections that one batch uses. It follows all changes of heads and rows, whichever step makes them.
+final class LargeCollections {
+    private final BatchDraft draft;
+    private final ExecuteStep.Context context;
+    private final Map<Key, LargeCollection> open = new LinkedHashMap<>();
+    private final LookupTable<Key, StoredObject> stored = new LookupTable<>();
+    private final List<Runnable> replies = new ArrayList<>(0);
+
+    /// The rows that the batch may still rebuild or free.
+    private int rowsLeft;
+
+    LargeCollections(BatchDraft draft, ExecuteStep.Context context) {
+        this.draft = draft;
+        this.context = context;
+        this.rowsLeft = context.rows().stepRows();
+    }
+
+    /// Returns the collection of a key whose object is `head`.
+    LargeCollection of(ReplicaDraft replica, Key owner, StoredObject head) {
+        stored.put(owner, head);
+        return of(replica, owner);
+    }
+
+    private LargeCollection of(ReplicaDraft replica, Key owner) {
+        return open.computeIfAbsent(owner, _ -> new LargeCollection(this, draft, replica, owner, context));
+    }
+
+    /// Returns a head or a row, including the changes of this batch.
+    ///
+    /// @throws RowStore.Damaged if it cannot be read
+    StoredObject objectOf(int partition, Key key) {
+        StoredObject object = draft.hasChanged(key) ? draft.objectOf(key, StoredObject.ABSENT) : stored.get(key);
+        if (object == null) {
+            object = context.batch().store().object(partition, key);
+            stored.put(key, object);
+        }
+        return object;
+    }
+
+    void onChanged(Recorded recorded) {
+        RowChange row = Objects.requireNonNull(recorded.row());
+        if (row.key().isElementRow()
+                || row.before().hasRows()
+                || row.after().hasRows()
+                || !row.staleDots().isEmpty()
+                || open.containsKey(row.key())) {
+            of(Objects.requireNonNull(draft.replica(row.partition())), row.key().owner())
+                    .onChanged(row, recorded.event());
+        }
+    }
+
+    /// Returns whether a deleted key still has rows that only its head hides.
+    boolean hasDeletedRows(int partition, Key key, StoredObject head) {
+        return !key.isElementRow()
+                && !head.hasRows()
+                && context.rules().safeguards().has(Safeguard.PURGE_ROWS_BEFORE_HEAD)
+                && (open.containsKey(key)
+                        || new LocalCollection(context.batch().store(), partition, key).mayHaveValues());
+    }
+
+    /// Runs a step that gets the rows that are left, and returns how many it has used.
+    void spend(IntUnaryOperator step) {
+        rowsLeft -= step.applyAsInt(rowsLeft);
+    }
+
+    /// Defers a reply until the collections have their final state.
+    void replyAtEnd(Runnable reply) {
+        if (open.isEmpty()) {
+            reply.run();
+        } else {
+            replies.add(reply);
+        }
+    }
+
+    void finish() {
+        open.values().forEach(LargeCollection::finish);
+        replies.forEach(Runnable::run);
+    }
+}

@@ -1,0 +1,62 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowSender;
+import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.OmittedElements;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Safeguard;
+
+/// Decides the requests with which replicas compare and exchange the rows of a large collection.
+record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge, ExecuteStep.Context context) {
+
+    void read(ReplicaDraft replica, Loaded loaded, ReplicaRequest.ReadRows request) {
+        LargeCollection collection = collections.of(replica, request.key(), loaded.object());
+        RowVersion version = collection.version();
+        RowVersion known = request.known();
+        RowDelta page = known == null
+                ? null
+                : new RowSender(request.key(), collection.local(), collection::objectOf, context.rows())
+                        .pageAfter(known, version);
+        boolean isBehind = !request.seen().isEmpty()
+                && (context.batch().cluster().isJoining(request.routing().partition())
+                        || !replica.state().clock().withoutGaps().dominates(request.seen()));
+        if (known != null && page == null) {
+            draft.refuse(loaded, Refusal.BEHIND);
+        } else {
+            draft.replyAfterDurable(
+                    loaded.from(),
+                    new ReplicaReply.RowsHeld(
+                            request.routing().correlation(), request.step(), version, isBehind, page));
+        }
+    }
+
+    /// Merges the head, and then the rows. A replica that has missed earlier rows merges them too, or it could never
+    /// catch
+    /// up with a busy collection. Its version then shows that it is not complete.
+    void merge(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeRows request, boolean isReplica) {
+        LargeCollection collection = collections.of(replica, request.key(), loaded.object());
+        RowDelta delta = request.delta();
+        StoredObject head = OmittedElements.expand(delta.head(), collection.objectOf(request.key()));
+        Refusal refusal =
+                head == null ? Refusal.BEHIND : merge.mergeRows(replica, request, head, isReplica, context.now());
+        if (refusal != null) {
+            draft.refuse(loaded, refusal);
+            return;
+        }
+        boolean hasBase = collection.version().complete().dominates(delta.base())
+                || !context.rules().safeguards().has(Safeguard.ROWS_NEED_BASE);
+        if (hasBase && !delta.hasMore()) {
+            collection.local().markComplete(delta.reached());
+        }
+        long correlation = request.routing().correlation();
+        draft.replyAfterDurable(
+                loaded.from(),
+                context.batch().hasRefusal(Refusal.BOOTSTRAPPING)
+                        ? new ReplicaReply.Refused(correlation, Refusal.BOOTSTRAPPING)
+                        : new ReplicaReply.RowsHeld(correlation, request.step(), collection.version(), false, null));
+    }
+}

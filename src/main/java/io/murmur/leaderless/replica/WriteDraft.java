@@ -1,0 +1,283 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.rows.HeadMarks;
+import io.murmur.leaderless.rows.RowEdit;
+import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.ElementRule;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.Key;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/// The private copy of the objects that one program or one write of rows changes. The batch gets all changes, or none.
+final class WriteDraft implements RowEdit.Draft {
+    /// The most rows that one command may change. They are in memory together, and the lane waits for them.
+    static final int ROWS_MAX = 50_000;
+
+    private final LargeCollections collections;
+    private final ReplicaDraft replica;
+    private final ExecuteStep.Context context;
+    private final Namespace namespace;
+    private final OperationId operation;
+
+    /// The declared keys.
+    private final Map<Key, StoredObject> objectsBefore;
+
+    private final Map<Key, StoredObject> changedObjects = new TreeMap<>();
+    private final Map<Key, List<Dot>> newDots = new LinkedHashMap<>();
+    private final Map<Key, Long> collectionBytes = new TreeMap<>();
+
+    /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
+    private final Set<Key> overfilled = new TreeSet<>();
+
+    private long lastCounter;
+    private long hybridTime;
+    private boolean hasRemoved;
+
+    WriteDraft(
+            LargeCollections collections,
+            ReplicaDraft replica,
+            ExecuteStep.Context context,
+            SortedMap<Key, StoredObject> objectsBefore,
+            OperationId operation) {
+        this.collections = collections;
+        this.replica = replica;
+        this.context = context;
+        this.objectsBefore = objectsBefore;
+        this.operation = operation;
+        this.namespace = context.namespaces().of(objectsBefore.firstKey());
+        this.lastCounter = replica.lastCounter();
+        this.hybridTime = replica.hybridTime();
+    }
+
+    /// Applies a write, or returns why the whole draft must be dropped.
+    ///
+    /// @param given the history that the client has seen, or null for all that this replica shows
+    @Nullable
+    Refusal apply(Key key, Mutation mutation, @Nullable CausalPast given) {
+        if (!mutation.replacesKey()
+                && replica.mayHaveHandedOff(key, current(key), context.batch().cluster())) {
+            return Refusal.NOT_AN_OWNER;
+        }
+        hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
+        hasRemoved |= mutation.isRemoval();
+        RowEdit rows = new RowEdit(this, key);
+        rows.endIfExpired(mutation);
+        StoredObject current = current(key);
+        CausalPast past = given != null
+                ? given
+                : mutation.replacesKey() ? pastOf(key) : CreateEventStep.localPast(current, mutation);
+        // A context cannot cover an event that this replica has not created yet. If it does, it belongs elsewhere.
+        Refusal refusal = past.context().counterOf(replica.self()) > lastCounter
+                ? Refusal.FOREIGN_CONTEXT
+                : context.batch().refusalFor(mutation);
+        if (refusal != null) {
+            return refusal;
+        }
+        return RowEdit.isNeeded(current, mutation, past, context.headElements())
+                ? applyToRows(rows, mutation, past)
+                : applyToObject(key, mutation, past);
+    }
+
+    private @Nullable Refusal applyToRows(RowEdit rows, Mutation mutation, CausalPast past) {
+        boolean isTooLarge = mutation instanceof ElementRule change
+                && changedObjects.size() + change.names().size() > ROWS_MAX;
+        Refusal refusal = isTooLarge ? Refusal.TOO_MANY_ELEMENTS : rows.refusalOf(mutation);
+        if (refusal == null) {
+            rows.apply(mutation, past);
+        }
+        return refusal;
+    }
+
+    private @Nullable Refusal applyToObject(Key key, Mutation mutation, CausalPast past) {
+        StoredObject current = current(key);
+        // The limits of a key are checked only in a first attempt.
+        Refusal refusal = mutation.refusalOf(current, termsOf(Attempt.FIRST, past));
+        if (refusal == Refusal.TOO_MANY_ELEMENTS) {
+            overfilled.add(key);
+        } else if (refusal != null) {
+            return refusal;
+        }
+        Attempt attempt = mutation.attemptAfterRead(current);
+        change(
+                key,
+                mutation.events(attempt),
+                events -> mutation.applyTo(current, events, termsOf(attempt, past))
+                        .after());
+        return null;
+    }
+
+    /// Returns the history of a key that this replica can show to a reader.
+    CausalPast pastOf(Key key) {
+        StoredObject head = current(key);
+        if (!head.hasRows()) {
+            return head.past();
+        }
+        RowVersion stored = collectionOf(key).version();
+        return HeadMarks.pastOf(head, stored.complete().merge(stored.newest()).raisedTo(replica.self(), lastCounter));
+    }
+
+    /// Returns why the changes must be dropped although each was allowed, or null.
+    @Nullable
+    Refusal refusalOfAll() {
+        if (overfilled.stream()
+                .anyMatch(key -> sizeOf(current(key)) > Math.max(context.rules().elementsMax(), sizeOf(before(key))))) {
+            return Refusal.TOO_MANY_ELEMENTS;
+        }
+        return changedObjects.keySet().stream()
+                        .anyMatch(key -> key.isElementRow()
+                                && replica.mayHaveHandedOff(
+                                        key, before(key), context.batch().cluster()))
+                ? Refusal.NOT_AN_OWNER
+                : null;
+    }
+
+    private int sizeOf(StoredObject object) {
+        return CollectionView.namesOf(object, context.now().wallMillis()).size();
+    }
+
+    LargeCollection collectionOf(Key key) {
+        return collections.of(replica, key, before(key));
+    }
+
+    private StoredObject before(Key key) {
+        StoredObject declared = key.isElementRow() ? null : objectsBefore.get(key);
+        return declared != null
+                ? declared
+                : collections.objectOf(replica.state().partition(), key);
+    }
+
+    @Override
+    public StoredObject current(Key key) {
+        StoredObject changed = changedObjects.get(key);
+        return changed != null ? changed : before(key);
+    }
+
+    @Override
+    public void change(Key key, int count, Function<NewEvents, StoredObject> change) {
+        List<Dot> dots = new ArrayList<>(count);
+        while (dots.size() < count) {
+            dots.add(new Dot(replica.self(), ++lastCounter));
+        }
+        StoredObject after = change.apply(new NewEvents(dots, hybridTime));
+        if (key.isElementRow()) {
+            Key owner = key.owner();
+            collectionBytes.put(
+                    owner,
+                    Math.max(
+                            0,
+                            bytesOf(owner) + after.valueBytes() - current(key).valueBytes()));
+        } else if (!after.hasRows()) {
+            collectionBytes.remove(key);
+        }
+        changedObjects.put(key, after);
+        newDots.computeIfAbsent(key, _ -> new ArrayList<>(count)).addAll(dots);
+    }
+
+    @Override
+    public long lastCounter() {
+        return lastCounter;
+    }
+
+    @Override
+    public long bytesOf(Key owner) {
+        return collectionBytes.computeIfAbsent(
+                owner,
+                _ -> current(owner).hasRows()
+                        ? collectionOf(owner).local().bytes()
+                        : current(owner).valueBytes());
+    }
+
+    @Override
+    public Terms termsOf(Attempt attempt, CausalPast past) {
+        return new Terms(
+                context.rules(),
+                namespace.conflict(),
+                replica.self(),
+                operation,
+                attempt,
+                past,
+                context.now().wallMillis());
+    }
+
+    void discard() {
+        changedObjects.clear();
+        newDots.clear();
+        collectionBytes.clear();
+    }
+
+    /// Adds the changes to the batch. The result gives the declared keys, once the large collections are finished.
+    Supplier<List<ExecutedKey>> record(BatchDraft draft) {
+        if (!changedObjects.isEmpty()) {
+            replica.useCountersUpTo(lastCounter);
+            replica.hybridTime(hybridTime);
+            replica.markSeen(operation);
+        }
+        Set<Key> large = new TreeSet<>();
+        // The rows are recorded in the order of their dots, so that the clock has few gaps on the way.
+        for (Key key : newDots.keySet()) {
+            if (key.isElementRow()) {
+                record(key, draft);
+                large.add(key.owner());
+            }
+        }
+        List<ExecutedKey> keys = new ArrayList<>(objectsBefore.size());
+        objectsBefore.forEach((key, before) -> {
+            keys.add(new ExecutedKey(key, current(key), record(key, draft), before.context()));
+            if (before.hasRows()) {
+                large.add(key);
+            }
+        });
+        for (Key key : large) {
+            LargeCollection collection = collectionOf(key);
+            // The next command of the batch must find the key gone if this one has removed its last element.
+            if (hasRemoved) {
+                collection.correctHead();
+            }
+        }
+        return () -> keys.stream()
+                .map(key -> large.contains(key.key())
+                        ? new ExecutedKey(
+                                key.key(),
+                                key.object(),
+                                key.applied(),
+                                key.before(),
+                                collectionOf(key.key()).result())
+                        : key)
+                .toList();
+    }
+
+    private List<Dot> record(Key key, BatchDraft draft) {
+        List<Dot> dots = newDots.get(key);
+        return dots == null
+                ? List.of()
+                : new DotAssignment(draft, context.namespaces())
+                        .recordRow(
+                                new RowChange(replica.state().partition(), key, before(key), current(key)),
+                                new NewEvents(dots, hybridTime),
+                                operation,
+                                context.now());
+    }
+}

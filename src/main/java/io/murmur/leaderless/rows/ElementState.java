@@ -1,0 +1,121 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ElementTotals;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// The events of one element of a large collection. An element that was written before the collection became large
+/// stays in the head, because moving it under a new dot would undo a concurrent removal. After concurrent writes it can
+/// be in both places.
+///
+/// @param inHead the head, reduced to this element and the expiry events
+/// @param row the element's row, after the [RowFilter]
+record ElementState(Element element, StoredObject inHead, StoredObject row) {
+
+    /// Returns the states of some elements, in the order of `names`.
+    static List<ElementState> of(
+            KeyType type, Collection<Value> names, StoredObject head, Function<Value, StoredObject> rows) {
+        Map<Value, List<Sibling>> inHead = LinkedHashMap.newLinkedHashMap(names.size());
+        names.forEach(name -> inHead.put(name, new ArrayList<>(0)));
+        for (Sibling sibling : head.siblings()) {
+            Value name = sibling.elementName();
+            List<Sibling> events = name == null ? null : inHead.get(name);
+            if (events != null) {
+                events.add(sibling);
+            }
+        }
+        List<ElementState> states = new ArrayList<>(names.size());
+        inHead.forEach((name, events) ->
+                states.add(new ElementState(new Element(type, name), reduce(head, events), rows.apply(name))));
+        return states;
+    }
+
+    private static StoredObject reduce(StoredObject head, List<Sibling> events) {
+        if (events.isEmpty()) {
+            return StoredObject.ABSENT;
+        }
+        events.addAll(head.expiries());
+        events.sort(Comparator.comparing(Sibling::dot));
+        return head.withSiblings(events);
+    }
+
+    Value name() {
+        return Objects.requireNonNull(element.name());
+    }
+
+    /// Returns the element as readers see it, or null if it does not exist.
+    @Nullable
+    Sibling visible(long wallMillis) {
+        return CollectionView.find(forReaders(), element, wallMillis);
+    }
+
+    /// Returns both objects. The sums that a delete has left in the row become superseded totals of the element.
+    List<StoredObject> forReaders() {
+        Totals totals = row.superseded();
+        if (totals.entries().isEmpty()) {
+            return List.of(inHead, row);
+        }
+        List<ElementTotals.Entry> deleted = totals.entries().stream()
+                .map(sum -> new ElementTotals.Entry(element, sum.dot(), sum.total(), sum.dot(), sum.fraction()))
+                .toList();
+        return List.of(
+                inHead,
+                StoredObject.of(
+                        row.context(),
+                        row.siblings(),
+                        new Totals(List.of(), totals.ofElements().withLiveIncrements(deleted))));
+    }
+
+    boolean isInHead(long wallMillis) {
+        return CollectionView.find(inHead, element, wallMillis) != null;
+    }
+
+    /// Returns whether the element has a value that another operation has written.
+    boolean existsBeside(OperationId operation, long wallMillis) {
+        return liveValues(wallMillis).stream()
+                .anyMatch(value -> !value.operation().equals(operation));
+    }
+
+    long fieldExpiryTimeOf(Sibling value) {
+        return (row.holds(value.dot()) ? row : inHead).fieldExpiryTimeOf(value);
+    }
+
+    /// Returns the time at which some values of the field expire while others stay, or [Expiry#NEVER].
+    long changesAt(long wallMillis) {
+        long earliest = Expiry.NEVER;
+        long latest = Long.MIN_VALUE;
+        for (Sibling value : liveValues(wallMillis)) {
+            earliest = Math.min(earliest, fieldExpiryTimeOf(value));
+            latest = Math.max(latest, fieldExpiryTimeOf(value));
+        }
+        return earliest < latest ? earliest : Expiry.NEVER;
+    }
+
+    private List<Sibling> liveValues(long wallMillis) {
+        List<Sibling> values = new ArrayList<>(1);
+        for (StoredObject object : List.of(inHead, row)) {
+            for (Sibling sibling : object.siblings()) {
+                if (element.equals(sibling.element()) && object.expiryTimeOf(sibling) > wallMillis) {
+                    values.add(sibling);
+                }
+            }
+        }
+        return values;
+    }
+}

@@ -1,0 +1,178 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.encoding.KeyType;
+import io.murmur.engine.collection.HashedNames;
+import io.murmur.engine.hash.Hash;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.set.Members;
+import io.murmur.engine.sortedset.Ranking;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The visible elements of one large collection, in the engine's B+ tree. It gives counts, ranks and the order of
+/// scores. Mutable.
+///
+/// A delete starts a new *generation* with an empty tree. The pages of earlier generations are then freed in steps.
+final class ElementTree implements StoredKeys {
+    private final LocalRows rows;
+    private final Key owner;
+
+    private long generation;
+    private @Nullable Item root;
+    private long bytes;
+    private long count;
+
+    /// The key at which the freeing of old pages continues. It is empty if there are none.
+    private byte[] firstOldPage = {};
+
+    ElementTree(LocalRows rows, Key owner) {
+        this.rows = rows;
+        this.owner = owner;
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    long count() {
+        return count;
+    }
+
+    /// Returns the time at which the last field expires. It is 0 if the tree is empty.
+    long endsAt() {
+        return root == null ? 0 : root.endsAt();
+    }
+
+    @Override
+    public @Nullable Item find(Key key) {
+        if (key.equals(owner)) {
+            return root;
+        }
+        BytesReader stored = rows.getChecked(keyOf(key));
+        if (stored == null && HiddenKeys.isPage(key)) {
+            throw new RowStore.Damaged();
+        }
+        return stored == null ? null : Item.readFrom(stored);
+    }
+
+    /// Writes or removes these elements, as readers see them at `wallMillis`.
+    void update(KeyType type, List<ElementState> states, long wallMillis) {
+        // Nothing expires in this workspace. An expired field leaves the tree when its row is purged.
+        var workspace = new Workspace(this, Long.MIN_VALUE);
+        Elements elements = Elements.of(
+                workspace,
+                owner,
+                type == KeyType.HASH
+                        ? CollectionType.HASH
+                        : type == KeyType.SET ? CollectionType.SET : CollectionType.SORTED_SET);
+        Hash hash = type == KeyType.HASH ? new Hash(workspace, elements) : null;
+        for (ElementState state : states) {
+            byte[] name = state.name().bytes();
+            Sibling visible = state.visible(wallMillis);
+            Value value = visible == null ? null : Objects.requireNonNullElse(visible.value(), Value.EMPTY);
+            byte[] old = hash == null ? elements.get(HashedNames.of(name)) : hash.get(name);
+            count += (value == null ? 0 : 1) - (old == null ? 0 : 1);
+            bytes += (value == null ? 0 : name.length + value.length()) - (old == null ? 0 : name.length + old.length);
+            if (visible == null || value == null) {
+                boolean _ = hash != null
+                        ? hash.remove(name)
+                        : type == KeyType.SET ? new Members(elements).remove(name) : new Ranking(elements).remove(name);
+            } else if (hash != null) {
+                hash.putUnnumbered(name, value, state.fieldExpiryTimeOf(visible));
+            } else if (type == KeyType.SET) {
+                new Members(elements).add(name);
+            } else {
+                new Ranking(elements).put(name, Double.longBitsToDouble(new BytesReader(value.bytes()).i64()));
+            }
+        }
+        if (hash == null) {
+            elements.save();
+        } else {
+            hash.save();
+        }
+        store(workspace);
+    }
+
+    private void store(Workspace workspace) {
+        List<Key> garbage = new ArrayList<>(0);
+        workspace.changes().forEach((key, item) -> {
+            if (key.equals(owner)) {
+                root = item;
+            } else if (item == null) {
+                rows.delete(keyOf(key));
+            } else {
+                BytesWriter out = new BytesWriter((int) item.weight());
+                item.writeTo(out);
+                rows.putChecked(keyOf(key), out);
+                if (item.expires()) {
+                    garbage.add(key);
+                }
+            }
+        });
+        for (Key marker : garbage) {
+            // Looking up the expired marker frees its page.
+            var collector = new Workspace(this, 0);
+            boolean _ = collector.has(marker);
+            store(collector);
+        }
+    }
+
+    /// Starts an empty generation. Its number follows the time, in case the previous number was lost.
+    void clear(long wallMillis) {
+        generation = Math.max(generation + 1, wallMillis);
+        firstOldPage = hasOldPages() ? firstOldPage : startOf(0).toByteArray();
+        root = null;
+        bytes = 0;
+        count = 0;
+    }
+
+    boolean hasOldPages() {
+        return firstOldPage.length > 0;
+    }
+
+    /// Frees at most `pagesMax` pages of earlier generations, and returns their number.
+    int freeOldPages(int pagesMax) {
+        NavigableMap<Value, Value> old =
+                rows.scan(firstOldPage, startOf(generation).toByteArray(), pagesMax);
+        old.keySet().forEach(key -> rows.delete(key.bytes()));
+        firstOldPage =
+                old.size() < pagesMax ? Value.EMPTY.bytes() : old.lastKey().bytes();
+        return old.size();
+    }
+
+    private BytesWriter startOf(long number) {
+        return rows.beginKey(LocalRows.PAGE).i64(number);
+    }
+
+    private byte[] keyOf(Key page) {
+        return startOf(generation).u8(page.database()).raw(page.name()).toByteArray();
+    }
+
+    void writeTo(BytesWriter out) {
+        out.varint(generation).varint(bytes).varint(count).bytes(firstOldPage).u8(root == null ? 0 : 1);
+        if (root != null) {
+            root.writeTo(out);
+        }
+    }
+
+    void readFrom(BytesReader in) {
+        generation = in.varint();
+        bytes = in.varint();
+        count = in.varint();
+        firstOldPage = in.bytes();
+        root = in.u8() == 0 ? null : Item.readFrom(in);
+    }
+}

@@ -1,0 +1,85 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+
+/// Finds the rows of one collection by the dots of their events. So a transfer reads only the rows that a replica
+/// lacks, and after a delete the survivors are found without reading the others.
+record EventIndex(LocalRows rows, Key owner) {
+
+    void update(Key row, StoredObject before, StoredObject after) {
+        for (Sibling old : before.siblings()) {
+            if (!after.holds(old.dot())) {
+                rows.delete(keyOf(old));
+            }
+        }
+        for (Sibling added : after.siblings()) {
+            if (!before.holds(added.dot())) {
+                rows.put(keyOf(added), row.elementId());
+            }
+        }
+    }
+
+    /// Removes an event whose row was damaged or lost.
+    void remove(Dot dot) {
+        rows.delete(keyOf(LocalRows.VALUE_EVENT, dot.actor(), dot.counter()));
+        rows.delete(keyOf(LocalRows.REMOVAL_EVENT, dot.actor(), dot.counter()));
+    }
+
+    /// Returns the rows of the first `max` values that `upTo` covers and `after` does not.
+    NavigableMap<Dot, Key> values(VersionVector after, VersionVector upTo, int max) {
+        return find(LocalRows.VALUE_EVENT, after, upTo, max);
+    }
+
+    /// Like [#values], but includes removals, and leaves out the values that `head` has deleted.
+    NavigableMap<Dot, Key> events(StoredObject head, VersionVector after, VersionVector upTo, int max) {
+        NavigableMap<Dot, Key> events = values(after.merge(ElementRows.deletedIn(head)), upTo, max);
+        events.putAll(find(LocalRows.REMOVAL_EVENT, after, upTo, max));
+        while (events.size() > max) {
+            events.pollLastEntry();
+        }
+        return events;
+    }
+
+    private NavigableMap<Dot, Key> find(int kind, VersionVector after, VersionVector upTo, int max) {
+        NavigableMap<Dot, Key> found = new TreeMap<>();
+        for (int i = 0; i < upTo.size() && found.size() < max; i++) {
+            ActorId writer = upTo.actorAt(i);
+            if (after.counterOf(writer) < upTo.counterAt(i)) {
+                rows.scan(
+                                keyOf(kind, writer, after.counterOf(writer) + 1),
+                                keyOf(kind, writer, upTo.counterAt(i) + 1),
+                                max - found.size())
+                        .forEach((key, id) -> found.put(
+                                new Dot(
+                                        writer,
+                                        new BytesReader(key.bytes())
+                                                .skip(key.length() - Long.BYTES)
+                                                .i64()),
+                                owner.elementRow(id.bytes())));
+            }
+        }
+        return found;
+    }
+
+    private byte[] keyOf(Sibling event) {
+        return keyOf(
+                event.elementName() == null ? LocalRows.REMOVAL_EVENT : LocalRows.VALUE_EVENT,
+                event.dot().actor(),
+                event.dot().counter());
+    }
+
+    private byte[] keyOf(int kind, ActorId writer, long counter) {
+        BytesWriter key = rows.beginKey(kind);
+        writer.writeTo(key);
+        return key.i64(counter).toByteArray();
+    }
+}

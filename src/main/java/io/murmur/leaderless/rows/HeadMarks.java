@@ -1,0 +1,140 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ElementTotals;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Part;
+import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Writes the events with which a head stands for its rows.
+public final class HeadMarks {
+    private HeadMarks() {}
+
+    /// Replaces the writer's [RowSpan], after it has added to rows.
+    ///
+    /// @param added has the first counter that the writer has just used
+    /// @param expiry the expiry time of the new elements
+    static StoredObject renewSpan(
+            StoredObject head, RowSpan added, @Nullable Expiry expiry, NewEvents event, Terms terms) {
+        boolean continues = head.rowSpans().stream()
+                .anyMatch(span -> span.isWrittenBy(terms.self()) && head.keyExpiryTimeOf(span) > terms.wallMillis());
+        var span = new RowSpan(
+                added.type(), continues ? RowSpan.deletedUpTo(head, terms.self()) + 1 : added.since(), added.bytes());
+        // The key has the right type, so its plain values and deletes are hidden. They go together, or one could
+        // reappear.
+        boolean hasDelete = head.siblings().stream().anyMatch(Sibling::isDelete);
+        boolean dropsValues =
+                hasDelete && head.visible(terms.conflict(), terms.wallMillis()).isEmpty();
+        return write(
+                head,
+                span,
+                expiry,
+                event,
+                terms,
+                sibling -> sibling.part() instanceof RowSpan
+                        ? sibling.isWrittenBy(terms.self())
+                        : sibling.isDelete() || (dropsValues && sibling.part() == null && sibling.isValue()));
+    }
+
+    public static StoredObject note(StoredObject head, RowNote note, NewEvents event, Terms terms) {
+        return write(head, note, null, event, terms, _ -> false);
+    }
+
+    /// Deletes all rows of a collection that is empty or has expired. A pending expiry ends with it. One that has
+    /// passed
+    /// must stay, because it may hide elements that other replicas hold.
+    public static StoredObject endRows(StoredObject head, KeyType type, NewEvents event, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        boolean keyEnds = head.siblings().stream()
+                .noneMatch(sibling -> sibling.isValue()
+                        && !(sibling.part() instanceof RowSpan)
+                        && head.expiryTimeOf(sibling) > wallMillis);
+        return write(
+                head,
+                new Element(type, null),
+                null,
+                event,
+                terms,
+                sibling -> sibling.part() instanceof RowSpan
+                        || (keyEnds
+                                && sibling.isExpiry()
+                                && !Objects.requireNonNull(sibling.expiry()).hasPassed(wallMillis)));
+    }
+
+    private static StoredObject write(
+            StoredObject head,
+            Part mark,
+            @Nullable Expiry expiry,
+            NewEvents event,
+            Terms terms,
+            Predicate<Sibling> superseded) {
+        // The last writer decides the type and the size.
+        long time = event.laterThan(head, sibling -> sibling.isValue() || sibling.part() instanceof RowNote)
+                .hybridTime();
+        return terms.merge()
+                .applyElementChange(
+                        head,
+                        sibling -> sibling.isRemoval() || sibling.part() instanceof RowNote || superseded.test(sibling),
+                        List.of(new Sibling(event.first(), time, terms.operation(), null, expiry, mark)));
+    }
+
+    /// Returns whether a replica has all rows for which the spans of its head stand. A span directly follows its rows.
+    public static boolean areRowsWithin(VersionVector events, StoredObject head) {
+        return head.rowSpans().stream()
+                .allMatch(span ->
+                        events.counterOf(span.dot().actor()) >= span.dot().counter() - 1);
+    }
+
+    /// Returns the history that a reader of the collection has seen. It leaves out the rows that are still to arrive,
+    /// so that `RENAME` or a script does not delete them unseen.
+    public static CausalPast pastOf(StoredObject head, VersionVector arrived) {
+        VersionVector seen = arrived.merge(ElementRows.deletedIn(head));
+        CausalPast past = head.past();
+        if (areRowsWithin(seen, head)) {
+            return past;
+        }
+        VersionVector context = VersionVector.EMPTY;
+        for (Sibling span : head.rowSpans()) {
+            ActorId writer = span.dot().actor();
+            context = context.raisedTo(
+                    writer,
+                    seen.counterOf(writer) < span.dot().counter() - 1
+                            ? 0
+                            : head.context().counterOf(writer));
+        }
+        VersionVector lowered = context.merge(seen).intersect(head.context());
+        List<ElementTotals.Entry> entries =
+                new ArrayList<>(past.totals().ofElements().entries());
+        entries.removeIf(entry -> !lowered.covers(entry.event()) || !lowered.covers(entry.by()));
+        for (Sibling span : head.rowSpans()) {
+            long counter = lowered.counterOf(span.dot().actor());
+            if (counter > 0 && counter < span.dot().counter()) {
+                Dot last = new Dot(span.dot().actor(), counter);
+                entries.add(RowSpan.supersededUpTo(last, last));
+            }
+        }
+        return new CausalPast(
+                lowered,
+                new Totals(
+                        past.totals().entries().stream()
+                                .filter(entry -> lowered.covers(entry.dot()))
+                                .toList(),
+                        ElementTotals.NONE.withLiveIncrements(entries)));
+    }
+}

@@ -1,0 +1,344 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+
+/// What one replica derives from a large collection: its [RowVersion], an [EventIndex] and an [ElementTree]. An
+/// instance lives for one batch, and its changes are written together with those of the head and the rows. Mutable.
+///
+/// A change of a row or of the head's elements updates the tree at once. A delete or an expiry changes the
+/// [RowFilter], and starts work that is done in steps:
+///
+/// 1. *Rebuild:* a new tree gets the surviving elements. Programs wait for this, but normally there are none.
+/// 2. *Sweep:* the deleted values are removed from the rows.
+/// 3. The pages of the old tree are freed.
+public final class LocalCollection {
+    /// The bytes of a value that count as one row of work.
+    private static final int BYTES_PER_ROW = 2048;
+
+    /// The objects of the collection, including the changes of the batch.
+    public interface Source {
+        /// @throws RowStore.Damaged if the object cannot be read
+        StoredObject objectOf(Key key);
+
+        /// Removes the deleted values from a row, and reports that to [#onRowChanged].
+        void sweep(Key row);
+    }
+
+    private final Key owner;
+    private final LocalRows rows;
+    private final EventIndex index;
+    private final ElementTree tree;
+    private final Set<Value> changedNames = new LinkedHashSet<>();
+    private final byte[] savedSummary;
+    private final boolean wasPending;
+
+    private VersionVector complete = VersionVector.EMPTY;
+    private VersionVector newest = VersionVector.EMPTY;
+    private RowFilter filter = RowFilter.NONE;
+
+    /// The time from which the tree must be rebuilt, because it is damaged or a field's value changes by expiry.
+    private long validUntil = Expiry.NEVER;
+
+    /// How far the rebuild and the sweep have come, or null if they are not running.
+    private @Nullable VersionVector rebuilt;
+
+    private @Nullable VersionVector swept;
+    private boolean isPending;
+    private boolean hasLostSummary;
+
+    /// The growth of the rows that is not in the tree yet.
+    private long addedBytes;
+
+    /// Reads the summary of a collection. A key that is not large has an empty one.
+    public LocalCollection(RowStore store, int partition, Key owner) {
+        this.owner = owner;
+        this.rows = new LocalRows(store, partition, owner);
+        this.index = new EventIndex(rows, owner);
+        this.tree = new ElementTree(rows, owner);
+        byte[] saved = Value.EMPTY.bytes();
+        try {
+            BytesReader in = rows.getChecked(rows.beginKey(LocalRows.SUMMARY).toByteArray());
+            if (in != null) {
+                saved = in.raw(in.remaining());
+                readSummary(new BytesReader(saved));
+            }
+        } catch (RowStore.Damaged _) {
+            saved = new byte[1];
+            hasLostSummary = true;
+            onHeadRestored();
+        }
+        this.savedSummary = saved;
+        this.wasPending = isPending;
+    }
+
+    /// @param staleDots the events of a damaged row that `after` replaces
+    public void onRowChanged(Key row, StoredObject before, StoredObject after, List<Dot> staleDots) {
+        staleDots.forEach(index::remove);
+        index.update(row, before, after);
+        newest = newest.merge(after.context());
+        Value name = ElementRows.nameIn(after);
+        name = name == null ? ElementRows.nameIn(before) : name;
+        if (name != null) {
+            changedNames.add(name);
+        } else if (!staleDots.isEmpty()) {
+            invalidateTree();
+        }
+        addedBytes += after.valueBytes() - before.valueBytes();
+    }
+
+    /// @param changed the siblings that were added or removed
+    public void onHeadChanged(StoredObject before, StoredObject after, List<Sibling> changed) {
+        markChanged(changed);
+        if (!before.superseded().equals(after.superseded())) {
+            markChanged(after.siblings());
+        }
+        for (Sibling span : before.rowSpans()) {
+            ActorId writer = span.dot().actor();
+            if (swept == null && RowSpan.deletedUpTo(before, writer) != RowSpan.deletedUpTo(after, writer)) {
+                swept = VersionVector.EMPTY;
+            }
+        }
+    }
+
+    /// Checks all rows again, because it is not known how the head has changed.
+    public void onHeadRestored() {
+        swept = VersionVector.EMPTY;
+        invalidateTree();
+    }
+
+    /// Notes that the elements of these events must be written to the tree again.
+    private void markChanged(List<Sibling> changed) {
+        for (Sibling sibling : changed) {
+            Value name = sibling.elementName();
+            if (name != null) {
+                changedNames.add(name);
+            }
+        }
+    }
+
+    public void invalidateTree() {
+        validUntil = Long.MIN_VALUE;
+    }
+
+    /// Records that the rows are [complete][RowVersion#complete] up to `reached`.
+    public void markComplete(VersionVector reached) {
+        complete = complete.merge(reached);
+        newest = newest.merge(reached);
+    }
+
+    /// Records that rows were handed off or lost.
+    public void markIncomplete() {
+        complete = VersionVector.EMPTY;
+    }
+
+    /// @param applied the events that the replica has applied in the whole partition, up to their first gaps
+    public RowVersion version(StoredObject head, VersionVector applied) {
+        return new RowVersion(
+                head.context(), complete.merge(applied), hasLostSummary ? newest.merge(head.context()) : newest);
+    }
+
+    /// Starts the work that the current head requires. Call this before the tree is used.
+    public void follow(StoredObject head, ConflictRule rule, long wallMillis) {
+        newest = hasLostSummary ? newest.merge(head.context()) : newest;
+        RowFilter next = RowFilter.of(head, rule, wallMillis);
+
+        if (!next.showsSameAs(filter) || validUntil <= wallMillis) {
+            tree.clear(wallMillis);
+            validUntil = Expiry.NEVER;
+            rebuilt = next.type() == null ? null : VersionVector.EMPTY;
+            markChanged(head.siblings());
+        }
+        filter = next;
+    }
+
+    /// Writes the changed elements to the tree.
+    public void updateTree(Source source, long wallMillis) {
+        KeyType type = filter.type();
+        if (type != null && !changedNames.isEmpty()) {
+            List<ElementState> states = ElementState.of(
+                    type,
+                    changedNames,
+                    source.objectOf(owner),
+                    name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
+            tree.update(type, states, wallMillis);
+            states.forEach(state -> validUntil = Math.min(validUntil, state.changesAt(wallMillis)));
+        }
+        changedNames.clear();
+        addedBytes = 0;
+    }
+
+    /// Continues the rebuild for at most `rowsMax` rows, and returns how many it has used. [#updateTree] must
+    /// follow.
+    public int rebuild(Source source, int rowsMax) {
+        VersionVector position = rebuilt;
+        if (position == null || rowsMax <= 0) {
+            return 0;
+        }
+        VersionVector end = source.objectOf(owner).context();
+        for (int i = 0; i < end.size(); i++) {
+            position = position.raisedTo(end.actorAt(i), filter.hiddenUpTo(end.actorAt(i)));
+        }
+        Step step = visit(position, end, rowsMax, source, (_, row) -> markChanged(row.siblings()));
+        rebuilt = step.next();
+        return step.rows();
+    }
+
+    /// Continues to free deleted values and old pages for at most `rowsMax` rows, and returns how many it has used.
+    public int free(Source source, int rowsMax) {
+        int used = 0;
+        if (swept != null && rowsMax > 0) {
+            Step step = visit(
+                    swept,
+                    ElementRows.deletedIn(source.objectOf(owner)),
+                    rowsMax,
+                    source,
+                    (key, _) -> source.sweep(key));
+            swept = step.next();
+            used = step.rows();
+        }
+        return tree.hasOldPages() && used < rowsMax ? used + tree.freeOldPages(rowsMax - used) : used;
+    }
+
+    /// @param next where to continue, or null at the end
+    private record Step(int rows, @Nullable VersionVector next) {}
+
+    private Step visit(
+            VersionVector after,
+            VersionVector upTo,
+            int rowsMax,
+            Source source,
+            BiConsumer<Key, StoredObject> visitor) {
+        int used = 0;
+        VersionVector position = after;
+        for (Map.Entry<Dot, Key> event : index.values(after, upTo, rowsMax).entrySet()) {
+            StoredObject row = source.objectOf(event.getValue());
+            if (!row.holds(event.getKey())) {
+                index.remove(event.getKey());
+            }
+            visitor.accept(event.getValue(), row);
+            position = position.with(event.getKey());
+            used += 1 + row.valueBytes() / BYTES_PER_ROW;
+            if (used >= rowsMax) {
+                return new Step(used, position);
+            }
+        }
+        return new Step(used, null);
+    }
+
+    /// Returns the type of the tree, or null if readers see no rows.
+    public @Nullable KeyType type() {
+        return filter.type();
+    }
+
+    public boolean isRebuilding() {
+        return rebuilt != null || validUntil == Long.MIN_VALUE;
+    }
+
+    /// Returns whether the rows may hold values, even deleted ones.
+    public boolean mayHaveValues() {
+        return swept != null || !filter.writers().isEmpty();
+    }
+
+    /// Returns whether a row holds a value that `head` has not deleted, even a hidden one.
+    public boolean hasUndeletedValues(StoredObject head) {
+        return !index.values(ElementRows.deletedIn(head), head.context(), 1).isEmpty();
+    }
+
+    /// Returns the root under the key of the collection, and the pages below it.
+    public StoredKeys tree() {
+        return tree;
+    }
+
+    /// Returns the total length of the names and values.
+    public long bytes() {
+        return Math.max(0, tree.bytes() + addedBytes);
+    }
+
+    public long count() {
+        return tree.count();
+    }
+
+    /// See [ElementTree#endsAt].
+    public long endsAt() {
+        return tree.endsAt();
+    }
+
+    EventIndex index() {
+        return index;
+    }
+
+    /// Returns the changes of the batch.
+    ///
+    /// @param hasOtherWork whether the lane must look at the collection again, even if nothing is left to do here
+    public List<LocalRow> save(boolean hasOtherWork) {
+        isPending = hasOtherWork || isRebuilding() || swept != null || tree.hasOldPages();
+        if (isPending != wasPending || hasLostSummary) {
+            byte[] marker = rows.beginKey(LocalRows.PENDING).toByteArray();
+            if (isPending) {
+                rows.put(marker, new byte[1]);
+            } else {
+                rows.delete(marker);
+            }
+        }
+        byte[] key = rows.beginKey(LocalRows.SUMMARY).toByteArray();
+        if (isPending || !filter.writers().isEmpty()) {
+            BytesWriter summary = writeSummary();
+            if (!Arrays.equals(summary.toByteArray(), savedSummary)) {
+                rows.putChecked(key, summary);
+            }
+        } else if (savedSummary.length > 0) {
+            rows.delete(key);
+        }
+        return rows.changes();
+    }
+
+    private BytesWriter writeSummary() {
+        BytesWriter out =
+                new BytesWriter(savedSummary.length + 64).u8(isPending ? 1 : 0).i64(validUntil);
+        complete.writeTo(out);
+        newest.writeTo(out);
+        filter.writeTo(out);
+        writePosition(rebuilt, out);
+        writePosition(swept, out);
+        tree.writeTo(out);
+        return out;
+    }
+
+    private static void writePosition(@Nullable VersionVector position, BytesWriter out) {
+        out.u8(position == null ? 0 : 1);
+        if (position != null) {
+            position.writeTo(out);
+        }
+    }
+
+    private void readSummary(BytesReader in) {
+        isPending = in.u8() == 1;
+        validUntil = in.i64();
+        complete = VersionVector.readFrom(in);
+        newest = VersionVector.readFrom(in);
+        filter = RowFilter.readFrom(in);
+        rebuilt = in.u8() == 0 ? null : VersionVector.readFrom(in);
+        swept = in.u8() == 0 ? null : VersionVector.readFrom(in);
+        tree.readFrom(in);
+    }
+}

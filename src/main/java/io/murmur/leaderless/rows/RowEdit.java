@@ -1,0 +1,275 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.encoding.rdb.Content;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.WriteContent;
+import io.murmur.leaderless.value.type.collection.AddFractionToElement;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.ElementRule;
+import io.murmur.leaderless.value.type.collection.ElementSum;
+import io.murmur.leaderless.value.type.collection.ExpireFields;
+import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
+import io.murmur.leaderless.value.type.counter.CounterView;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.math.BigDecimal;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.List;
+import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
+
+/// Applies one write to a large collection. Each element is changed where it is, by the rules of whole objects: in the
+/// head, or in its row. New elements get rows. The head then gets a [mark][HeadMarks].
+///
+/// The replica has merged a read quorum before, so the write needs no second round.
+public final class RowEdit {
+
+    /// The private copy on which a write or a program works.
+    public interface Draft {
+        /// Returns the head or a row, with the changes so far.
+        StoredObject current(Key key);
+
+        /// Changes the head or a row with `count` new events.
+        void change(Key key, int count, Function<NewEvents, StoredObject> change);
+
+        long lastCounter();
+
+        /// Returns the size of a collection, with the changes so far.
+        long bytesOf(Key owner);
+
+        Terms termsOf(Attempt attempt, CausalPast past);
+    }
+
+    private final Draft draft;
+    private final Key owner;
+    private final Terms terms;
+
+    public RowEdit(Draft draft, Key owner) {
+        this.draft = draft;
+        this.owner = owner;
+        this.terms = draft.termsOf(Attempt.FIRST, CausalPast.EMPTY);
+    }
+
+    /// Returns whether a write must be applied by this class.
+    ///
+    /// @param headElements see [RowLimits#headElements]
+    public static boolean isNeeded(StoredObject head, Mutation write, CausalPast past, int headElements) {
+        if (write instanceof WriteContent content) {
+            Content.Elements elements = WriteContent.elementsOf(content.content());
+            StoredObject kept = past.context().dominates(head.context()) ? StoredObject.ABSENT : head;
+            return elements != null
+                    && elements.type() != KeyType.LIST
+                    && (kept.hasRows() || overflows(kept, elements.entries().keySet(), write, headElements));
+        }
+        return write instanceof ElementRule rule
+                && rule.type() != KeyType.LIST
+                && (head.hasRows() || (!write.isRemoval() && overflows(head, rule.names(), write, headElements)));
+    }
+
+    private static boolean overflows(StoredObject head, Collection<Value> names, Mutation write, int headElements) {
+        long bytes =
+                head.valueBytes() + Element.OVERHEAD_BYTES * head.siblings().size() + write.addedBytes();
+        return headElements > 0
+                && (head.siblings().size() + names.size() > headElements
+                        || bytes > RowLimits.BYTES_PER_HEAD_ELEMENT * headElements)
+                && !CollectionView.namesOf(head, Long.MIN_VALUE).containsAll(names);
+    }
+
+    /// Returns why a write must be refused because of the collection's contents, or null if it may be applied.
+    public @Nullable Refusal refusalOf(Mutation write) {
+        KeyType type = head().typeAt(terms.conflict(), terms.wallMillis());
+        if (write instanceof ElementRule rule && type != null && type != rule.type()) {
+            return Refusal.WRONG_TYPE;
+        }
+        if (write instanceof AddToElement increment && type == KeyType.HASH) {
+            Sibling visible = statesOf(increment).getFirst().visible(terms.wallMillis());
+            return visible == null
+                    ? null
+                    : CounterAdd.refusalOf(CounterView.parseNumber(visible.value()), increment.amount());
+        }
+        return write instanceof AddFractionToElement increment
+                        && numberIn(statesOf(increment).getFirst().forReaders(), increment) == null
+                ? Refusal.NOT_A_NUMBER
+                : null;
+    }
+
+    /// Returns the elements of a change that exist because of other operations.
+    public List<Value> existingOf(ElementRule change) {
+        return statesOf(change).stream()
+                .filter(state -> state.existsBeside(terms.operation(), terms.wallMillis()))
+                .map(ElementState::name)
+                .toList();
+    }
+
+    /// Returns the number in an element, encoded as by [ElementSum#encodedNumber].
+    public long numberAfter(AddToElement increment) {
+        return ElementSum.encodedNumber(
+                increment.type(), statesOf(increment).getFirst().visible(terms.wallMillis()));
+    }
+
+    /// Deletes the rows of a collection that has expired, before the key is created again.
+    public void endIfExpired(Mutation write) {
+        StoredObject head = head();
+        if (head.hasRows() && !head.isAliveAt(terms.wallMillis()) && !write.isRemoval()) {
+            KeyType type =
+                    Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
+            draft.change(owner, 1, event -> HeadMarks.endRows(head, type, event, terms));
+        }
+    }
+
+    /// @param past the history that a write of the whole key supersedes
+    public void apply(Mutation write, CausalPast past) {
+        if (!(write instanceof WriteContent content)) {
+            change((ElementRule) write, write instanceof PutElements put ? put.expiresAt() : Lifetime.KEPT);
+            return;
+        }
+        if (!past.context().isEmpty()) {
+            draft.change(
+                    owner,
+                    1,
+                    event -> new Mutation.Delete()
+                            .applyTo(head(), event, draft.termsOf(Attempt.SUPERSEDE, past))
+                            .after());
+        }
+        Content.Elements elements = Objects.requireNonNull(WriteContent.elementsOf(content.content()));
+        List<PutElements.Entry> entries = new ArrayList<>(elements.entries().size());
+        elements.entries()
+                .forEach((name, value) ->
+                        entries.add(new PutElements.Entry(name, elements.type() == KeyType.SET ? null : value)));
+        change(new PutElements(elements.type(), entries), content.end());
+        if (!content.fieldExpiries().isEmpty()) {
+            change(new ExpireFields(new TreeMap<>(content.fieldExpiries())), content.end());
+        }
+    }
+
+    /// @param end the expiry time of new elements, or a [Lifetime] constant
+    private void change(ElementRule change, long end) {
+        List<ElementState> states = statesOf(change);
+        boolean isIncrement = change instanceof AddToElement || change instanceof AddFractionToElement;
+        boolean isRemoval = change instanceof RemoveElements;
+        List<Integer> inHead = new ArrayList<>(0);
+        List<Integer> inRows = new ArrayList<>(states.size());
+        for (int i = 0; i < states.size(); i++) {
+            ElementState state = states.get(i);
+            boolean isInHead = isRemoval ? state.inHead().isAlive() : state.isInHead(terms.wallMillis());
+            if (isInHead) {
+                inHead.add(i);
+            }
+            if (isRemoval
+                    ? draft.current(rowKeyOf(state)).isAlive()
+                    : !isInHead || (!isIncrement && state.row().isAlive())) {
+                inRows.add(i);
+            }
+        }
+        if (!inHead.isEmpty()) {
+            applyTo(owner, head(), select(change, states, inHead, head()));
+        }
+        long firstCounter = draft.lastCounter() + 1;
+        for (int i : inRows) {
+            StoredObject row = states.get(i).row();
+            applyTo(rowKeyOf(states.get(i)), row, select(change, states, List.of(i), row));
+        }
+        if (!inRows.isEmpty()) {
+            mark(change, firstCounter, end);
+        }
+    }
+
+    private void mark(ElementRule change, long firstCounter, long end) {
+        StoredObject head = head();
+        KeyType type = change.type();
+        long bytes = draft.bytesOf(owner);
+        if (change instanceof RemoveElements) {
+            draft.change(
+                    owner,
+                    1,
+                    event -> HeadMarks.note(
+                            head, new RowNote(type, bytes, Expiry.NEVER, VersionVector.EMPTY), event, terms));
+            return;
+        }
+        long expiresAt = end == Lifetime.KEPT ? CollectionView.expiryTimeOf(head, type, terms.wallMillis()) : end;
+        Expiry expiry = expiresAt <= Lifetime.PLAIN || expiresAt == Expiry.NEVER ? null : Expiry.at(expiresAt);
+        draft.change(
+                owner,
+                1,
+                event -> HeadMarks.renewSpan(head, new RowSpan(type, firstCounter, bytes), expiry, event, terms));
+    }
+
+    private void applyTo(Key key, StoredObject object, Mutation part) {
+        Terms ofObject = draft.termsOf(Attempt.SUPERSEDE, CausalPast.of(object.context()));
+        draft.change(
+                key,
+                part.events(Attempt.SUPERSEDE),
+                events -> part.applyTo(object, events, ofObject).after());
+    }
+
+    /// Returns the part of a change that applies to the elements with these indexes, which are in `object`.
+    private Mutation select(ElementRule change, List<ElementState> states, List<Integer> indexes, StoredObject object) {
+        if (change instanceof PutElements put) {
+            return new PutElements(
+                    put.type(), indexes.stream().map(put.entries()::get).toList());
+        }
+        List<Value> names = indexes.stream().map(i -> states.get(i).name()).toList();
+        if (change instanceof ExpireFields(var expiresAt)) {
+            SortedMap<Value, Long> selected = new TreeMap<>();
+            names.forEach(name -> selected.put(name, expiresAt.get(name)));
+            return new ExpireFields(selected);
+        } else if (change instanceof AddFractionToElement increment) {
+            // The object may hold only a part of the number that the command has read.
+            BigDecimal amount = increment
+                    .result()
+                    .subtract(Objects.requireNonNull(numberIn(states.getFirst().forReaders(), increment)));
+            return new AddFractionToElement(
+                    increment.type(),
+                    increment.name(),
+                    amount.add(Objects.requireNonNullElse(numberIn(List.of(object), increment), BigDecimal.ZERO)));
+        }
+        return change instanceof AddToElement increment ? increment : new RemoveElements(change.type(), names);
+    }
+
+    private @Nullable BigDecimal numberIn(List<StoredObject> objects, AddFractionToElement increment) {
+        return CollectionView.exactNumberOf(
+                objects, new Element(increment.type(), increment.name()), terms.wallMillis());
+    }
+
+    private List<ElementState> statesOf(ElementRule change) {
+        StoredObject head = head();
+        RowFilter filter = RowFilter.of(head, terms.conflict(), terms.wallMillis());
+        return ElementState.of(
+                change.type(),
+                change.names(),
+                head,
+                name -> filter.apply(ElementRows.withoutDeleted(
+                        head,
+                        draft.current(ElementRows.keyOf(owner, name)),
+                        terms.rules().safeguards())));
+    }
+
+    private Key rowKeyOf(ElementState state) {
+        return ElementRows.keyOf(owner, state.name());
+    }
+
+    private StoredObject head() {
+        return draft.current(owner);
+    }
+}

@@ -1,0 +1,137 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// Says which events of the rows readers see, according to a head at one time. The rules of expiry are those of whole
+/// objects, except that an element inherits its time from its writer's [RowSpan].
+///
+/// @param type the type of the key, or null if readers see no rows
+/// @param cutoffMillis events from before this time have expired
+/// @param expiredInHead a hash of the head's own elements that have expired with the key
+record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis, long expiredInHead) {
+    static final RowFilter NONE = new RowFilter(null, List.of(), 0, 0);
+
+    /// A writer that has a span.
+    ///
+    /// @param hidden the counter up to which its events are deleted or expired
+    record Writer(ActorId id, long hidden) {}
+
+    static RowFilter of(StoredObject head, ConflictRule rule, long wallMillis) {
+        if (!head.hasRows()) {
+            return NONE;
+        }
+        long cutoffMillis = 0;
+        VersionVector expired = VersionVector.EMPTY;
+        for (Sibling event : head.expiries()) {
+            Expiry expiry = Objects.requireNonNull(event.expiry());
+            long passedAt = Math.max(expiry.atMillis(), expiry.issuedMillis());
+            if (expiry.hasPassed(wallMillis) && head.keyExpiryTimeOf(elementAt(passedAt - 1, event)) <= wallMillis) {
+                cutoffMillis = Math.max(cutoffMillis, passedAt);
+                expired = expired.merge(Objects.requireNonNull(expiry.appliesTo()));
+            }
+        }
+        List<Writer> writers = new ArrayList<>(head.rowSpans().size());
+        for (Sibling span : head.rowSpans()) {
+            ActorId id = span.dot().actor();
+            long deleted = RowSpan.deletedUpTo(head, id);
+            writers.add(new Writer(
+                    id,
+                    head.keyExpiryTimeOf(span) <= wallMillis
+                            ? PartitionClock.LAST_COUNTER
+                            : Math.max(deleted, expired.counterOf(id))));
+        }
+        KeyType type = head.typeAt(rule, wallMillis);
+        return new RowFilter(
+                type == KeyType.STRING || type == KeyType.LIST ? null : type,
+                writers,
+                cutoffMillis,
+                hashOfExpired(head, wallMillis));
+    }
+
+    /// Returns an element that shows whether a concurrent or later event has overridden an expiry.
+    private static Sibling elementAt(long millis, Sibling expiry) {
+        return new Sibling(
+                expiry.dot(),
+                HybridTime.atMillis(millis),
+                expiry.operation(),
+                null,
+                null,
+                new Element(KeyType.SET, Value.EMPTY));
+    }
+
+    private static long hashOfExpired(StoredObject head, long wallMillis) {
+        long hash = 0;
+        for (Sibling sibling : head.siblings()) {
+            if (head.keyExpiryTimeOf(sibling) <= wallMillis && sibling.elementName() != null) {
+                hash = 31 * hash + sibling.dot().counter();
+            }
+        }
+        return hash;
+    }
+
+    /// Returns the counter up to which readers do not see a writer's events.
+    long hiddenUpTo(ActorId id) {
+        for (Writer writer : writers) {
+            if (writer.id.equals(id)) {
+                return writer.hidden;
+            }
+        }
+        return PartitionClock.LAST_COUNTER;
+    }
+
+    /// Returns a row without the values that readers do not see.
+    StoredObject apply(StoredObject row) {
+        List<Sibling> shown = new ArrayList<>(row.siblings());
+        return shown.removeIf(this::hides) ? row.withSiblings(shown) : row;
+    }
+
+    private boolean hides(Sibling sibling) {
+        return sibling.elementName() != null
+                && (sibling.dot().counter() <= hiddenUpTo(sibling.dot().actor())
+                        || sibling.sinceMillis() < cutoffMillis);
+    }
+
+    /// Returns whether this filter shows the same events as `earlier`. A new writer has no rows yet.
+    boolean showsSameAs(RowFilter earlier) {
+        return type == earlier.type
+                && (type == null
+                        || (cutoffMillis == earlier.cutoffMillis
+                                && expiredInHead == earlier.expiredInHead
+                                && writers.containsAll(earlier.writers)));
+    }
+
+    void writeTo(BytesWriter out) {
+        out.u8(type == null ? 0 : Element.codeOf(type)).varint(writers.size());
+        for (Writer writer : writers) {
+            writer.id.writeTo(out);
+            out.varint(writer.hidden);
+        }
+        out.i64(cutoffMillis).i64(expiredInHead);
+    }
+
+    static RowFilter readFrom(BytesReader in) {
+        int type = in.u8();
+        List<Writer> writers = new ArrayList<>();
+        for (int left = in.count(VersionVector.ACTORS_MAX); left > 0; left--) {
+            writers.add(new Writer(ActorId.readFrom(in), in.varint()));
+        }
+        return new RowFilter(type == 0 ? null : Element.typeOf(type), writers, in.i64(), in.i64());
+    }
+}

@@ -1,0 +1,71 @@
+package io.murmur.server.redis.leaderless.data;
+
+import io.murmur.leaderless.execution.ContentPage;
+import io.murmur.leaderless.execution.EffectRecorder;
+import io.murmur.leaderless.execution.QueryResult;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.FailureReplies;
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/// Reads the content of leaderless keys, of which large collections come in [ContentPage]s.
+///
+/// @param readQuorum the read quorum R, or 0 to use the namespace's R
+/// @param wholeElementsMax the size up to which a collection is read in one piece
+public record ContentReader(Call call, DataDependencies dependencies, int readQuorum, int wholeElementsMax) {
+    /// The reply to a command that needs a whole collection, if that has several pages.
+    public static final Reply TOO_LARGE = new Reply.Failure(
+            "TOOLARGE",
+            "the command needs a whole leaderless collection, which may have at most "
+                    + EffectRecorder.STORED_ELEMENTS_MAX + " elements and " + (ContentPage.WHOLE_BYTES_MAX >> 20)
+                    + " MiB; nothing was done. Use HSCAN, SSCAN or ZSCAN, or give all keys of the command the same"
+                    + " {tag}");
+
+    /// Returns a reader for a command that cannot work page by page.
+    public static ContentReader ofWholeKeys(Call call, DataDependencies dependencies) {
+        return new ContentReader(call, dependencies, 0, EffectRecorder.STORED_ELEMENTS_MAX);
+    }
+
+    /// Returns a reader that gets any collection in one piece if it could also be a single object.
+    public static ContentReader ofPages(Call call, DataDependencies dependencies, int readQuorum) {
+        return new ContentReader(call, dependencies, readQuorum, RowLimits.DEFAULT.wholeElements());
+    }
+
+    /// Reads one page.
+    ///
+    /// @param onPage also gets the object of a key without rows, and otherwise [StoredObject#ABSENT]
+    public void read(Key key, long cursor, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
+        ClientOperation read = dependencies.expiryOptions().cluster().hasLeaderlessCommands()
+                ? new ClientOperation.Query(List.of(key), ContentPage.programFor(cursor, wholeElementsMax), readQuorum)
+                : new ClientOperation.Get(key, readQuorum);
+        call.submit(read, outcome -> {
+            if (outcome instanceof Outcome.Read(var object) && !dependencies.showsRows(key, object)) {
+                onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0), object);
+                return;
+            }
+            Reply reply = replyOf(outcome);
+            if (reply instanceof Reply.Bulk page) {
+                onPage.accept(ContentPage.of(page), StoredObject.ABSENT);
+            } else {
+                onFailure.accept(reply);
+            }
+        });
+    }
+
+    /// Returns the reply to a query. A head alone is no answer: the replica has taken the key for expired, or this node
+    /// has
+    /// not heard yet that the upgrade is complete.
+    public static Reply replyOf(Outcome outcome) {
+        return outcome instanceof Outcome.Executed executed
+                ? QueryResult.decode(executed.result()).reply()
+                : outcome instanceof Outcome.Read ? FailureReplies.of(Failure.TRY_AGAIN) : FailureReplies.of(outcome);
+    }
+}
