@@ -224,7 +224,7 @@ final class LargeCollection implements LocalCollection.Source {
                         .equals(replica.self().node());
     }
 
-    private boolean mayCreateEvents() {
+    boolean mayCreateEvents() {
         return isReplica() && context.batch().refusalFor(new Mutation.Delete()) == null;
     }
 
@@ -246,6 +246,11 @@ final class LargeCollection implements LocalCollection.Source {
                                             null,
                                             Element.REVERTED))));
         }
+    }
+
+    /// See [HeadMarks#replaceLostSpan].
+    void replaceLostSpan(KeyType type, List<Dot> lost) {
+        createEvent(owner, (event, terms) -> HeadMarks.replaceLostSpan(objectOf(owner), type, lost, event, terms));
     }
 
     private void createEvent(Key key, BiFunction<NewEvents, Terms, StoredObject> change) {

@@ -37,7 +37,7 @@ final class LargeCollections {
         return of(replica, owner);
     }
 
-    private LargeCollection of(ReplicaDraft replica, Key owner) {
+    LargeCollection of(ReplicaDraft replica, Key owner) {
         return open.computeIfAbsent(owner, _ -> new LargeCollection(this, draft, replica, owner, context));
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.namespace.NamespaceSource;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.DigestChange;
 import io.murmur.leaderless.replica.event.Provenance;
@@ -11,6 +12,7 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.Changes;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
@@ -136,12 +138,22 @@ final class MergeStep {
         for (Map.Entry<Key, StoredObject> object : received.entrySet()) {
             var single =
                     new ReplicaRequest.Merge(request.routing(), object.getKey(), object.getValue(), List.of(), askedAt);
-            Merged merged = merge(
-                    replica,
-                    single,
-                    collections.objectOf(partition, single.key()),
-                    all.isEmpty() ? null : all.getFirst().row().after(),
-                    now);
+            Merged merged;
+            try {
+                merged = merge(
+                        replica,
+                        single,
+                        collections.objectOf(partition, single.key()),
+                        all.isEmpty() ? null : all.getFirst().row().after(),
+                        now);
+            } catch (RowStore.Damaged _) {
+                // The row cannot be restored until its head is here.
+                all.stream()
+                        .limit(1)
+                        .filter(Merged::isNew)
+                        .forEach(ofHead -> recordMerge(replica, ofHead.row(), ofHead.ids(), true, now));
+                return Refusal.ROTTEN;
+            }
             Refusal refusal =
                     abortIfOldCopy(replica, merged.ids().dots()) ? Refusal.BOOTSTRAPPING : refusalOf(merged, true);
             if (refusal != null) {
@@ -173,9 +185,7 @@ final class MergeStep {
                         now);
                 if (row.key().isElementRow()
                         && ElementRows.correctsCount(row.after(), Objects.requireNonNull(received.get(row.key())))) {
-                    collections
-                            .of(replica, request.key(), all.getFirst().row().after())
-                            .announce(row.key());
+                    collections.of(replica, request.key()).announce(row.key());
                 }
             }
         }
@@ -290,8 +300,19 @@ final class MergeStep {
                     request.routing().partition(), request.key().owner());
             uncoveredDots.removeIf(dot -> dot.counter() <= RowSpan.deletedUpTo(head, dot.actor()));
             after = ElementRows.withoutDeleted(head, after, safeguards);
+            if (ElementRows.isAheadOf(head, after)) {
+                draft.refuse(loaded, Refusal.BEHIND);
+                return;
+            }
         }
         if (!uncoveredDots.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
+            draft.refuse(loaded, Refusal.ROTTEN);
+            return;
+        }
+        LargeCollection collection =
+                uncoveredDots.isEmpty() || request.key().isElementRow() ? null : collections.of(replica, request.key());
+        KeyType orphaned = collection == null ? null : collection.local().typeOfValuesBeyond(after);
+        if (collection != null && orphaned != null && !collection.mayCreateEvents()) {
             draft.refuse(loaded, Refusal.ROTTEN);
             return;
         }
@@ -306,6 +327,9 @@ final class MergeStep {
         record(replica, row, newIds, new Effects(count, digestChange, true), now);
         if (!uncoveredDots.isEmpty()) {
             recordLostEvents(partition, request.key(), uncoveredDots, now);
+        }
+        if (collection != null && orphaned != null) {
+            collection.replaceLostSpan(orphaned, uncoveredDots);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

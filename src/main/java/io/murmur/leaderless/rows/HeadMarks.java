@@ -52,6 +52,24 @@ public final class HeadMarks {
                         : sibling.isDelete() || (dropsValues && sibling.part() == null && sibling.isValue()));
     }
 
+    /// Makes a restored head cover the rows whose span no other replica had. The replica's own rows stay, because they
+    /// may have replaced acknowledged values. Those of another writer are deleted, since that writer has lost them
+    /// too.
+    public static StoredObject replaceLostSpan(
+            StoredObject restored, KeyType type, List<Dot> lost, NewEvents event, Terms terms) {
+        var span = new RowSpan(type, RowSpan.deletedUpTo(restored, terms.self()) + 1, restored.statedBytes());
+        VersionVector context = restored.context();
+        for (Dot dot : lost) {
+            context = context.with(dot);
+        }
+        return renewSpan(
+                StoredObject.of(context, restored.siblings(), restored.superseded()),
+                span,
+                terms.expiryOf(restored),
+                event,
+                terms);
+    }
+
     public static StoredObject note(StoredObject head, RowNote note, NewEvents event, Terms terms) {
         return write(head, note, null, event, terms, _ -> false);
     }

@@ -18,6 +18,7 @@ import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -262,6 +263,13 @@ public final class LocalCollection {
     /// Returns whether a row holds a value that `head` has not deleted, even a hidden one.
     public boolean hasUndeletedValues(StoredObject head) {
         return !index.values(ElementRows.deletedIn(head), head.context(), 1).isEmpty();
+    }
+
+    /// Returns the last known type if the rows have a value that `head` does not cover, and otherwise null.
+    public @Nullable KeyType typeOfValuesBeyond(StoredObject head) {
+        return index.values(head.context(), newest, 1).isEmpty()
+                ? null
+                : Objects.requireNonNullElse(filter.type(), KeyType.SET);
     }
 
     /// Returns the root under the key of the collection, and the pages below it.
