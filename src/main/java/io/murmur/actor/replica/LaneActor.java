@@ -190,7 +190,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         var objects =
                 new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish);
         this.collections = new LaneCollections(dependencies, objects);
-        this.tables = new LaneTables(dependencies, collections);
+        this.tables = new LaneTables(dependencies, collections.store());
         this.gatherer = new BatchGatherer(objects, outputs);
     }
 
@@ -349,7 +349,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 corrections,
                 dependencies.gate().acceptsOnlyRemovals(),
                 runnerFor(batch),
-                collections,
+                collections.store(),
                 dependencies.allowsRows().getAsBoolean());
         corrections.clear();
         return execute(dependencies

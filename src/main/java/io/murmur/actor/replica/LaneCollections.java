@@ -5,20 +5,15 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.PendingCollections;
 import io.murmur.leaderless.rows.RowStore;
-import io.murmur.leaderless.value.StoredObject;
-import io.murmur.machine.Key;
 import io.murmur.machine.Now;
-import io.murmur.storage.ObjectTable;
 import io.murmur.storage.failure.Remedy;
 import java.io.IOException;
 import java.util.List;
-import java.util.function.BiPredicate;
-import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Reads the rows of a lane's large collections, and paces their background work. Reads may block. Not thread-safe.
-final class LaneCollections implements RowStore {
+/// Paces the background work of a lane's large collections. Not thread-safe.
+final class LaneCollections {
     private static final Logger LOG = LoggerFactory.getLogger(LaneCollections.class);
 
     /// The pause between two steps of background work.
@@ -27,16 +22,14 @@ final class LaneCollections implements RowStore {
     private static final int COLLECTIONS_PER_STEP = 8;
 
     private final ReplicaDependencies dependencies;
-    private final ObjectTable table;
-    private final ObjectLoader objects;
+    private final RowStore store;
     private PendingCollections pending = new PendingCollections();
     private long nextStepNanos;
     private boolean hasLoggedDamage;
 
     LaneCollections(ReplicaDependencies dependencies, ObjectLoader objects) {
         this.dependencies = dependencies;
-        this.table = dependencies.dataDirectory().objects();
-        this.objects = objects;
+        this.store = new TableRows(dependencies.dataDirectory().objects(), objects::load, this::report);
         this.nextStepNanos = dependencies.clock().nanos();
     }
 
@@ -45,8 +38,8 @@ final class LaneCollections implements RowStore {
         pending = new PendingCollections();
         for (int partition : partitions) {
             try {
-                pending.load(this, partition);
-            } catch (Damaged _) {
+                pending.load(store, partition);
+            } catch (RowStore.Damaged _) {
                 // The work continues when a command uses the collection.
             }
         }
@@ -76,44 +69,18 @@ final class LaneCollections implements RowStore {
                 .toList();
     }
 
-    @Override
-    public StoredObject object(int partition, Key key) {
-        StoredObject object = objects.load(partition, key);
-        if (object == null) {
-            throw new Damaged();
-        }
-        return object;
+    RowStore store() {
+        return store;
     }
 
-    @Override
-    public byte @Nullable [] local(int partition, byte[] key) {
-        try {
-            return table.local(partition, key);
-        } catch (IOException corrupt) {
-            throw report(partition, corrupt);
-        }
-    }
-
-    @Override
-    public void scanLocal(int partition, byte[] from, byte[] end, BiPredicate<byte[], byte[]> visitor) {
-        try {
-            table.scanLocal(partition, from, end, visitor);
-        } catch (IOException corrupt) {
-            throw report(partition, corrupt);
-        }
-    }
-
-    private Damaged report(int partition, IOException corrupt) {
+    private void report(IOException corrupt) {
         dependencies.statistics().damaged();
         if (!hasLoggedDamage) {
             hasLoggedDamage = true;
             LOG.error(
-                    "The index of a large collection in partition {} is damaged: {}. While the other nodes hold the"
-                            + " data, {}",
-                    partition,
+                    "The index of a large collection is damaged: {}. While the other nodes hold the" + " data, {}",
                     corrupt.getMessage(),
                     Remedy.REFILL);
         }
-        return new Damaged();
     }
 }

@@ -5,6 +5,7 @@ import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.storage.ObjectTable;
@@ -82,5 +83,11 @@ public final class TableHoldings implements Holdings {
     public @Nullable Provenance provenance(int partition, Key key) {
         IndexRow row = ObjectLoader.indexRow(table, partition, key);
         return row == null ? null : row.provenance();
+    }
+
+    @Override
+    public RowStore rows() {
+        return new TableRows(
+                table, this::object, corrupt -> LOG.debug("Elements are not listed: {}", corrupt.getMessage()));
     }
 }

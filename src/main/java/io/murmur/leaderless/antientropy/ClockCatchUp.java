@@ -79,6 +79,12 @@ public final class ClockCatchUp implements ExchangePhase {
     /// The progress of one partition in which events may be missing.
     private static final class PartitionProgress {
         private ReplicaClock localClock;
+        private final PartitionClock firstClock;
+
+        /// Whether a joining node counts the writes that have reached it since the first page. Its older dots may
+        /// belong to rows that it has handed off.
+        private boolean trustsArrivals;
+
         /// The dots that the peer need not send: those that this node has, and those in `looked`.
         private PartitionClock known = new PartitionClock();
         /// The dots that the peer has looked up so far. It has sent the objects of those that are still live.
@@ -91,6 +97,7 @@ public final class ClockCatchUp implements ExchangePhase {
         PartitionProgress(ReplicaClock localClock, @Nullable PartitionClock copied) {
             this.copied = copied;
             this.localClock = localClock;
+            this.firstClock = localClock.clock();
             refresh(localClock);
         }
 
@@ -98,6 +105,9 @@ public final class ClockCatchUp implements ExchangePhase {
             localClock = latestClock;
             known = (copied == null ? latestClock.clock() : copied).copy();
             known.addAll(looked);
+            if (trustsArrivals) {
+                known.addAll(latestClock.clock().minus(firstClock));
+            }
         }
 
         ReplicaClock toRequestClock() {
@@ -221,6 +231,11 @@ public final class ClockCatchUp implements ExchangePhase {
                     .mapToLong(keyed -> keyed.object().encoded().length)
                     .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
+            if (hotObjects.hasRows()) {
+                // A busy collection can change more than a page between two requests, but its writes arrive here too.
+                progress.trustsArrivals = true;
+                nextClockReadNanos = now.nanos();
+            }
             context.stores().merge(group, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
             recordSiblings(progress, group);
         }

@@ -18,15 +18,21 @@ final class HotObjects {
     /// The number of large objects that are remembered. One that keeps changing returns within a few pages.
     private static final int REMEMBERED_MAX = 256;
 
+    /// The room for the latest rows of a large collection.
+    private static final int ROWS_BYTES = 128 * 1024;
+
     /// @param hotBytes the room that the object needs, or 0 if it has not changed since it was first fetched
     private record Fetched(VersionVector context, long hotBytes) {}
 
     private final TreeMap<Key, Fetched> objects = new TreeMap<>();
     private final ArrayDeque<Key> oldestFirst = new ArrayDeque<>();
+    private boolean hasRows;
 
     void onFetched(Key key, StoredObject object) {
         long bytes = object.encoded().length;
-        if (bytes < LARGE_BYTES) {
+        if (object.hasRows()) {
+            bytes += ROWS_BYTES;
+        } else if (bytes < LARGE_BYTES) {
             return;
         }
         Fetched before = objects.get(key);
@@ -35,6 +41,7 @@ final class HotObjects {
         } else if (!before.context().equals(object.context())) {
             // The object may grow until the next request.
             objects.put(key, new Fetched(object.context(), bytes + bytes / 4));
+            hasRows |= object.hasRows();
         }
     }
 
@@ -52,7 +59,13 @@ final class HotObjects {
                 max, objects.values().stream().mapToLong(Fetched::hotBytes).sum());
     }
 
+    /// Returns whether a large collection keeps changing.
+    boolean hasRows() {
+        return hasRows;
+    }
+
     void clear() {
+        hasRows = false;
         objects.clear();
         oldestFirst.clear();
     }

@@ -1,19 +1,24 @@
 package io.murmur.leaderless.audit;
 
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.antientropy.message.ListedKey;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 
 /// One run of `murmur explain`. It asks each replica of a key once for its state of that key. Not thread-safe.
 public final class KeyAudit implements PeerInquiry<KeyReport> {
@@ -22,6 +27,12 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     private final int partition;
     private final List<NodeId> replicas;
     private final AuditRequests requests;
+    private final Function<Key, KeyAudit> newAudit;
+
+    /// The rows of a large collection that may differ.
+    private final Map<Key, KeyAudit> rows = new LinkedHashMap<>();
+
+    private boolean hasAskedForRows;
     private final SortedSet<NodeId> waitingFor = new TreeSet<>();
     private final SortedMap<NodeId, KeyReport.Shown> replies = new TreeMap<>();
     private final SortedMap<NodeId, Refusal> declined = new TreeMap<>();
@@ -32,6 +43,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     public KeyAudit(Key key, AuditPlan plan, AuditSettings settings, Correlations correlations) {
         PartitionMap partitionMap = plan.partitionMap();
         this.key = key;
+        this.newAudit = row -> new KeyAudit(row, plan, settings, correlations);
         this.partition = partitionMap.partitions().of(key);
         this.replicas = partitionMap.replicasOf(partition);
         this.requests = new AuditRequests(replicas, plan.unreachable(), settings, correlations);
@@ -49,6 +61,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
     @Override
     public void onReply(NodeId from, SyncReply reply, Now now, Outputs<?> out) {
         if (!requests.acceptReply(from, reply)) {
+            rows.values().forEach(row -> row.onReply(from, reply, now, out));
             return;
         }
         waitingFor.remove(from);
@@ -56,13 +69,45 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
             replies.put(from, new KeyReport.Shown(from, object, clock, provenance));
         } else if (reply instanceof SyncReply.Declined(_, var reason)) {
             declined.put(from, reason);
+        } else if (reply instanceof SyncReply.KeysListed(_, var listed)) {
+            for (ListedKey row : listed) {
+                if (!rows.containsKey(row.key())) {
+                    rows.computeIfAbsent(row.key(), newAudit).begin(now, out);
+                }
+            }
         }
+        askForRows(now, out);
+    }
+
+    /// Asks for the rows with events that not all replicas have, once their clocks are known.
+    private void askForRows(Now now, Outputs<?> out) {
+        if (hasAskedForRows
+                || !waitingFor.isEmpty()
+                || replies.values().stream()
+                        .map(KeyReport.Shown::object)
+                        .noneMatch(head -> head != null && head.hasRows())) {
+            return;
+        }
+        hasAskedForRows = true;
+        PartitionClock common = replies.values().stream()
+                .map(shown -> shown.clock().clock())
+                .reduce((left, right) -> left.minus(left.minus(right)))
+                .orElseThrow();
+        waitingFor.addAll(replies.keySet());
+        replies.keySet()
+                .forEach(replica -> requests.send(
+                        replica,
+                        correlation -> new SyncRequest.ListElements(correlation, partition, key, common),
+                        now,
+                        out));
     }
 
     @Override
     public void tick(Now now, Outputs<?> out) {
         requests.tick(now, out);
         waitingFor.removeIf(requests::isSilent);
+        askForRows(now, out);
+        rows.values().forEach(row -> row.tick(now, out));
     }
 
     @Override
@@ -72,7 +117,7 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
 
     @Override
     public boolean isDone() {
-        return waitingFor.isEmpty();
+        return waitingFor.isEmpty() && rows.values().stream().allMatch(KeyAudit::isDone);
     }
 
     @Override
@@ -82,6 +127,14 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
                 .flatMap(replica -> replies.values().stream()
                         .filter(reply -> reply.replica().equals(replica)))
                 .toList();
-        return new KeyReport(key, partition, orderedReplies, List.copyOf(requests.silent()), declined);
+        List<KeyReport> differing = rows.values().stream()
+                .map(KeyAudit::report)
+                .filter(row -> row.shown().stream()
+                                .map(KeyReport.Shown::object)
+                                .distinct()
+                                .count()
+                        > 1)
+                .toList();
+        return new KeyReport(key, partition, orderedReplies, List.copyOf(requests.silent()), declined, differing);
     }
 }

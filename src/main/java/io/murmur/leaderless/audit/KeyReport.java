@@ -17,8 +17,19 @@ import org.jspecify.annotations.Nullable;
 /// @param shown the replies, in the order of the partition map
 /// @param silent the replicas that did not reply
 /// @param declined the replicas that rejected the request, with the reason
+/// @param rows the first rows of a large collection in which the replicas differ
 public record KeyReport(
-        Key key, int partition, List<Shown> shown, List<NodeId> silent, SortedMap<NodeId, Refusal> declined) {
+        Key key,
+        int partition,
+        List<Shown> shown,
+        List<NodeId> silent,
+        SortedMap<NodeId, Refusal> declined,
+        List<KeyReport> rows) {
+
+    public KeyReport(
+            Key key, int partition, List<Shown> shown, List<NodeId> silent, SortedMap<NodeId, Refusal> declined) {
+        this(key, partition, shown, silent, declined, List.of());
+    }
 
     public KeyReport {
         shown = List.copyOf(shown);

@@ -186,7 +186,11 @@ final class LargeCollection implements LocalCollection.Source {
         if (!endsEarlier && !hasWrongSize(head)) {
             return true;
         }
-        boolean isComplete = HeadMarks.areRowsWithin(version().complete(), head)
+        RowVersion version = version();
+        // Without syncs, a power failure makes counters void whose rows other replicas still hold.
+        VersionVector arrived =
+                namespace.synced() ? version.complete() : version.complete().intersect(version.newest());
+        boolean isComplete = HeadMarks.areRowsWithin(arrived, head)
                 || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
         if (!isComplete || !mayCreateEvents()) {
             return false;

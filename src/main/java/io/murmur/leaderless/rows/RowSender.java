@@ -64,17 +64,24 @@ public record RowSender(Key owner, LocalCollection local, Function<Key, StoredOb
         StoredObject head = objects.apply(owner);
         Map<Dot, Key> events = new LinkedHashMap<>(listed);
         if (travelsWhole() && !isListComplete) {
-            events.putAll(local.index()
-                    .events(
-                            head,
-                            known.withoutGaps(),
-                            local.version(head, VersionVector.EMPTY).newest(),
-                            rowsMax()));
-            events.keySet().removeIf(known::covers);
+            events.putAll(eventsOutside(known));
         }
         Map<Key, StoredObject> rows = new LinkedHashMap<>();
         load(events, travelsWhole() ? 2 * WHOLE_BYTES_MAX : STEP_BYTES_MAX, rows);
         return new RowDelta(OmittedElements.omit(head, known::covers), rows);
+    }
+
+    /// Returns the rows of the first events that a replica with this clock lacks.
+    public Map<Dot, Key> eventsOutside(PartitionClock known) {
+        StoredObject head = objects.apply(owner);
+        Map<Dot, Key> events = local.index()
+                .events(
+                        head,
+                        known.withoutGaps(),
+                        local.version(head, VersionVector.EMPTY).newest(),
+                        rowsMax());
+        events.keySet().removeIf(known::covers);
+        return events;
     }
 
     /// Adds the rows of the first events to `rows`, and returns those events.

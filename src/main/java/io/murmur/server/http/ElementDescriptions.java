@@ -3,7 +3,9 @@ package io.murmur.server.http;
 import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.antientropy.answer.Responder;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.collection.CollectionView;
@@ -43,6 +45,11 @@ final class ElementDescriptions {
 
     /// Explains why clients see these elements.
     String explainVisibleElements() {
+        if (merged.hasRows() && type != KeyType.LIST) {
+            return "it is a large " + type() + " of about " + merged.bytesWithRows()
+                    + " bytes. Only elements in which the replicas differ are listed, up to "
+                    + Responder.LISTED_ELEMENTS_MAX + " of each replica";
+        }
         int count = visibleElements.size();
         String noun = (type == KeyType.HASH ? "field" : type == KeyType.LIST ? "element" : "member")
                 + (count == 1 ? "" : "s");
@@ -75,6 +82,11 @@ final class ElementDescriptions {
     /// Describes what clients see of an element or a removal that has not been superseded.
     String effectOf(Sibling sibling, Element element) {
         Value name = element.name();
+        if (sibling.part() instanceof RowSpan) {
+            return merged.expiryTimeOf(sibling) <= wallMillis
+                    ? "expired"
+                    : element.type() == type ? "in place" : describeHidden();
+        }
         // An element without a name is a removal: it removes the elements that its writer had seen.
         if (name == null) {
             return "removed what it knew of";

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
@@ -11,12 +12,15 @@ import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.Part;
+import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.server.http.status.Explanation;
@@ -27,6 +31,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /// Builds the [Explanation] of a leaderless key for `/explain`. It merges the objects that the replicas returned, and
 /// describes each version and each replica. [ConsensusExplanationReport] does the same for `raft` and `paxos` keys.
@@ -44,10 +50,13 @@ final class ExplanationReport {
     private final Instant now;
     private final List<Sibling> visibleSiblings;
     private final ElementDescriptions elements;
+    private final List<ExplanationReport> rows;
     /// All events that at least one replica holds as a current sibling.
     private final TreeMap<Dot, Sibling> liveEvents = new TreeMap<>();
 
-    private ExplanationReport(NodeView view, NodeView.Agreement agreement, KeyReport report) {
+    /// @param head the merged head if the report is that of an element row
+    private ExplanationReport(
+            NodeView view, NodeView.Agreement agreement, KeyReport report, @Nullable StoredObject head) {
         this.view = view;
         this.agreement = agreement;
         this.names = new Names(view.members());
@@ -63,13 +72,16 @@ final class ExplanationReport {
                 object.siblings().forEach(sibling -> liveEvents.put(sibling.dot(), sibling));
             }
         }
-        this.merged = mergedSoFar;
+        this.merged = head == null ? mergedSoFar : ElementRows.withoutDeleted(head, mergedSoFar, Safeguards.ALL);
+        this.rows = report.rows().stream()
+                .map(row -> new ExplanationReport(view, agreement, row, merged))
+                .toList();
         this.visibleSiblings = merged.visible(namespace.conflict(), now.toEpochMilli());
         this.elements = new ElementDescriptions(merged, namespace, now.toEpochMilli());
     }
 
     static Explanation of(NodeView view, NodeView.Agreement agreement, KeyReport report) {
-        return new ExplanationReport(view, agreement, report).build();
+        return new ExplanationReport(view, agreement, report, null).build();
     }
 
     private Explanation build() {
@@ -100,7 +112,12 @@ final class ExplanationReport {
                 elements.type(),
                 shown == null ? null : Preview.of(shown.bytes()),
                 why(),
-                listedEvents.stream().map(this::describeVersion).toList(),
+                Stream.concat(
+                                rows.stream()
+                                        .flatMap(row ->
+                                                row.liveEvents.values().stream().map(row::describeVersion)),
+                                listedEvents.stream().map(this::describeVersion))
+                        .toList(),
                 liveEvents.size() - listedEvents.size(),
                 report.shown().stream().map(this::describeReplica).toList(),
                 report.silent().stream().map(names::of).toList(),
@@ -114,6 +131,9 @@ final class ExplanationReport {
         List<Sibling> listedEvents = new ArrayList<>();
         int elementCount = 0;
         for (Sibling sibling : liveEvents.values()) {
+            if (merged.hasRows() && sibling.elementName() != null && isOnAllReplicas(sibling.dot())) {
+                continue;
+            }
             elementCount += sibling.element() == null ? 0 : 1;
             if (sibling.element() == null || elementCount <= LISTED_ELEMENTS_MAX) {
                 listedEvents.add(sibling);
@@ -231,6 +251,19 @@ final class ExplanationReport {
                 effectOf(sibling));
     }
 
+    private boolean isOnAllReplicas(Dot event) {
+        return report.shown().stream()
+                .map(KeyReport.Shown::object)
+                .allMatch(object -> object != null && object.holds(event));
+    }
+
+    private boolean isBehindOn(NodeId replica) {
+        return report.shown().stream()
+                .filter(shown -> shown.replica().equals(replica))
+                .map(KeyReport.Shown::object)
+                .anyMatch(object -> object != null && !object.context().dominates(merged.context()));
+    }
+
     private static Value sumOf(RunningTotal count) {
         return Decimals.format(Decimals.add(count.fraction(), BigDecimal.valueOf(count.total())));
     }
@@ -253,7 +286,12 @@ final class ExplanationReport {
         return atMillis == Expiry.NEVER ? "no expiry any more" : "expiry at " + Instant.ofEpochMilli(atMillis);
     }
 
-    private static String describeWrite(Sibling sibling) {
+    private String describeWrite(Sibling sibling) {
+        if (sibling.part() instanceof RowSpan || sibling.part() instanceof RowNote) {
+            return sibling.isValue() ? "this node's latest addition to the rows" : "latest removal from the rows";
+        } else if (report.key().isElementRow() && !sibling.isValue()) {
+            return "removal of element " + Preview.of(report.key().elementId());
+        }
         Element element = sibling.element();
         if (element != null) {
             return ElementDescriptions.describeElement(element)
@@ -308,7 +346,7 @@ final class ExplanationReport {
         Map<String, Long> context = new TreeMap<>();
         List<String> lost = new ArrayList<>();
         int unlistedLostCount = 0;
-        boolean isBehind = false;
+        boolean isBehind = rows.stream().anyMatch(row -> row.isBehindOn(shown.replica()));
         if (object != null) {
             for (int i = 0; i < object.context().size(); i++) {
                 context.put(

@@ -20,6 +20,9 @@ final class Preview {
 
     /// Formats a key, followed by its database unless that is database 0.
     static String of(Key key) {
+        if (key.isElementRow()) {
+            return of(key.owner()) + " (element " + of(key.elementId()) + ")";
+        }
         String name = ofName(key);
         return key.database() == 0 ? name : name + " (database " + key.database() + ")";
     }

@@ -103,6 +103,8 @@ public enum MessageKind {
     READ_ROWS(80, MEMBER, ReplicaRequest.ReadRows.class, RowBodies::writeReadRows, RowBodies::readReadRows),
     MERGE_ROWS(81, MEMBER, ReplicaRequest.MergeRows.class, RowBodies::writeMergeRows, RowBodies::readMergeRows),
     ROWS_HELD(82, MEMBER, ReplicaReply.RowsHeld.class, RowBodies::writeRowsHeld, RowBodies::readRowsHeld),
+    LIST_ELEMENTS(
+            83, MEMBER, SyncRequest.ListElements.class, RowBodies::writeListElements, RowBodies::readListElements),
 
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),

@@ -3,11 +3,13 @@ package io.murmur.wire.message;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import java.util.LinkedHashMap;
@@ -108,5 +110,15 @@ final class RowBodies {
                 VersionVector.readFrom(in),
                 VersionVector.readFrom(in),
                 Fields.readFlag(in));
+    }
+
+    static void writeListElements(SyncRequest.ListElements list, BytesWriter out) {
+        Fields.writeKey(list.key(), out.i64(list.correlation()).varint(list.partition()));
+        list.common().writeTo(out);
+    }
+
+    static SyncRequest.ListElements readListElements(BytesReader in) {
+        return new SyncRequest.ListElements(
+                in.i64(), Fields.readPartition(in), Fields.readKey(in), PartitionClock.readFrom(in));
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.leaderless.antientropy.answer;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
@@ -16,6 +17,11 @@ public interface Holdings {
     /// Returns the object of a key. Returns [StoredObject#ABSENT] if there is none, and null if it is damaged.
     @Nullable
     StoredObject object(int partition, Key key);
+
+    /// Returns the rows of large collections. They may change between two reads.
+    default RowStore rows() {
+        return RowStore.EMPTY;
+    }
 
     /// Returns how the object reached this node, or null if that was not recorded.
     default @Nullable Provenance provenance(int partition, Key key) {

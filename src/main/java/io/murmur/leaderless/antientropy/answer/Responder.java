@@ -10,6 +10,10 @@ import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.merkle.Sketch;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.rows.RowSender;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -43,6 +47,9 @@ public final class Responder {
     /// The number of index rows after which a reply ends, at the end of the current segment.
     private static final int ROWS_MAX = 1_000;
 
+    /// The number of differing elements that `explain` gets from each replica.
+    public static final int LISTED_ELEMENTS_MAX = 20;
+
     private final boolean reportsUnread;
 
     public Responder(Safeguards safeguards) {
@@ -66,7 +73,10 @@ public final class Responder {
             case SyncRequest.ExplainKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.Inspect(_, var partition, var segment, _) ->
                 new Survey.OfInspection(partition, segment);
-            case SyncRequest.SendObjects _, SyncRequest.ListKeys _, SyncRequest.ListDead _ -> null;
+            case SyncRequest.SendObjects _,
+                    SyncRequest.ListKeys _,
+                    SyncRequest.ListDead _,
+                    SyncRequest.ListElements _ -> null;
         };
     }
 
@@ -104,6 +114,7 @@ public final class Responder {
             }
             case SyncRequest.SendObjects sendObjects -> objects(sendObjects, holdings);
             case SyncRequest.ListKeys(_, var segments) -> listKeys(correlation, segments, holdings);
+            case SyncRequest.ListElements elements -> listElements(elements, holdings);
             case SyncRequest.ListDead dead -> listDeadKeys(dead, holdings);
             case SyncRequest.DescribeHoldings _,
                     SyncRequest.ShowClocks _,
@@ -149,6 +160,27 @@ public final class Responder {
             stored.keys().forEach(key -> listed.add(new ListedKey(segment.partition(), key.key(), key.digest())));
         }
         return new SyncReply.KeysListed(correlation, listed);
+    }
+
+    private static SyncReply listElements(SyncRequest.ListElements request, Holdings holdings) {
+        int partition = request.partition();
+        RowStore store = holdings.rows();
+        try {
+            var sender = new RowSender(
+                    request.key(),
+                    new LocalCollection(store, partition, request.key()),
+                    key -> store.object(partition, key),
+                    RowLimits.DEFAULT);
+            return new SyncReply.KeysListed(
+                    request.correlation(),
+                    sender.eventsOutside(request.common()).values().stream()
+                            .distinct()
+                            .limit(LISTED_ELEMENTS_MAX)
+                            .map(row -> new ListedKey(partition, row, holdings.digest(partition, row)))
+                            .toList());
+        } catch (RowStore.Damaged _) {
+            return new SyncReply.Declined(request.correlation(), Refusal.ROTTEN);
+        }
     }
 
     /// Lists one page of the keys that are deleted or expired.

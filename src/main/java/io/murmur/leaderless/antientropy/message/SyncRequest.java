@@ -1,6 +1,7 @@
 package io.murmur.leaderless.antientropy.message;
 
 import io.murmur.leaderless.merkle.ItemList;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Key;
 import java.util.List;
 
@@ -63,6 +64,10 @@ public sealed interface SyncRequest extends SyncMessage {
     /// Requests the replica's object and clock for a key, and how the object reached the replica. `murmur explain`
     /// sends it.
     record ExplainKey(long correlation, int partition, Key key) implements SyncRequest {}
+
+    /// Requests the first rows of a large collection that have an event outside `common`. The reply is a
+    /// [SyncReply.KeysListed]. `murmur explain` sends it.
+    record ListElements(long correlation, int partition, Key key, PartitionClock common) implements SyncRequest {}
 
     /// Asks the replica to read and check one page of a partition's rows, starting at `segment`.
     ///
