@@ -176,10 +176,11 @@ public final class Fit {
                 : "a value above 2 MiB with its overhead, which " + describe(namespace) + " cannot hold";
     }
 
-    private static @Nullable String unsupportedIfLeaderless(Content content, String source) {
+    private @Nullable String unsupportedIfLeaderless(Content content, String source) {
         return switch (content) {
             case Content.Items(var items) -> describeExcess(items.size(), source);
             case StreamContent _ -> "a stream";
+            case Content.ExpiringHash _, Content.Elements _ when cluster.hasLeaderlessCommands() -> null;
             case Content.ExpiringHash(var fields, _) -> describeExcess(fields.size(), source);
             case Content.Elements(_, var elements) -> describeExcess(elements.size(), source);
             case Content.Text _, Content.Unsupported _ -> null;

@@ -31,6 +31,8 @@ final class BatchLoad {
     /// Has no colon and no brace, so that it changes neither the namespace nor the hash tag of a key.
     private static final Value STAGING_SUFFIX = Value.of(".murmur-loading");
 
+    private static final int COPIED_ELEMENTS_MAX = 50_000;
+
     private static final int LENGTH_CHECKS_MAX = 120;
     private static final long LENGTH_CHECK_MILLIS = 500;
     private static final Reply INCOMPLETE =
@@ -268,12 +270,20 @@ final class BatchLoad {
         return isLeaderless(key) && count > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
     }
 
-    /// Loads a key that is too large for one command. If it replaces a complete leaderless value, it is assembled under
-    /// another name and then copied, so that a failure leaves the old value in place.
+    /// Copying more elements could take longer than a command may.
+    private static boolean isTooLargeToCopy(DumpedKey key) {
+        Content.Elements elements =
+                Payloads.elementsOf(Payloads.decodeOrNull(key.payload().bytes()));
+        return elements != null && elements.entries().size() > COPIED_ELEMENTS_MAX;
+    }
+
+    /// Loads a key that is too large for one command. If it replaces a complete leaderless value, it is assembled
+    /// under another name and then copied, so that a failure leaves the old value in place.
     private Reply loadLarge(DumpedKey key) throws CommandFailed, InterruptedException {
         if (!replaces
                 || !isLeaderless(key)
                 || session.findExisting(List.of(key.key())).isEmpty()
+                || isTooLargeToCopy(key)
                 || !new ExistingKeys(cluster, session)
                         .withLoadingMark(List.of(key))
                         .isEmpty()) {

@@ -10,7 +10,7 @@ import java.util.List;
 /// @param evictableByDatabase which keys a size limit may evict in each database; empty if none
 public record TargetNamespace(String name, String protocol, boolean together, List<Evictable> evictableByDatabase) {
 
-    /// The number of elements from which a leaderless collection refuses further ones.
+    /// The number of elements from which a leaderless collection without rows refuses further ones.
     public static final int LEADERLESS_ELEMENTS_MAX = 10_000;
 
     public Evictable evictableIn(int database) {

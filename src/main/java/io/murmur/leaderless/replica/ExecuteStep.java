@@ -19,8 +19,6 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
-/// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ChangeRows]. The [CommandRunner] executes a program on a
-/// [WriteDraft], and applies each effect to it like an ordinary write.
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.type.collection.AddToElement;
@@ -39,6 +37,8 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
+/// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ChangeRows]. The [CommandRunner] executes a program on a
+/// [WriteDraft], and applies each effect to it like an ordinary write.
 final class ExecuteStep {
     private final BatchDraft draft;
     private final LargeCollections collections;

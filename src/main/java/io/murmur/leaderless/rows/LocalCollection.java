@@ -192,16 +192,18 @@ public final class LocalCollection {
     /// follow.
     public int rebuild(Source source, int rowsMax) {
         VersionVector position = rebuilt;
-        if (position == null || rowsMax <= 0) {
+        // The rows that this batch has written are in memory, so a new collection is ready at once.
+        int inMemory = changedNames.size();
+        if (position == null || rowsMax + inMemory <= 0) {
             return 0;
         }
         VersionVector end = source.objectOf(owner).context();
         for (int i = 0; i < end.size(); i++) {
             position = position.raisedTo(end.actorAt(i), filter.hiddenUpTo(end.actorAt(i)));
         }
-        Step step = visit(position, end, rowsMax, source, (_, row) -> markChanged(row.siblings()));
+        Step step = visit(position, end, rowsMax + inMemory, source, (_, row) -> markChanged(row.siblings()));
         rebuilt = step.next();
-        return step.rows();
+        return Math.max(0, step.rows() - inMemory);
     }
 
     /// Continues to free deleted values and old pages for at most `rowsMax` rows, and returns how many it has used.

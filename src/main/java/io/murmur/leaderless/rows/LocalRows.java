@@ -11,7 +11,7 @@ import java.util.TreeMap;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// The [LocalRow]s of one collection, with the changes of the current batch (`src/docs/formats.md`, "Local rows").
+/// The [LocalRow]s of one collection, with the changes of the current batch.
 /// Mutable.
 final class LocalRows {
     // The first byte of a key. The key of the collection follows.

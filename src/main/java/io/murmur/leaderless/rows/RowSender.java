@@ -27,7 +27,7 @@ public record RowSender(Key owner, LocalCollection local, Function<Key, StoredOb
 
     /// Each element may have replaced a removed one.
     private int rowsMax() {
-        return travelsWhole() ? 2 * limits.wholeElements() : limits.stepRows();
+        return limits.stepRows() + (travelsWhole() ? 2 * limits.wholeElements() : 0);
     }
 
     /// Returns the next page for a replica with the version `known`, or null if this replica must catch up first.

@@ -6,6 +6,8 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.replica.RowLane;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
@@ -16,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -65,14 +68,26 @@ class EngineEquivalenceTest {
     @Test
     void aReplicaGivesTheRepliesOfTheEngine() {
         for (long seed = 0; seed < (Boolean.getBoolean("murmur.full") ? 300 : 25); seed++) {
-            compare(seed, COMMANDS);
-            compare(seed, LIST_COMMANDS);
+            compare(seed, COMMANDS, new MemoryReplica(1, Safeguards.ALL)::run);
+            compare(seed, LIST_COMMANDS, new MemoryReplica(1, Safeguards.ALL)::run);
         }
     }
 
-    private void compare(long seed, List<String> templates) {
+    @Test
+    void aReplicaWithRowsGivesTheRepliesOfTheEngine() {
+        List<String> ofHashes = COMMANDS.stream()
+                .filter(command -> command.matches("(H|PE|DEL|COPY).*"))
+                .toList();
+        for (int seed = 0; seed < (Boolean.getBoolean("murmur.full") ? 300 : 25); seed++) {
+            for (List<String> commands : List.of(COMMANDS, ofHashes)) {
+                compare(seed, commands, new RowLane(1, new RowLimits(1 + seed % 2, 2, 0), Safeguards.ALL)::run);
+            }
+        }
+    }
+
+    private void compare(long seed, List<String> templates, BiFunction<Long, List<Request>, Reply> replica) {
         SplittableRandom random = new SplittableRandom(seed);
-        MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
+
         Map<Key, @Nullable Item> rows = new TreeMap<>();
         List<String> history = new ArrayList<>();
         long now = 1_700_000_000_000L;
@@ -93,7 +108,7 @@ class EngineEquivalenceTest {
 
     private void assertSameReply(
             List<String> commands,
-            MemoryReplica replica,
+            BiFunction<Long, List<Request>, Reply> replica,
             Map<Key, @Nullable Item> rows,
             long now,
             Supplier<String> history) {
@@ -103,7 +118,7 @@ class EngineEquivalenceTest {
         Workspace workspace = new Workspace(rows::get, now);
         Reply expected = VisibleKeys.execute(engine, requests, requests.size() > 1, workspace, Client.forDatabase(0));
         rows.putAll(workspace.changes());
-        assertEquals(expected, replica.run(now, requests), history);
+        assertEquals(expected, replica.apply(now, requests), history);
     }
 
     private static String fill(String template, SplittableRandom random) {

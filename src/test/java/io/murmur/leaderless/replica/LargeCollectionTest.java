@@ -1,0 +1,270 @@
+package io.murmur.leaderless.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ElementRows;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests the rules of large collections on two replicas. A test with a parameter also shows what its safeguard
+/// prevents.
+class LargeCollectionTest {
+    private static final Key KEY = Key.of("k");
+    private static final RowLimits SMALL = new RowLimits(1, 16, 0);
+
+    private RowLane first = new RowLane(1, SMALL, Safeguards.ALL);
+    private RowLane second = new RowLane(2, SMALL, Safeguards.ALL);
+
+    private void start(RowLimits limits, Safeguards safeguards) {
+        first = new RowLane(1, limits, safeguards);
+        second = new RowLane(2, limits, safeguards);
+    }
+
+    private void start(Safeguard safeguard, boolean isOn) {
+        start(SMALL, isOn ? Safeguards.ALL : Safeguards.without(safeguard));
+    }
+
+    private static String words(String pattern, int from, int to) {
+        return IntStream.range(from, to)
+                .mapToObj(i -> pattern.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining(" "));
+    }
+
+    private void share(String command) {
+        first.run(command);
+        second.pull(first, KEY);
+    }
+
+    private void heal() {
+        first.pull(second, KEY);
+        second.pull(first, KEY);
+        first.pull(second, KEY);
+    }
+
+    private void assertBoth(Reply expected, String command) {
+        assertEquals(expected, first.run(command));
+        assertEquals(expected, second.run(command));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SADD, m#", "HSET, f# v#", "ZADD, # m#"})
+    void costFollowsTheChange(String command, String element) {
+        start(RowLimits.DEFAULT, Safeguards.ALL);
+        first.run(command + " k " + words(element, 0, 60));
+        share(command + " k " + words(element, 60, 10_500));
+        first.run(command + " k " + words(element, 20_000, 20_001));
+        assertTrue(first.writtenBytes() < 8 << 10, first.writtenBytes() + " bytes");
+        RowDelta missed = second.pull(first, KEY).getFirst();
+        assertEquals(1, missed.rows().size());
+        assertTrue(missed.encodedBytes() < 512, missed.encodedBytes() + " bytes");
+    }
+
+    @Test
+    void keepsTheChangesOfBothSides() {
+        share("SADD k " + words("m#", 0, 300));
+        first.run("SREM k " + words("m#", 0, 100));
+        first.run("SADD k " + words("a#", 0, 100));
+        second.run("SREM k " + words("m#", 50, 200));
+        second.run("SADD k m0");
+        heal();
+        assertBoth(Reply.number(201), "SCARD k");
+        assertBoth(Reply.array(Reply.number(1), Reply.number(0), Reply.number(0)), "SMISMEMBER k m0 m1 m199");
+    }
+
+    @Test
+    void sendsACollectionOfModerateSizeInOneStep() {
+        start(new RowLimits(1, 16, 100), Safeguards.ALL);
+        first.run("HSET k " + words("f# 1", 0, 100));
+        assertEquals(1, second.pull(first, KEY).size());
+        first.run("HSET k " + words("f# 2", 0, 101));
+        assertEquals(7, second.pull(first, KEY).size());
+    }
+
+    @Test
+    void freesDeletedRowsInSteps() {
+        first.run("ZADD k " + words("# m#", 0, 500));
+        first.run("DEL k");
+        assertTrue(first.objects.size() > 500 - SMALL.stepRows());
+        assertEquals(Reply.number(0), first.run("ZCARD k"));
+        first.maintain();
+        assertEquals(Set.of(KEY), first.objects.keySet());
+        assertEquals(Map.of(), first.local);
+    }
+
+    @Test
+    void additionsSurviveAConcurrentDelete() {
+        share("SADD k " + words("old#", 0, 200));
+        second.run("DEL k");
+        first.run("SADD k old0 " + words("new#", 0, 100));
+        heal();
+        assertBoth(Reply.number(101), "SCARD k");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void anIncrementBesideADeleteCountsAlone(boolean isOn) {
+        start(Safeguard.KEEP_DELETED_SUMS, isOn);
+        first.run("HSET k a 1 b 2");
+        share("HINCRBY k n 10");
+        second.run("DEL k");
+        first.run("HINCRBY k n 1");
+        heal();
+        assertBoth(Reply.bulk(isOn ? "1" : "11"), "HGET k n");
+    }
+
+    @Test
+    void addsIncrementsInTheHeadAndInARow() {
+        first.run("HSET k a 1 b 2");
+        first.run("HINCRBY k n 10");
+        second.run("HINCRBY k n 5");
+        heal();
+        share("HINCRBYFLOAT k n 0.5");
+        assertBoth(Reply.bulk("15.5"), "HGET k n");
+        share("HSET k n 1");
+        assertBoth(Reply.bulk("1"), "HGET k n");
+    }
+
+    @Test
+    void anUnseenExpirySparesOnlyLaterElements() {
+        share("SADD k a b");
+        second.run("PEXPIRE k 100");
+        first.run("SADD k before");
+        first.advance(200);
+        second.advance(200);
+        first.run("SADD k after");
+        heal();
+        assertBoth(new Reply.Set(List.of(Reply.bulk("after"))), "SMEMBERS k");
+    }
+
+    @Test
+    void theHeadEndsWithTheLastField() {
+        first.run("HSET k a 1 b 2");
+        first.run("HPEXPIRE k 100 FIELDS 1 a");
+        assertEquals(Expiry.NEVER, first.object(0, KEY).expiresAt());
+        first.run("HDEL k b");
+        assertEquals(TestLane.WALL + 100, first.object(0, KEY).expiresAt());
+    }
+
+    @Test
+    void theHeadEndsAfterConcurrentRemovals() {
+        share("SADD k a b");
+        first.run("SREM k a");
+        second.run("SREM k b");
+        heal();
+        assertFalse(first.object(0, KEY).isAlive());
+        assertFalse(second.object(0, KEY).isAlive());
+    }
+
+    @Test
+    void theHeadStatesTheSizeAfterAMerge() {
+        first.run("SADD k " + words("a#", 1_000, 1_500));
+        second.run("SADD k " + words("b#", 1_000, 1_500));
+        heal();
+        assertEquals(5_000, second.object(0, KEY).bytesWithRows());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHeadThatArrivesFirstLosesNoRows(boolean isOn) {
+        start(Safeguard.END_ONLY_COMPLETE_COLLECTION, isOn);
+        share("ZADD k 1 a 2 b");
+        first.run("ZADD k 3 c");
+        second.mergeFrom(first, KEY);
+        second.run("ZPOPMIN k 10");
+        heal();
+        assertBoth(Reply.number(isOn ? 1 : 0), "ZCARD k");
+    }
+
+    @Test
+    void renameDeletesOnlyTheRowsThatItHasRead() {
+        share("SADD k a b");
+        first.run("SADD k c");
+        second.mergeFrom(first, KEY);
+        second.run("RENAME k other");
+        heal();
+        assertBoth(new Reply.Set(List.of(Reply.bulk("c"))), "SMEMBERS k");
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRowWaitsForItsHead(boolean isOn) {
+        start(Safeguard.ROW_NEEDS_HEAD, isOn);
+        share("HSET k a 1 b 2");
+        second.run("HSET k a 3");
+        first.mergeFrom(second, ElementRows.keyOf(KEY, Value.of("a")));
+        assertEquals(isOn ? Reply.bulk("1") : Replies.NULL, first.run("HGET k a"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aLaterWriteDoesNotHideAMissedOne(boolean isOn) {
+        start(Safeguard.ROWS_NEED_BASE, isOn);
+        share("SADD k a b");
+        first.run("SADD k missed");
+        second.merge(KEY, first.write("SADD k later"));
+        second.pull(first, KEY);
+        assertEquals(Reply.number(isOn ? 1 : 0), second.run("SISMEMBER k missed"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aHeadIsPurgedAfterItsRows(boolean isOn) {
+        start(Safeguard.PURGE_ROWS_BEFORE_HEAD, isOn);
+        first.run("SADD k " + words("m#", 0, 100));
+        first.run("DEL k");
+        for (int round = 0; round < 2; round++) {
+            long digest = ObjectDigest.contentOf(first.object(0, KEY));
+            if (first.handle(new ReplicaRequest.PurgeVote(RowLane.ROUTING, KEY, digest))
+                            instanceof ReplicaReply.PurgeVoted vote
+                    && vote.agrees()) {
+                first.handle(new ReplicaRequest.Purge(RowLane.ROUTING, KEY, digest));
+            }
+            first.maintain();
+        }
+        assertEquals(isOn, first.objects.isEmpty());
+    }
+
+    /// The first byte of a local key is 1 for the summary, and 2 for a page.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void rebuildsDamagedLocalRows(int kind) {
+        share("ZADD k " + words("# m#", 0, 300));
+        second.local.replaceAll((key, value) -> key.bytes()[0] == kind ? Value.of("damaged") : value);
+        share("ZADD k 0.5 late");
+        assertEquals(first.run("ZRANGE k 0 -1 WITHSCORES"), second.run("ZRANGE k 0 -1 WITHSCORES"));
+        second.maintain();
+        assertFalse(second.local.containsValue(Value.of("damaged")));
+    }
+
+    @Test
+    void combinesSeveralTreesAndLongNames() {
+        String name = "n".repeat(300) + "#";
+        first.run("SADD k " + words(name, 0, 200));
+        first.run("SADD other " + words(name, 150, 400));
+        assertEquals(Reply.number(50), first.run("SINTERSTORE both k other"));
+        first.run("RENAME other k");
+        assertEquals(Reply.number(50), first.run("SINTERCARD 2 k both"));
+        assertEquals(Reply.number(250), first.run("SCARD k"));
+    }
+}

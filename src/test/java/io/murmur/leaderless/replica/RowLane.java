@@ -1,0 +1,214 @@
+package io.murmur.leaderless.replica;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.execution.ProgramResult;
+import io.murmur.leaderless.execution.TestRunners;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.LocalRow;
+import io.murmur.leaderless.rows.PendingCollections;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.rows.RowStore;
+import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.type.DataTypes;
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
+import io.murmur.machine.Output;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One replica with large collections, on a table in memory. A test moves rows between such replicas by hand.
+public final class RowLane implements RowStore {
+    static final Routing ROUTING = new Routing(1, 0, 1);
+    private static final Namespaces NAMESPACES = new Namespaces(TestNamespace.active("default", 2, 2), List.of());
+
+    final Map<Key, StoredObject> objects = new TreeMap<>();
+    final NavigableMap<Value, Value> local = new TreeMap<>();
+    private final ClusterState cluster;
+    private final LaneDecider decider;
+    private final LaneState state;
+    private final CommandRunner runner;
+    private long wallMillis = TestLane.WALL;
+    private long sequence;
+    private long writtenBytes;
+    private @Nullable RowDelta lastDelta;
+
+    public RowLane(long node, RowLimits rows, Safeguards safeguards) {
+        var limits = new ReplicaLimits(1_000, 8, 100, 500, 10_000, rows);
+        List<NodeId> replicas = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
+        this.cluster = TestCluster.of(new NodeId(node), TestCluster.map(1, replicas), _ -> true);
+        this.decider = new LaneDecider(NAMESPACES, limits, safeguards);
+        this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0), limits);
+        this.runner = TestRunners.create(safeguards);
+    }
+
+    /// Executes a command or a transaction at the given time.
+    public Reply run(long millis, List<Request> commands) {
+        wallMillis = millis;
+        var request = new ReplicaRequest.Execute(
+                ROUTING,
+                TestRunners.keysOf(commands),
+                TestRunners.programOf(commands).encode(),
+                new OperationId(cluster.self().bits(), ++sequence));
+        ReplicaReply reply = handle(request);
+        for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
+            reply = handle(request);
+        }
+        var executed = assertInstanceOf(ReplicaReply.Executed.class, reply, commands + " -> " + reply.getClass());
+        ExecutedKey.Rows rows = executed.keys().getFirst().rows();
+        lastDelta = rows == null ? null : rows.written();
+        return ProgramResult.decode(executed.result()).reply();
+    }
+
+    Reply run(String command) {
+        return run(wallMillis, List.of(Request.of(command.split(" ", -1))));
+    }
+
+    void advance(long millis) {
+        wallMillis += millis;
+    }
+
+    /// Executes a write, and returns what it sends to the other replicas.
+    RowDelta write(String command) {
+        run(command);
+        return Objects.requireNonNull(lastDelta);
+    }
+
+    @Nullable
+    ReplicaReply merge(Key key, RowDelta delta) {
+        return handle(new ReplicaRequest.MergeRows(ROUTING, key, 0, delta, ReplicaRequest.Merge.UNASKED));
+    }
+
+    /// Merges one object of another replica alone, as read repair or a handoff does.
+    @Nullable
+    ReplicaReply mergeFrom(RowLane other, Key key) {
+        return handle(new ReplicaRequest.Merge(ROUTING, key, other.object(0, key), List.of()));
+    }
+
+    RowVersion version(Key key) {
+        return read(key, null).version();
+    }
+
+    private ReplicaReply.RowsHeld read(Key key, @Nullable RowVersion known) {
+        return assertInstanceOf(
+                ReplicaReply.RowsHeld.class,
+                handle(new ReplicaRequest.ReadRows(ROUTING, key, 0, VersionVector.EMPTY, known)));
+    }
+
+    /// Fetches what this replica lacks, and returns the pages.
+    List<RowDelta> pull(RowLane other, Key key) {
+        List<RowDelta> pages = new ArrayList<>();
+        RowVersion start = version(key);
+        do {
+            VersionVector position =
+                    pages.isEmpty() ? start.complete() : pages.getLast().reached();
+            pages.add(
+                    Objects.requireNonNull(other.read(key, new RowVersion(start.head(), position, VersionVector.EMPTY))
+                            .page()));
+            assertInstanceOf(
+                    ReplicaReply.RowsHeld.class, merge(key, pages.getLast().withBase(start.complete())));
+        } while (pages.getLast().hasMore());
+        return pages;
+    }
+
+    /// Does all background work that the table names, as after a restart.
+    void maintain() {
+        for (int step = 0; step < 10_000; step++) {
+            var pending = new PendingCollections();
+            pending.load(this, 0);
+            if (pending.isEmpty()) {
+                return;
+            }
+            handle(new ReplicaRequest.MaintainRows(ROUTING, pending.next(1).getFirst()));
+        }
+        throw new AssertionError("the background work does not end");
+    }
+
+    /// Returns the size of the objects and local rows that the last batch has written.
+    long writtenBytes() {
+        return writtenBytes;
+    }
+
+    @Nullable
+    ReplicaReply handle(ReplicaRequest.Change request) {
+        NodeId self = cluster.self();
+        Loaded loaded = request instanceof ReplicaRequest.Execute program
+                ? Loaded.ofProgram(self, program, key -> object(0, key))
+                : new Loaded(self, request, object(0, ((ReplicaRequest.KeyChange) request).key()));
+        var decision = decider.decide(
+                state,
+                new LaneCommand.Handle(cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, true),
+                new Now(0, wallMillis));
+        writtenBytes = 0;
+        decision.events().forEach(this::store);
+        return Stream.concat(decision.sendNow().stream(), decision.afterDurable().stream())
+                .flatMap(output -> output instanceof Output.Send<ReplicaReply>(_, ReplicaReply reply, _)
+                        ? Stream.of(reply)
+                        : Stream.empty())
+                .findFirst()
+                .orElse(null);
+    }
+
+    private void store(Recorded recorded) {
+        decider.evolve(state, recorded);
+        RowChange row = recorded.row();
+        if (row != null) {
+            objects.compute(
+                    row.key(),
+                    (_, _) -> row.after().isKnown()
+                            ? DataTypes.readObject(row.after().encoded())
+                            : null);
+            writtenBytes += row.after().encoded().length;
+        }
+        for (LocalRow changed : recorded.localRows()) {
+            Value value = local.compute(changed.key(), (_, _) -> changed.value());
+            writtenBytes += changed.key().length() + (value == null ? 0 : value.length());
+        }
+    }
+
+    @Override
+    public StoredObject object(int partition, Key key) {
+        return objects.getOrDefault(key, StoredObject.ABSENT);
+    }
+
+    @Override
+    public byte @Nullable [] local(int partition, byte[] key) {
+        Value row = local.get(Value.ofOwned(key));
+        return row == null ? null : row.bytes();
+    }
+
+    @Override
+    public void scanLocal(int partition, byte[] from, byte[] end, BiPredicate<byte[], byte[]> visitor) {
+        boolean _ = local.subMap(Value.ofOwned(from), Value.ofOwned(end)).entrySet().stream()
+                .allMatch(
+                        row -> visitor.test(row.getKey().bytes(), row.getValue().bytes()));
+    }
+}

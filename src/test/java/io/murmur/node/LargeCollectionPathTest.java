@@ -1,0 +1,135 @@
+package io.murmur.node;
+
+import static io.murmur.testing.Await.await;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.cli.backup.BackupCommand;
+import io.murmur.cli.explain.ExplainCommand;
+import io.murmur.cli.restore.RestoreCommand;
+import io.murmur.server.redis.fixture.RawClient;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Tests large leaderless collections on three nodes in this process. The same commands on a `raft` key give the
+/// expected replies.
+@Execution(ExecutionMode.CONCURRENT)
+final class LargeCollectionPathTest {
+    private static final int ELEMENTS = 10_500;
+    private static final int PER_COMMAND = 500;
+    private static final String COMMANDS = """
+        ZCARD @z
+        ZRANGE @z 5000 5002 WITHSCORES
+        ZRANK @z m77
+        ZINCRBY @z 0.5 m77
+        ZINCRBY @z 2 m77
+        ZADD @z 1 m1 2 new
+        ZREM @z m2 m3 none
+        ZREMRANGEBYSCORE @z 100 199
+        HSET @h f1 7 new 1
+        HINCRBY @h f1 1
+        HPEXPIREAT @h 99999999999999 FIELDS 1 f2
+        HDEL @h f3 none
+        SADD @h wrong
+        GET @h
+        SADD @{s}small m1 none
+        SINTER @s @{s}small
+        SUNIONSTORE @{s}copy @s
+        SINTER @{s}copy @{s}small
+        ZINTERSTORE @both 2 @s @z
+        PEXPIREAT @z 99999999999999
+        RENAME @z @renamed
+        EXISTS @z
+        """;
+    private static final String READS = """
+        ZRANGE @renamed 0 -1 WITHSCORES
+        PEXPIRETIME @renamed
+        ZRANGE @both 0 -1 WITHSCORES
+        TYPE @h
+        HLEN @h
+        HMGET @h f1 f2 f3 f499
+        HPEXPIRETIME @h FIELDS 2 f1 f2
+        SORT @s ALPHA
+        """;
+
+    @Test
+    void servesRepairsAndRestoresLargeCollections(@TempDir Path folder) throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+            nodes.form(3, "");
+            nodes.awaitFeature("leaderless-commands");
+            nodes.writeAll(1, "ready");
+            fill(nodes, "");
+            List<String> replies = ask(nodes, 1, "", COMMANDS);
+            List<String> content = ask(nodes, 1, "", READS);
+            nodes.stop(3);
+            await(
+                    "the node is missed",
+                    () -> ask(nodes, 1, "active:", "DEL" + words(" @none#", 0)).equals(List.of("0"))
+                            && ask(nodes, 2, "active:", "DEL" + words(" @none#", 0))
+                                    .equals(List.of("0")));
+            fill(nodes, "active:");
+            assertEquals(replies, ask(nodes, 2, "active:", COMMANDS));
+            pipelinedReadsKeepTheirPlace(nodes);
+
+            nodes.start(3);
+            await("the returned node serves the rows", () -> content.equals(ask(nodes, 3, "active:", READS)));
+            nodes.run(new ExplainCommand(Map.of()), 1, "active:h").assertIs(0, "it is a large hash");
+
+            Path backups = folder.resolve("backups");
+            nodes.run(BackupCommand.create(Map.of(), false), 1, "--to " + backups)
+                    .assertIs(0, "is complete");
+            assertEquals("OK", nodes.ask(1, "FLUSHALL"));
+            assertEquals("0", nodes.ask(1, "ZCARD", "active:renamed"));
+            nodes.run(new RestoreCommand(Map.of(), false), 1, "--from " + backups)
+                    .assertIs(0, "Restored");
+            assertEquals(content, ask(nodes, 1, "active:", READS));
+            assertEquals(List.of(), nodes.stops);
+        }
+    }
+
+    private static void fill(OperatedNodes nodes, String prefix) throws IOException {
+        StringBuilder commands = new StringBuilder("SADD @s" + words(" m#", 0) + "HSET @h" + words(" f# #", 0));
+        for (int from = 0; from < ELEMENTS; from += PER_COMMAND) {
+            commands.append("ZADD @z").append(words(" # m#", from));
+        }
+        assertEquals(Set.of(Integer.toString(PER_COMMAND)), Set.copyOf(ask(nodes, 1, prefix, commands.toString())));
+    }
+
+    private static String words(String pattern, int from) {
+        return IntStream.range(from, from + PER_COMMAND)
+                .mapToObj(i -> pattern.replace("#", Integer.toString(i)))
+                .collect(Collectors.joining("", "", "\n"));
+    }
+
+    private static void pipelinedReadsKeepTheirPlace(OperatedNodes nodes) throws IOException {
+        try (RawClient client = nodes.connect(1)) {
+            client.send((RawClient.command(List.of("SADD", "active:s", "x"))
+                            + RawClient.command(List.of("SINTERCARD", "2", "active:s", "active:s"))
+                            + RawClient.command(List.of("SCARD", "active:s"))
+                            + RawClient.command(List.of("SREM", "active:s", "x")))
+                    .repeat(10));
+            for (int round = 0; round < 10; round++) {
+                assertEquals(
+                        List.of("1", "501", "501", "1"),
+                        List.of(client.read(), client.read(), client.read(), client.read()));
+            }
+        }
+    }
+
+    private static List<String> ask(OperatedNodes nodes, int node, String prefix, String commands) throws IOException {
+        List<String> replies = new ArrayList<>();
+        for (String command : commands.replace("@", prefix).lines().toList()) {
+            replies.add(nodes.ask(node, command.split(" ", -1)));
+        }
+        return replies;
+    }
+}
