@@ -81,6 +81,8 @@ final class LargeCollectionPathTest {
             pipelinedReadsKeepTheirPlace(nodes);
 
             nodes.start(3);
+            nodes.awaitInTouch(1, 2, 3);
+            nodes.awaitAll(3, "ready");
             await("the returned node serves the rows", () -> content.equals(ask(nodes, 3, "active:", READS)));
             nodes.run(new ExplainCommand(Map.of()), 1, "active:h").assertIs(0, "it is a large hash");
 

@@ -295,7 +295,7 @@ public final class Simulation {
 
     private void noteRows(SimNode node, Key owner) {
         // Only Merkle trees find the rows that hold nothing but the sums of deleted counts.
-        if (options.exchanges() && cluster.partitionMap().isReplica(node.id(), node.partitionOf(owner))) {
+        if (usesRows() && options.exchanges() && cluster.partitionMap().isReplica(node.id(), node.partitionOf(owner))) {
             rowsOf(owner).forEach(row -> noteHeld(node, row));
             cluster.history().judged(node.disk().object(owner).hasRows() ? "rows.trees" : "rows.none");
             DerivedRows.flawsOf(
@@ -539,9 +539,7 @@ public final class Simulation {
             if (!node.hasLostData()) {
                 for (int number = 0; number < options.keys(); number++) {
                     noteHeld(node, cluster.key(number));
-                    if (usesRows()) {
-                        noteRows(node, cluster.key(number));
-                    }
+                    noteRows(node, cluster.key(number));
                 }
                 node.lanes().forEach(lane -> lane.state().replicas().forEach(replica -> noteApplied(node, replica)));
             }

@@ -371,6 +371,8 @@ final class GoldenSamples {
         named.put(
                 "forward-execute",
                 forward(new ClientOperation.Execute(List.of(KEY, Key.of("{42}")), Value.of("program"), OPERATION)));
+        named.put("forward-query", forward(new ClientOperation.Query(List.of(KEY), Value.of("program"), 2)));
+        named.putAll(RowSamples.of(ROUTING, KEY));
         named.put("forwarded-executed", forwarded(new Outcome.Executed(Value.of("result"), CONTEXT, true)));
         return named;
     }

@@ -97,6 +97,7 @@ final class RandomMessages {
                         number(), List.of(ReplicaReply.KeyVote.values()), random.nextLong()),
                 () -> new ReplicaRequest.PurgeVote(routing(), key(), random.nextLong()),
                 this::voteVoid,
+                () -> List.copyOf(RowSamples.of(routing(), key()).values()).get(random.nextInt(4)),
                 () -> new ReplicaRequest.Purge(routing(), key(), random.nextLong()),
                 () -> new ReplicaReply.StaleEpoch(number(), partition(), number()),
                 () -> new ReplicaReply.Refused(number(), one(Refusal.values())),
@@ -287,10 +288,13 @@ final class RandomMessages {
             case 2 -> new ClientOperation.List(partition(), number(), amount(), database());
             case 3 -> new ClientOperation.Confirm(partition(), context(), amount(), amount());
             case 4 ->
-                new ClientOperation.Execute(
-                        List.of(Key.of("{tag}" + number()), Key.of("{tag}")).subList(0, 1 + random.nextInt(2)),
-                        value(),
-                        operationId());
+                random.nextBoolean()
+                        ? new ClientOperation.Query(List.of(key()), value(), amount())
+                        : new ClientOperation.Execute(
+                                List.of(Key.of("{tag}" + number()), Key.of("{tag}"))
+                                        .subList(0, 1 + random.nextInt(2)),
+                                value(),
+                                operationId());
             default -> new ClientOperation.Count(partition());
         };
     }

@@ -13,6 +13,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.rows.ReadOnlyTree;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
@@ -156,7 +157,7 @@ public final class EngineRunner implements CommandRunner {
 
         @Override
         public @Nullable StoredKeys treeOf(Key key) {
-            return keys.treeOf(key);
+            return (ReadOnlyTree) keys.treeOf(key);
         }
 
         ProgramResult run() {

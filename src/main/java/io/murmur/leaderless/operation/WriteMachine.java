@@ -370,6 +370,8 @@ final class WriteMachine implements EventCreator {
         if (reply instanceof ReplicaReply.EventCreated created) {
             clientReply.recordCreated(created);
             replicate(wholeObjectMerge(created.object(), created.applied()), created.before(), now, out);
+        } else if (reply instanceof ReplicaReply.NeedsRows) {
+            workOnRows = new LaneWork(put, null);
         } else if (reply instanceof ReplicaReply.Repeated repeated) {
             replication.markRepeated();
             clientReply.existed(repeated.existed());
@@ -387,8 +389,7 @@ final class WriteMachine implements EventCreator {
         // A retry of this write has already reached the local replica, and may have been executed elsewhere.
         if (refusal == Refusal.LOOKED_UP && firstAttempt == Attempt.FORWARDED) {
             lookUp(now, out);
-        } else if (refusal == Refusal.NEEDS_ROWS) {
-            workOnRows = new LaneWork(put, null);
+
         } else if (!replication.isCreated() && from.equals(target.self())) {
             onCreateRefused(failureOf(refusal), now, out);
         } else {

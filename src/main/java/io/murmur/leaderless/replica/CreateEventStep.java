@@ -57,7 +57,9 @@ final class CreateEventStep {
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
         if (refusal == null && request.attempt().isFirst() && RowEdit.isNeeded(current, mutation, past, headElements)) {
-            refusal = Refusal.NEEDS_ROWS;
+            draft.replyNow(
+                    loaded.from(), new ReplicaReply.NeedsRows(request.routing().correlation()));
+            return;
         }
         refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
         boolean replacesAll = mutation.replacesKey()

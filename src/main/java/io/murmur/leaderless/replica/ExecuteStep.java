@@ -3,17 +3,14 @@ package io.murmur.leaderless.replica;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
-import io.murmur.engine.keyspace.Aborted;
-import io.murmur.engine.keyspace.Item;
-import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.ReadOnlyTree;
 import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.rows.RowLimits;
-import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -160,22 +157,14 @@ final class ExecuteStep {
         }
 
         @Override
-        public @Nullable StoredKeys treeOf(Key key) {
+        public CommandRunner.@Nullable Tree treeOf(Key key) {
             LocalCollection local =
                     objects.getOrDefault(key, StoredObject.ABSENT).hasRows()
                             ? write.collectionOf(key).local()
                             : null;
-            return local == null || local.type() == null ? null : page -> find(local, page);
-        }
-
-        private @Nullable Item find(LocalCollection local, Key page) {
-            try {
-                return local.tree().find(page);
-            } catch (RowStore.Damaged _) {
-                local.invalidateTree();
-                refusal = Refusal.ROTTEN;
-                throw new Aborted("TRYAGAIN", "a page of the collection is damaged; nothing was done");
-            }
+            return local == null || local.type() == null
+                    ? null
+                    : new ReadOnlyTree(local, () -> refusal = Refusal.ROTTEN);
         }
 
         @Override

@@ -137,14 +137,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     private void handle(BatchDraft draft, LaneCommand.Handle handle, Now now) {
         handle.corrections().forEach(correction -> draft.record(new Recorded(correction, null, true)));
-        var execution = new ExecuteStep.Context(namespaces, rules, limits.rows(), handle, now);
-        var collections = new LargeCollections(draft, execution);
-        draft.listen(collections::onChanged);
-        CreateEventStep create = new CreateEventStep(draft, execution);
-        MergeStep merge = new MergeStep(draft, collections, namespaces, limits, safeguards, handle);
-        PurgeStep purge = new PurgeStep(draft, collections, namespaces, handle.cluster(), limits, safeguards);
-        EvictStep evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
-        RowsStep rows = new RowsStep(draft, collections, merge, execution);
+        Steps steps = new Steps(draft, handle, now);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
             ClusterState cluster = handle.cluster();
@@ -163,42 +156,70 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 draft.refuse(loaded, refusal);
             } else {
                 try {
-                    switch (loaded.request()) {
-                        case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
-                        case ReplicaRequest.Execute request ->
-                            new ExecuteStep(draft, collections, replica, loaded, execution)
-                                    .execute(request, Objects.requireNonNull(handle.runner()));
-                        case ReplicaRequest.ChangeRows request ->
-                            new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
-                        case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
-                        case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
-                        case ReplicaRequest.MaintainRows request ->
-                            collections.of(replica, request.key(), loaded.object());
-                        case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
-                        case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
-                        case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
-                        case ReplicaRequest.MergeChange request ->
-                            merge.mergeDelta(replica, loaded, request, isReplica, now);
-                        case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
-                        case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
-                        case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
-                        case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
-                        case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
-                        case ReplicaRequest.Purge request ->
-                            purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
-                        case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
-                        case ReplicaRequest.PurgeBatch request ->
-                            purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
-                        case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
-                        case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
-                    }
+                    steps.decide(replica, loaded, isReplica);
                 } catch (RowStore.Damaged _) {
                     // Each step reads its rows before it records anything.
                     draft.refuse(loaded, Refusal.ROTTEN);
                 }
             }
         }
-        collections.finish();
+        steps.collections.finish();
+    }
+
+    /// The steps that decide the requests of one batch.
+    private final class Steps {
+        private final BatchDraft draft;
+        private final ExecuteStep.Context execution;
+        private final LargeCollections collections;
+        private final CreateEventStep create;
+        private final MergeStep merge;
+        private final PurgeStep purge;
+        private final EvictStep evict;
+        private final RowsStep rows;
+
+        Steps(BatchDraft draft, LaneCommand.Handle handle, Now now) {
+            this.draft = draft;
+            this.execution = new ExecuteStep.Context(namespaces, rules, limits.rows(), handle, now);
+            this.collections = new LargeCollections(draft, execution);
+            this.create = new CreateEventStep(draft, execution);
+            this.merge = new MergeStep(draft, collections, namespaces, limits, safeguards, handle);
+            this.purge = new PurgeStep(draft, collections, namespaces, handle.cluster(), limits, safeguards);
+            this.evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
+            this.rows = new RowsStep(draft, collections, merge, execution);
+            draft.listen(collections::onChanged);
+        }
+
+        void decide(ReplicaDraft replica, Loaded loaded, boolean isReplica) {
+            LaneCommand.Handle handle = execution.batch();
+            Now now = execution.now();
+            switch (loaded.request()) {
+                case ReplicaRequest.CreateEvent request -> create.decide(replica, loaded, request, now);
+                case ReplicaRequest.Execute request ->
+                    new ExecuteStep(draft, collections, replica, loaded, execution)
+                            .execute(request, Objects.requireNonNull(handle.runner()));
+                case ReplicaRequest.ChangeRows request ->
+                    new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
+                case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
+                case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
+                case ReplicaRequest.MaintainRows request -> collections.of(replica, request.key(), loaded.object());
+                case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
+                case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
+                case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
+                case ReplicaRequest.MergeChange request -> merge.mergeDelta(replica, loaded, request, isReplica, now);
+                case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
+                case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
+                case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
+                case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
+                case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
+                case ReplicaRequest.Purge request ->
+                    purge.purge(replica, loaded, request, handle.refusalToCreate(), now);
+                case ReplicaRequest.PurgeBatchVote request -> purge.voteOnBatch(replica, loaded, request, now);
+                case ReplicaRequest.PurgeBatch request ->
+                    purge.purgeBatch(replica, loaded, request, handle.refusalToCreate(), now);
+                case ReplicaRequest.RemovePurged request -> purge.removePurged(loaded, request);
+                case ReplicaRequest.Release request -> purge.release(replica, loaded, request, now);
+            }
+        }
     }
 
     private boolean writesReservedKey(ReplicaRequest.Change request) {

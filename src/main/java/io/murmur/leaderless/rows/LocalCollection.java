@@ -38,6 +38,8 @@ public final class LocalCollection {
 
     /// The objects of the collection, including the changes of the batch.
     public interface Source {
+        /// Returns the head or a row.
+        ///
         /// @throws RowStore.Damaged if the object cannot be read
         StoredObject objectOf(Key key);
 
@@ -92,6 +94,8 @@ public final class LocalCollection {
         this.wasPending = isPending;
     }
 
+    /// Follows the change of a row.
+    ///
     /// @param staleDots the events of a damaged row that `after` replaces
     public void onRowChanged(Key row, StoredObject before, StoredObject after, List<Dot> staleDots) {
         staleDots.forEach(index::remove);
@@ -107,6 +111,8 @@ public final class LocalCollection {
         addedBytes += after.valueBytes() - before.valueBytes();
     }
 
+    /// Follows a change of the head.
+    ///
     /// @param changed the siblings that were added or removed
     public void onHeadChanged(StoredObject before, StoredObject after, List<Sibling> changed) {
         markChanged(changed);
@@ -152,6 +158,8 @@ public final class LocalCollection {
         complete = VersionVector.EMPTY;
     }
 
+    /// Returns the version.
+    ///
     /// @param applied the events that the replica has applied in the whole partition, up to their first gaps
     public RowVersion version(StoredObject head, VersionVector applied) {
         return new RowVersion(
@@ -274,8 +282,7 @@ public final class LocalCollection {
                 : Objects.requireNonNullElse(filter.type(), KeyType.SET);
     }
 
-    /// Returns the root under the key of the collection, and the pages below it.
-    public StoredKeys tree() {
+    StoredKeys tree() {
         return tree;
     }
 

@@ -138,6 +138,8 @@ public final class RowEdit {
         }
     }
 
+    /// Applies a write that was not refused.
+    ///
     /// @param past the history that a write of the whole key supersedes
     public void apply(Mutation write, CausalPast past) {
         if (!(write instanceof WriteContent content)) {

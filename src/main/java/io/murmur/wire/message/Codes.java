@@ -94,7 +94,6 @@ final class Codes<E extends Enum<E>> {
             case FOREIGN_CONTEXT -> 7;
             case ROTTEN -> 8;
             case SEEN_BEFORE -> 9;
-            case NEEDS_ROWS -> 17;
             case LOOKED_UP -> 15;
             case BEHIND -> 16;
             case NO_SUCH_KEY -> 10;

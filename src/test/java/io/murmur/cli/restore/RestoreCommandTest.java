@@ -278,7 +278,8 @@ final class RestoreCommandTest {
         backUp(
                 key(Key.of("active:fields"), DumpedKey.NEVER, new Content.ExpiringHash(fields, expiresAt)),
                 key(Key.of("active:many-fields"), DumpedKey.NEVER, new Content.ExpiringHash(tooMany, expiresAt)));
-        assertSays("1 x a collection of more than 10,000 elements", restore(ExitCode.OK, "--skip-unfit"));
+        restore(ExitCode.OK);
+        assertEquals("10001", ask("HLEN", "active:many-fields"));
         assertEquals(
                 Reply.array(Reply.number(4_000_000_000_001L)),
                 session.send(0, "HPEXPIRETIME", "active:fields", "FIELDS", 1, "f"));

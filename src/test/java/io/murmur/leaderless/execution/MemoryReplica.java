@@ -3,7 +3,6 @@ package io.murmur.leaderless.execution;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.TestNamespace;
-import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -142,7 +141,7 @@ public final class MemoryReplica {
         }
 
         @Override
-        public @Nullable StoredKeys treeOf(Key key) {
+        public CommandRunner.@Nullable Tree treeOf(Key key) {
             return null;
         }
 

@@ -50,6 +50,8 @@ final class Modules {
         protocol("leaderless.version");
         protocol("leaderless.merkle");
         protocol("leaderless.value", "encoding", "cluster.namespace", "leaderless.version");
+        protocol(
+                "leaderless.rows", "encoding", "cluster.namespace", "leaderless.version", "leaderless.value", "engine");
         leaderless("leaderless.replica");
         leaderless("leaderless.operation", "machine.trace");
         leaderless("leaderless.antientropy");
@@ -211,6 +213,7 @@ final class Modules {
                 "leaderless.version",
                 "leaderless.merkle",
                 "leaderless.value",
+                "leaderless.rows",
                 "leaderless.replica");
         protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
     }

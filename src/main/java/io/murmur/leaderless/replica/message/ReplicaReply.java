@@ -75,6 +75,10 @@ public sealed interface ReplicaReply extends Message {
         }
     }
 
+    /// The replica has created no event, because the write changes element rows. It needs a
+    /// [ReplicaRequest.ChangeRows].
+    record NeedsRows(long correlation) implements OfWrite {}
+
     /// The durable version of a large collection.
     ///
     /// @param isBehind whether the replica lacks events that the session has seen

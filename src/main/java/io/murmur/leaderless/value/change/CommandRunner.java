@@ -1,7 +1,6 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
@@ -13,6 +12,9 @@ import org.jspecify.annotations.Nullable;
 /// Executes commands, transactions and scripts on the keys of a replica. The protocol does not interpret them or their
 /// replies. `leaderless.execution` implements this interface with the engine. Each lane has its own runner.
 public interface CommandRunner {
+
+    /// The elements of a large collection, in a form that only the engine knows.
+    interface Tree {}
 
     /// The keys of one execution.
     interface Keys {
@@ -30,7 +32,7 @@ public interface CommandRunner {
 
         /// Returns the elements of a large collection before the program, and null for any other key.
         @Nullable
-        StoredKeys treeOf(Key key);
+        Tree treeOf(Key key);
 
         /// Returns whether the head of a large collection stands for rows that this replica may not have.
         boolean lacksRows(Key key);

@@ -38,7 +38,5 @@ public enum Refusal {
     /// The command does not apply to the type of the key.
     WRONG_TYPE,
     /// The collection would have more elements than allowed.
-    TOO_MANY_ELEMENTS,
-    /// The write changes element rows, so the coordinator must execute it like a program. It is never sent.
-    NEEDS_ROWS
+    TOO_MANY_ELEMENTS
 }

@@ -189,6 +189,7 @@ final class TranscriptText {
     private static String reply(ReplicaReply reply) {
         return switch (reply) {
             case ReplicaReply.Executed _ -> "executed";
+            case ReplicaReply.NeedsRows _ -> "needs rows";
             case ReplicaReply.RowsHeld _ -> "held rows";
             case ReplicaReply.Postponed _ -> "postponed";
             case ReplicaReply.EventCreated created ->
