@@ -15,14 +15,19 @@ import org.apache.pekko.cluster.ddata.DistributedData;
 import org.apache.pekko.cluster.ddata.Key;
 import org.apache.pekko.cluster.ddata.LWWRegister;
 import org.apache.pekko.cluster.ddata.LWWRegisterKey;
+import org.apache.pekko.cluster.ddata.ORSet;
+import org.apache.pekko.cluster.ddata.ORSetKey;
+import org.apache.pekko.cluster.ddata.PNCounter;
+import org.apache.pekko.cluster.ddata.PNCounterKey;
 import org.apache.pekko.cluster.ddata.Replicator;
 import org.apache.pekko.cluster.ddata.SelfUniqueAddress;
 import org.apache.pekko.pattern.Patterns;
 
-/// One node of Apache Pekko's Distributed Data, behind a Redis server with the commands SET, GET and PING.
+/// One node of Apache Pekko's Distributed Data, behind a Redis server with the commands SET, GET, INCR and SADD.
 ///
-/// Each key has its own `LWWRegister`. The durable store, LMDB, commits and syncs each write separately before a
-/// replica replies. With `write-behind-interval`, the replica would reply before the sync.
+/// Each key has its own `LWWRegister`, `PNCounter` or `ORSet`. The durable store, LMDB, commits and syncs each write
+/// separately before a replica replies. With `write-behind-interval`, the replica would reply before the sync. All
+/// writes reply `OK`, because the replicator returns no result.
 final class PekkoDataNode {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
@@ -80,14 +85,30 @@ final class PekkoDataNode {
         return switch (words.getFirst()) {
             case "SET" -> set(words.get(1), words.get(2).getBytes(StandardCharsets.ISO_8859_1));
             case "GET" -> get(words.get(1));
+            case "INCR" ->
+                update(new Replicator.Update<>(
+                        PNCounterKey.create(words.get(1)),
+                        PNCounter.create(),
+                        WRITE,
+                        counter -> counter.increment(self, 1)));
+            case "SADD" -> words.size() == 3 ? add(words.get(1), words.get(2)) : "-ERR SADD takes one member\r\n";
             case "PING" -> "+PONG\r\n";
-            default -> "-ERR knows only SET, GET and PING\r\n";
+            default -> "-ERR knows only SET, GET, INCR, SADD and PING\r\n";
         };
     }
 
     private String set(String name, byte[] value) {
-        Object reply = ask(new Replicator.Update<>(
+        return update(new Replicator.Update<>(
                 key(name), LWWRegister.create(self, value), WRITE, register -> register.withValue(self, value)));
+    }
+
+    private String add(String name, String member) {
+        return update(new Replicator.Update<>(
+                ORSetKey.<String>create(name), ORSet.<String>create(), WRITE, set -> set.add(self, member)));
+    }
+
+    private String update(Replicator.Update<?> update) {
+        Object reply = ask(update);
         return reply instanceof Replicator.UpdateSuccess<?> ? "+OK\r\n" : refusal(reply);
     }
 

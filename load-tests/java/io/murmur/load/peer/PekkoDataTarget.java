@@ -69,8 +69,10 @@ public final class PekkoDataTarget implements Target {
 
     @Override
     public String description() {
-        return "three nodes with heaps of 1 GiB, a LWWRegister for each key, WriteMajority and ReadMajority, each write"
-                + " a synced commit of its own in LMDB, SET and GET at all three";
+        return "three nodes with heaps of 1 GiB, a LWWRegister, PNCounter or ORSet for each key, WriteMajority and"
+                + " ReadMajority, each write a synced commit of the whole value in LMDB, clients at all three. They"
+                + " use a small Redis server, whose cost an application inside the node would not pay. All data is"
+                + " also in memory, and INCR and SADD return no result";
     }
 
     @Override
