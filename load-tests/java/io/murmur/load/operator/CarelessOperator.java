@@ -97,7 +97,10 @@ public final class CarelessOperator implements Callable<Integer> {
             description = "With --self-repair, the absence that starts a rebuild (default: ${DEFAULT-VALUE}).")
     private int rebuildAfterSeconds = RepairSettings.DEFAULT_REBUILD_AFTER_SECONDS;
 
-    @Option(names = "--elements", description = "Elements of each large collection (default: ${DEFAULT-VALUE}).")
+    @Option(
+            names = "--elements",
+            description = "Elements of each large raft collection. Leaderless ones have four times as many (default:"
+                    + " ${DEFAULT-VALUE}).")
     private int elements = OperatorPlan.DEFAULT_ELEMENTS;
 
     @Option(

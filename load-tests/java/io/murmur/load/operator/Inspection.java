@@ -131,8 +131,25 @@ final class Inspection {
                     cluster.await(MurmurFleet.name(node) + " reads " + kind.namespace(), () -> client.read(page));
                 }
             }
+            readRows(cluster.fleet(), node, kind, System.nanoTime());
         }
         cluster.supervise();
+    }
+
+    /// Checks that the [RowCollections] of a namespace reflect all writes that were acknowledged before `beganNanos`.
+    void readRows(MurmurFleet fleet, int node, Kind kind, long beganNanos) throws IOException {
+        try (Caller caller = fleet.caller(node, Application.TIMEOUT_MILLIS)) {
+            for (RowCollections collections : ledgers.rowCollections(kind)) {
+                cluster.await(MurmurFleet.name(node) + " reads " + collections.name(), () -> {
+                    var _ = caller.connect();
+                    collections.read(
+                            caller,
+                            beganNanos,
+                            "through " + MurmurFleet.name(node) + " at " + OperatorDrill.timeOfDay());
+                    return "";
+                });
+            }
+        }
     }
 
     /// Reads the latest writes through a node that may refuse to serve, but must not return wrong data.

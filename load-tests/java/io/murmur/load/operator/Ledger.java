@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
@@ -16,8 +17,8 @@ import org.jspecify.annotations.Nullable;
 /// Records the outcome of each write in one namespace, and checks reads against these records. Thread-safe.
 ///
 /// Each write increments a hash field that no other write uses, so a read shows whether the write took effect never,
-/// once or twice. Some fields are deleted later. Each hash is called a *page* of the ledger. Times are values of a
-/// logical clock in this class.
+/// once or twice. Some fields are deleted later. Each hash is called a *page* of the ledger. Times are those of
+/// [System#nanoTime], but never repeat.
 final class Ledger {
 
     /// The number of pages that are written at the same time, so that the writes reach several partitions.
@@ -78,7 +79,7 @@ final class Ledger {
     private final NavigableMap<Integer, List<Write>> pages = new TreeMap<>();
     private final Map<Integer, Long> lastChanges = new HashMap<>();
     private final Map<Integer, String> violations = new LinkedHashMap<>();
-    private final boolean hasSinglePages;
+    private final IntUnaryOperator paging;
     private long clock;
     private long acknowledged;
     private long reads;
@@ -86,11 +87,24 @@ final class Ledger {
 
     /// @param hasSinglePages whether some pages have only one field, so that deleting the field removes the key
     Ledger(boolean hasSinglePages) {
-        this.hasSinglePages = hasSinglePages;
+        this(field -> pageOf(field, hasSinglePages));
+    }
+
+    private Ledger(IntUnaryOperator paging) {
+        this.paging = paging;
+    }
+
+    /// Returns a ledger whose fields are all on page 0.
+    static Ledger ofOnePage() {
+        return new Ledger(_ -> 0);
+    }
+
+    private int pageOf(int field) {
+        return paging.applyAsInt(field);
     }
 
     /// Returns the page of a field. Single-field pages have negative numbers.
-    private int pageOf(int field) {
+    private static int pageOf(int field, boolean hasSinglePages) {
         if (hasSinglePages && (field + 1) % FIELDS_PER_SINGLE == 0) {
             return -field;
         }
@@ -98,7 +112,8 @@ final class Ledger {
     }
 
     synchronized long now() {
-        return ++clock;
+        clock = Math.max(clock + 1, System.nanoTime());
+        return clock;
     }
 
     /// Records the increment of a new field. Called before the command is sent.
@@ -108,6 +123,20 @@ final class Ledger {
         pages.computeIfAbsent(write.page(), _ -> new ArrayList<>()).add(write);
         lastChanges.put(write.page(), write.sent);
         return write;
+    }
+
+    /// Works like [#beginIncrement], for consecutive fields.
+    synchronized List<Write> beginIncrements(int count) {
+        List<Write> writes = new ArrayList<>();
+        while (writes.size() < count) {
+            writes.add(beginIncrement());
+        }
+        return writes;
+    }
+
+    /// Returns the number of fields that have been used.
+    synchronized int fields() {
+        return increments.size();
     }
 
     /// Records the deletion of a field. Called before the command is sent.

@@ -14,7 +14,7 @@ import java.util.stream.Collectors;
 /// Holds the [Ledger] of each kind of namespace, the [Application]s, and the errors that clients got. Thread-safe.
 final class Ledgers {
 
-    /// One point in time, given as the logical time of each ledger, and as a time of [System#nanoTime].
+    /// One point in time, given as the time of each ledger, and as a time of [System#nanoTime].
     record Moment(Map<Kind, Long> times, long nanos) {
         long of(Kind kind) {
             return times.getOrDefault(kind, 0L);
@@ -54,13 +54,26 @@ final class Ledgers {
     /// Records that one disk has lost the writes after `since`. Only asynchronous namespaces may lose writes as a
     /// result.
     void acceptLossOfOneDisk(Moment since) {
-        Kind.where(kind -> !kind.isSynchronous()).forEach(kind -> of(kind).acceptLoss(since.of(kind)));
+        Kind.where(kind -> !kind.isSynchronous()).forEach(kind -> acceptLoss(kind, since));
     }
 
     /// Records that a majority of the disks has lost the writes after `since`.
     void acceptLossOfMajority(Moment since) {
-        Kind.all().forEach(kind -> of(kind).acceptLoss(since.of(kind)));
+        Kind.all().forEach(kind -> acceptLoss(kind, since));
         applications.forEach(Application::acceptLoss);
+    }
+
+    private void acceptLoss(Kind kind, Moment since) {
+        of(kind).acceptLoss(since.of(kind));
+        rowCollections(kind).forEach(collections -> collections.acceptLossSince(since.nanos()));
+    }
+
+    List<RowCollections> rowCollections(Kind kind) {
+        return applications.stream()
+                .filter(RowCollections.class::isInstance)
+                .map(RowCollections.class::cast)
+                .filter(collections -> collections.isIn(kind))
+                .toList();
     }
 
     /// Counts an error by its code.

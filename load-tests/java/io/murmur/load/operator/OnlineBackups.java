@@ -29,7 +29,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     /// A rate limit that makes the backup of a few keys take several seconds.
     private static final double MIB_PER_SECOND = 0.002;
 
-    /// The rate limit is raised, so that the [LargeCollections] and the [Caches] take this long.
+    /// The rate limit is raised, so that the [LargeCollections], the [RowCollections] and the [Caches] take this long.
     private static final double COLLECTIONS_SECONDS = 10;
 
     /// A rate limit that makes the backup of the [Samples] take longer than [#INTERRUPT_MILLIS_MAX].
@@ -51,6 +51,10 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         List<Integer> nodes = cluster.shuffled(random);
         int victim = nodes.get(random.nextInt(2));
         long bytes = collections().stream().mapToLong(LargeCollections::bytes).sum() + 2L * Caches.BYTES_MAX;
+        bytes += Kind.all().stream()
+                .flatMap(kind -> ledgers.rowCollections(kind).stream())
+                .mapToLong(RowCollections::bytes)
+                .sum();
         String rate = String.format(Locale.ROOT, "%.4f", MIB_PER_SECOND + bytes / COLLECTIONS_SECONDS / (1 << 20));
         Ledgers.Moment began = ledgers.now();
         FutureTask<String> backup = new FutureTask<>(
@@ -235,6 +239,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
                     cluster.await("the restored cluster reads " + kind.namespace(), () -> client.read(page, time));
                 }
             }
+            inspection.readRows(restored, 0, kind, time);
         }
         for (Application bank : banks) {
             retryUntilSuccess(restored, "the restored cluster serves " + bank.name(), bank::check);

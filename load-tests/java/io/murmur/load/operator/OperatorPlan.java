@@ -1,5 +1,6 @@
 package io.murmur.load.operator;
 
+import io.murmur.load.drill.NumberedCollection.Type;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -29,6 +30,9 @@ record OperatorPlan(
     static final int DEFAULT_ELEMENTS = 3_000;
 
     private static final int ELEMENTS_MIN = 100;
+
+    /// The largest of the [RowCollections] have this many times as many elements, by default more than 10,000.
+    private static final int ROWS_FACTOR = 4;
 
     OperatorPlan {
         if (firstNodes != 1 && firstNodes != 3) {
@@ -72,6 +76,8 @@ record OperatorPlan(
     List<Application> newApplications() {
         List<Application> applications = new ArrayList<>();
         LargeCollections.KINDS.forEach(kind -> applications.add(new LargeCollections(kind, elements)));
+        applications.add(new RowCollections(Kind.ACTIVE.key(""), Type.HASH, ROWS_FACTOR * elements));
+        applications.add(new RowCollections(Kind.PASSIVE.key(""), Type.ZSET, ROWS_FACTOR * elements));
         applications.add(new Caches());
         applications.add(new Functions());
         if (hasTransactions) {
