@@ -31,7 +31,7 @@ import java.util.regex.Pattern;
 ///
 /// 1. Puts load on the released version.
 /// 2. Stops each node in turn, and starts this build on its data directory, under load.
-/// 3. Enables numbered databases, under load.
+/// 3. Enables numbered databases and grows the [OldCollections], under load.
 /// 4. Adds a fourth node and a `raft` namespace, under load.
 /// 5. Allows conditions in leaderless namespaces. [LeaderlessCommands] are checked here and in step 2.
 /// 6. Reads every key through every node, and restores the cluster from [Backups].
@@ -73,6 +73,7 @@ final class UpgradeDrill {
     private final Findings findings = new Findings();
     private final List<Integer> all = new ArrayList<>(FIRST);
     private final Backups backups;
+    private final OldCollections collections;
     private final LeaderlessCommands commands;
     private final List<Event> history = new ArrayList<>();
     private final List<Event> raftHistory = new ArrayList<>();
@@ -81,7 +82,7 @@ final class UpgradeDrill {
     private final AtomicLong values = new AtomicLong();
 
     /// The work in the middle of a stage.
-    private interface Work {
+    interface Work {
         void run() throws IOException;
     }
 
@@ -95,6 +96,7 @@ final class UpgradeDrill {
         this.progress = progress;
         this.released = released;
         this.backups = new Backups(questions, findings);
+        this.collections = new OldCollections(questions, findings);
         this.commands =
                 new LeaderlessCommands(questions::askPlainly, List.of("", "passive:"), plan.readyMillis(), findings);
     }
@@ -112,7 +114,9 @@ final class UpgradeDrill {
         }
         changeUsers(0, "released");
         backups.mark("old:");
+        collections.write(all);
         stage("released", () -> {});
+        long releasedNanos = System.nanoTime();
         for (int node : all) {
             String name = "node " + node + " replaced";
             stage(name, () -> replace(node, name));
@@ -130,6 +134,7 @@ final class UpgradeDrill {
         }
         stage("release started too late", () -> startRelease(0, false));
         stage("databases on", this::switchDatabasesOn);
+        stage("collections enlarged", () -> collections.grow(all));
         stage("grown", this::grow);
         stage("namespace added", this::addRaftNamespace);
         stage("namespace used", this::useRaftNamespace);
@@ -138,7 +143,8 @@ final class UpgradeDrill {
         commands.checkConditions(all);
         checkNothingWasMalformed("conditions allowed");
         readEverything();
-        restoreBackups();
+        restoreBackups(releasedNanos);
+        collections.report();
         return findings;
     }
 
@@ -157,8 +163,10 @@ final class UpgradeDrill {
             }
             Pause.millis(plan.steadyMillis());
             long fromNanos = System.nanoTime();
-            work.run();
-            Pause.millis(plan.steadyMillis());
+            collections.writeDuring(name, clients, () -> {
+                work.run();
+                Pause.millis(plan.steadyMillis());
+            });
             Service service = new Service(name, List.of(), fromNanos, System.nanoTime());
             events = traffic.stop();
             findings.gaps(service, clients.size(), events, plan.gapMillis());
@@ -170,6 +178,7 @@ final class UpgradeDrill {
                 changeLargeRows(name);
             }
         }
+        collections.write(all);
         history.addAll(events);
         findings.errors(name, traffic.errors());
         findings.say(String.format(
@@ -182,6 +191,7 @@ final class UpgradeDrill {
         for (int node : List.of(all.getFirst(), all.getLast())) {
             findings.say(name + ": " + questions.awaitAgreement(node));
         }
+        collections.read(name, all, System.nanoTime());
         all.stream()
                 .filter(node -> !questions.isReady(node))
                 .forEach(node -> findings.fault(name + ": node " + node + " is not ready"));
@@ -428,7 +438,8 @@ final class UpgradeDrill {
         return plan.load().withPrefix(namespace + ":");
     }
 
-    private void restoreBackups() throws IOException {
+    /// @param releasedNanos a time before the released version made its backups
+    private void restoreBackups(long releasedNanos) throws IOException {
         progress.accept("backups");
         backups.mark(RAFT + ":");
         for (int node : all) {
@@ -438,7 +449,9 @@ final class UpgradeDrill {
             questions.awaitReady(node);
         }
         backups.restore("grown", all, List.of("old:", RAFT + ":"));
+        collections.read("restore of this build", all, System.nanoTime());
         backups.restore("released", FIRST, List.of("old:"));
+        collections.read("restore of the release", FIRST, releasedNanos);
     }
 
     private void readEverything() {
