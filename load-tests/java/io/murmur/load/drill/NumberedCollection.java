@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /// A hash, set or sorted set whose elements are derived from numbers. The number is also the value or the score.
-public record NumberedCollection(Type type, String key) {
+public record NumberedCollection(DataType type, String key) {
 
     /// The first elements are added one at a time, so that they fill the head of a leaderless collection. A larger
     /// command would leave the head empty, and make all later writes cheaper.
@@ -19,7 +19,7 @@ public record NumberedCollection(Type type, String key) {
     public static final int BATCH = 500;
 
     /// A type and its commands.
-    public enum Type {
+    public enum DataType {
         SET("SADD", "SREM", "SCARD", "SSCAN"),
         HASH("HSET", "HDEL", "HLEN", "HSCAN"),
         ZSET("ZADD", "ZREM", "ZCARD", "ZSCAN");
@@ -29,7 +29,7 @@ public record NumberedCollection(Type type, String key) {
         private final String count;
         private final String scan;
 
-        Type(String add, String remove, String count, String scan) {
+        DataType(String add, String remove, String count, String scan) {
             this.add = add;
             this.remove = remove;
             this.count = count;
@@ -68,7 +68,7 @@ public record NumberedCollection(Type type, String key) {
     /// @throws IOException also if an element has a wrong value, or if the collection reports another size
     public BitSet read(Caller caller) throws IOException {
         BitSet numbers = new BitSet();
-        int width = type == Type.SET ? 1 : 2;
+        int width = type == DataType.SET ? 1 : 2;
         String cursor = "0";
         do {
             List<String> words = String.valueOf(caller.call(type.scan, key, cursor, "COUNT", "1000"))

@@ -1,7 +1,7 @@
 package io.murmur.load.latency;
 
 import io.murmur.load.drill.NumberedCollection;
-import io.murmur.load.drill.NumberedCollection.Type;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.latency.CollectionCluster.Growth;
 import io.murmur.load.latency.CollectionCluster.Reading;
 import io.murmur.load.target.Pause;
@@ -46,7 +46,7 @@ final class CollectionCosts {
 
     void run(int warmUpSeconds, int rounds, int watchSeconds) throws IOException, InterruptedException {
         List<NumberedCollection> large = new ArrayList<>();
-        for (Type type : Type.values()) {
+        for (DataType type : DataType.values()) {
             long startNanos = System.nanoTime();
             large.add(create(type, elements));
             cluster.say(
@@ -78,7 +78,7 @@ final class CollectionCosts {
         measureDelete(large, watchSeconds);
     }
 
-    private NumberedCollection create(Type type, int size) throws IOException {
+    private NumberedCollection create(DataType type, int size) throws IOException {
         var collection = new NumberedCollection(type, CollectionCluster.TAG + "collection-" + sizes.size());
         cluster.fill(collection, size);
         cluster.awaitSize(collection, size);

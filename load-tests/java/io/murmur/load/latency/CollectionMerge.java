@@ -1,7 +1,7 @@
 package io.murmur.load.latency;
 
 import io.murmur.load.drill.NumberedCollection;
-import io.murmur.load.drill.NumberedCollection.Type;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.latency.CollectionCluster.Growth;
 import io.murmur.load.latency.CollectionCluster.Reading;
 import io.murmur.load.target.Caller;
@@ -22,7 +22,7 @@ final class CollectionMerge {
 
     private final CollectionCluster cluster;
     private final int changes;
-    private final NumberedCollection set = new NumberedCollection(Type.SET, CollectionCluster.TAG + "merged");
+    private final NumberedCollection set = new NumberedCollection(DataType.SET, CollectionCluster.TAG + "merged");
     private final BitSet expected = new BitSet();
     private long changedBytes;
 

@@ -1,6 +1,6 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.drill.NumberedCollection.Type;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -76,8 +76,8 @@ record OperatorPlan(
     List<Application> newApplications() {
         List<Application> applications = new ArrayList<>();
         LargeCollections.KINDS.forEach(kind -> applications.add(new LargeCollections(kind, elements)));
-        applications.add(new RowCollections(Kind.ACTIVE.key(""), Type.HASH, ROWS_FACTOR * elements));
-        applications.add(new RowCollections(Kind.PASSIVE.key(""), Type.ZSET, ROWS_FACTOR * elements));
+        applications.add(new RowCollections(Kind.ACTIVE.key(""), DataType.HASH, ROWS_FACTOR * elements));
+        applications.add(new RowCollections(Kind.PASSIVE.key(""), DataType.ZSET, ROWS_FACTOR * elements));
         applications.add(new Caches());
         applications.add(new Functions());
         if (hasTransactions) {

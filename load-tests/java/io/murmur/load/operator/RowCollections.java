@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.NumberedCollection;
-import io.murmur.load.drill.NumberedCollection.Type;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.RespClient;
 import java.io.IOException;
@@ -30,10 +30,10 @@ public final class RowCollections implements Application {
 
     /// @param prefix the prefix of the keys, which selects the namespace
     /// @param largeType the collection that has `elements` elements, and gets most writes
-    public RowCollections(String prefix, Type largeType, int elements) {
+    public RowCollections(String prefix, DataType largeType, int elements) {
         this.prefix = prefix;
         large = new Tracked(prefix, largeType, elements);
-        collections = Stream.of(Type.values())
+        collections = Stream.of(DataType.values())
                 .map(type -> type == largeType ? large : new Tracked(prefix, type, SMALL_ELEMENTS))
                 .toList();
     }
@@ -126,7 +126,7 @@ public final class RowCollections implements Application {
         private final AtomicInteger largestRead = new AtomicInteger();
         private volatile int goal;
 
-        Tracked(String prefix, Type type, int goal) {
+        Tracked(String prefix, DataType type, int goal) {
             this.collection = new NumberedCollection(type, prefix + "rows-" + type);
             this.goal = goal;
         }

@@ -3,7 +3,7 @@ package io.murmur.load.upgrade;
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.drill.NumberedCollection.Type;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.operator.RowCollections;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Pause;
@@ -30,7 +30,8 @@ final class OldCollections {
     private static final int PAUSE_MILLIS = 200;
 
     private final List<RowCollections> namespaces = List.of(
-            new RowCollections("", Type.SET, NEAR_LIMIT), new RowCollections("passive:", Type.HASH, NEAR_LIMIT));
+            new RowCollections("", DataType.SET, NEAR_LIMIT),
+            new RowCollections("passive:", DataType.HASH, NEAR_LIMIT));
     private final AdminClient questions;
     private final Findings findings;
 
