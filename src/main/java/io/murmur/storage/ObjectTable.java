@@ -127,14 +127,14 @@ public final class ObjectTable {
 
     /// Returns a row that [RowWriter#writeLocal] has written, or null if there is none.
     public byte @Nullable [] local(int partition, byte[] key) throws StorageFailure {
-        return tables.get(Family.OBJECTS, Keys.local(partition, key), readMode);
+        return tables.get(Keys.familyOfLocal(key), Keys.local(partition, key), readMode);
     }
 
     /// Passes the keys and values of the local rows before `end` to `visitor`, in order, until it returns false.
     public void scanLocal(int partition, byte[] from, byte[] end, BiPredicate<byte[], byte[]> visitor)
             throws StorageFailure {
         tables.scan(
-                Family.OBJECTS,
+                Keys.familyOfLocal(from),
                 Keys.local(partition, from),
                 Keys.local(partition, end),
                 ReadMode.ONCE,

@@ -42,9 +42,9 @@ public final class RowWriter {
     /// Writes a row that a replica derives from a large collection, or deletes it if `value` is null.
     public void writeLocal(int partition, byte[] key, byte @Nullable [] value) {
         if (value == null) {
-            operations.delete(Family.OBJECTS, Keys.local(partition, key));
+            operations.delete(Keys.familyOfLocal(key), Keys.local(partition, key));
         } else {
-            operations.put(Family.OBJECTS, Keys.local(partition, key), value);
+            operations.put(Keys.familyOfLocal(key), Keys.local(partition, key), value);
         }
     }
 }

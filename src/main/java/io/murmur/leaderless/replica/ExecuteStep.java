@@ -89,7 +89,7 @@ final class ExecuteStep {
         }
         objects.put(request.key(), draft.objectOf(request.key(), loaded));
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
-        var rows = new RowEdit(write, request.key());
+        RowEdit rows = write.editOf(request.key());
         Mutation mutation = request.mutation();
         Set<Value> existing = new TreeSet<>(Objects.requireNonNullElse(foundBefore, List.of()));
         if (mutation instanceof ElementRule change

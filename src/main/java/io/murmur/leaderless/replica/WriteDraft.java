@@ -48,6 +48,7 @@ final class WriteDraft implements RowEdit.Draft {
     private final Map<Key, StoredObject> changedObjects = new TreeMap<>();
     private final Map<Key, List<Dot>> newDots = new LinkedHashMap<>();
     private final Map<Key, Long> collectionBytes = new TreeMap<>();
+    private final Map<Key, RowEdit> edits = new TreeMap<>();
 
     /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
     private final Set<Key> overfilled = new TreeSet<>();
@@ -83,7 +84,7 @@ final class WriteDraft implements RowEdit.Draft {
         }
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
         hasRemoved |= mutation.isRemoval();
-        RowEdit rows = new RowEdit(this, key);
+        RowEdit rows = editOf(key);
         rows.endIfExpired(mutation);
         StoredObject current = current(key);
         CausalPast past = given != null
@@ -99,6 +100,10 @@ final class WriteDraft implements RowEdit.Draft {
         return RowEdit.isNeeded(current, mutation, past, context.headElements())
                 ? applyToRows(rows, mutation, past)
                 : applyToObject(key, mutation, past);
+    }
+
+    RowEdit editOf(Key key) {
+        return edits.computeIfAbsent(key, _ -> new RowEdit(this, key));
     }
 
     private @Nullable Refusal applyToRows(RowEdit rows, Mutation mutation, CausalPast past) {

@@ -33,9 +33,11 @@ record ElementState(Element element, StoredObject inHead, StoredObject row) {
             KeyType type, Collection<Value> names, StoredObject head, Function<Value, StoredObject> rows) {
         Map<Value, List<Sibling>> inHead = LinkedHashMap.newLinkedHashMap(names.size());
         names.forEach(name -> inHead.put(name, new ArrayList<>(0)));
+        // Most commands name one element, and comparing a name is cheaper than hashing it.
+        Value only = names.size() == 1 ? names.iterator().next() : null;
         for (Sibling sibling : head.siblings()) {
             Value name = sibling.elementName();
-            List<Sibling> events = name == null ? null : inHead.get(name);
+            List<Sibling> events = name == null || (only != null && !only.equals(name)) ? null : inHead.get(name);
             if (events != null) {
                 events.add(sibling);
             }

@@ -6,4 +6,8 @@ import org.jspecify.annotations.Nullable;
 /// A change of a row that a replica derives from a large collection. Such rows are never sent or compared.
 ///
 /// @param value null if the row is deleted
-public record LocalRow(Value key, @Nullable Value value) {}
+public record LocalRow(Value key, @Nullable Value value) {
+    /// Is set in the first byte of a key if the row is only ever scanned. Such rows need neither a cache nor a
+    /// filter.
+    public static final int INDEXED = 0x10;
+}

@@ -17,9 +17,9 @@ final class LocalRows {
     // The first byte of a key. The key of the collection follows.
     static final int SUMMARY = 1;
     static final int PAGE = 2;
-    static final int VALUE_EVENT = 3;
-    static final int REMOVAL_EVENT = 4;
-    static final int PENDING = 5;
+    static final int VALUE_EVENT = LocalRow.INDEXED + 1;
+    static final int REMOVAL_EVENT = LocalRow.INDEXED + 2;
+    static final int PENDING = LocalRow.INDEXED + 3;
 
     private final RowStore store;
     private final int partition;

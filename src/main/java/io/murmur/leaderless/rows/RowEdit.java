@@ -61,9 +61,12 @@ public final class RowEdit {
         Terms termsOf(Attempt attempt, CausalPast past);
     }
 
+    private record Read(ElementRule change, StoredObject head, List<ElementState> states) {}
+
     private final Draft draft;
     private final Key owner;
     private final Terms terms;
+    private @Nullable Read lastRead;
 
     public RowEdit(Draft draft, Key owner) {
         this.draft = draft;
@@ -254,8 +257,16 @@ public final class RowEdit {
                 objects, new Element(increment.type(), increment.name()), terms.wallMillis());
     }
 
+    @SuppressWarnings("ReferenceEquality") // Every change of a row replaces the head.
     private List<ElementState> statesOf(ElementRule change) {
         StoredObject head = head();
+        if (lastRead == null || lastRead.change() != change || lastRead.head() != head) {
+            lastRead = new Read(change, head, readStates(change, head));
+        }
+        return lastRead.states();
+    }
+
+    private List<ElementState> readStates(ElementRule change, StoredObject head) {
         RowFilter filter = RowFilter.of(head, terms.conflict(), terms.wallMillis());
         return ElementState.of(
                 change.type(),

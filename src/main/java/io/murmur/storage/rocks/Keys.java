@@ -2,6 +2,7 @@ package io.murmur.storage.rocks;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.rows.LocalRow;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
@@ -74,12 +75,17 @@ public final class Keys {
         return Key.ofOwned(new BytesReader(rowKey).skip(PREFIX_BYTES).raw(rowKey.length - PREFIX_BYTES));
     }
 
-    /// Returns the key of a row that a replica derives from a large collection. It is in the table of the objects.
+    /// Returns the key of a row that a replica derives from a large collection.
     public static byte[] local(int partition, byte[] key) {
         return new BytesWriter(Short.BYTES + key.length)
                 .u16(LOCAL_PARTITIONS + partition)
                 .raw(key)
                 .toByteArray();
+    }
+
+    /// Returns the table of a [#local] row.
+    public static Family familyOfLocal(byte[] key) {
+        return (key[0] & LocalRow.INDEXED) == 0 ? Family.OBJECTS : Family.DOTS;
     }
 
     /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).

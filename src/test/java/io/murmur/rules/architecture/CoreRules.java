@@ -46,6 +46,10 @@ final class CoreRules {
             "java.util.zip",
             "org.jspecify.annotations");
 
+    /// A message digest is a pure function, unlike most of its package.
+    private static final List<String> DIGEST_TYPES =
+            List.of("java.security.MessageDigest", "java.security.NoSuchAlgorithmException");
+
     /// Impure types in otherwise pure packages. They start threads, query the machine, or have an unstable
     /// iteration order.
     private static final List<String> IMPURE_TYPES = List.of(
@@ -173,7 +177,7 @@ final class CoreRules {
     }
 
     private static boolean isPure(Modules modules, JavaClass type) {
-        if (type.isPrimitive() || modules.isOurs(type)) {
+        if (type.isPrimitive() || modules.isOurs(type) || DIGEST_TYPES.contains(type.getName())) {
             return true;
         }
         return PURE_PACKAGES.contains(type.getPackageName())

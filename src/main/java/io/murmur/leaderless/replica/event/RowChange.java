@@ -67,13 +67,16 @@ public record RowChange(
     }
 
     /// Returns the dots of the siblings that `object` has and `other` does not have.
+    @SuppressWarnings("ReferenceEquality")
     public static List<Dot> missingFrom(StoredObject object, StoredObject other) {
         List<Dot> dots = new ArrayList<>();
         List<Sibling> others = other.siblings();
         int index = 0;
         // Both lists are sorted by dot.
         for (Sibling sibling : object.siblings()) {
-            int order = -1;
+            // A change shares most siblings with the object before it.
+            int order = index < others.size() && others.get(index) == sibling ? 0 : -1;
+            index += order == 0 ? 1 : 0;
             while (order < 0 && index < others.size()) {
                 order = others.get(index).dot().compareTo(sibling.dot());
                 index += order <= 0 ? 1 : 0;
