@@ -251,6 +251,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Ends a batch. The lane is woken again if it has requests or work of its own.
     private void release() {
         Now now = dependencies.clock().now();
+        collections.onBatchEnded(now);
         if (capacity.hasMoreWork(now)) {
             boolean _ = inbox.offer(new WorkLeft());
         }
@@ -300,7 +301,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         } else if (command instanceof Command.Change(var from, var request, var deadline, var arrivedNanos)) {
             if (deadline.hasPassed(now)) {
                 dependencies.statistics().expired();
-            } else {
+            } else if (!collections.defers(request, now)) {
                 outputs.asked(from, request.routing().correlation(), arrivedNanos);
                 gatherer.add(from, request);
             }

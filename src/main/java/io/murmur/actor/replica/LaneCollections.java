@@ -8,7 +8,9 @@ import io.murmur.leaderless.rows.RowStore;
 import io.murmur.machine.Now;
 import io.murmur.storage.failure.Remedy;
 import java.io.IOException;
+import java.util.ArrayDeque;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -16,14 +18,26 @@ import org.slf4j.LoggerFactory;
 final class LaneCollections {
     private static final Logger LOG = LoggerFactory.getLogger(LaneCollections.class);
 
-    /// The pause between two steps of background work.
+    /// The shortest time from one step of background work to the next.
     private static final long PAUSE_MILLIS = 15;
 
     private static final int COLLECTIONS_PER_STEP = 8;
 
+    /// The number of fetched rows from which merging them counts as background work.
+    private static final int BULK_ROWS_MIN = 128;
+
+    /// For how long after another request the lane counts as serving clients.
+    private static final long SERVING_MILLIS = 1_000;
+
     private final ReplicaDependencies dependencies;
     private final RowStore store;
     private PendingCollections pending = new PendingCollections();
+    private final ArrayDeque<ReplicaRequest.MergeRows> fetched = new ArrayDeque<>();
+
+    /// When the current batch began, if it has background work.
+    private @Nullable Long stepBeganNanos;
+
+    private long servingUntilNanos;
     private long nextStepNanos;
     private boolean hasLoggedDamage;
 
@@ -31,6 +45,7 @@ final class LaneCollections {
         this.dependencies = dependencies;
         this.store = new TableRows(dependencies.dataDirectory().objects(), objects::load, this::report);
         this.nextStepNanos = dependencies.clock().nanos();
+        this.servingUntilNanos = nextStepNanos;
     }
 
     /// Finds the work that was left when the lane stopped.
@@ -50,15 +65,38 @@ final class LaneCollections {
     }
 
     boolean hasWork() {
-        return !pending.isEmpty();
+        return !pending.isEmpty() || !fetched.isEmpty();
+    }
+
+    /// Returns whether a request waits for a later [step][#takeStep]. Each exchange has one such page at a time.
+    boolean defers(ReplicaRequest.Change request, Now now) {
+        if (request instanceof ReplicaRequest.MergeRows page && page.askedAt() != ReplicaRequest.Merge.UNASKED) {
+            return page.delta().rows().size() >= BULK_ROWS_MIN
+                    && !now.hasReached(servingUntilNanos)
+                    && fetched.add(page);
+        }
+        servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
+        return false;
+    }
+
+    /// Leaves clients at least half of the lane's time.
+    void onBatchEnded(Now now) {
+        if (stepBeganNanos != null && !now.hasReached(servingUntilNanos)) {
+            nextStepNanos = now.nanos() + Math.max(nextStepNanos - now.nanos(), now.nanos() - stepBeganNanos);
+        }
+        stepBeganNanos = null;
     }
 
     /// Returns the requests for the next step, if it is due.
-    List<ReplicaRequest.MaintainRows> takeStep(Now now) {
+    List<? extends ReplicaRequest.Change> takeStep(Now now) {
         if (!hasWork() || !now.hasReached(nextStepNanos)) {
             return List.of();
         }
         nextStepNanos = now.nanosAfterMillis(PAUSE_MILLIS);
+        stepBeganNanos = now.nanos();
+        if (!fetched.isEmpty()) {
+            return List.of(fetched.remove());
+        }
         ClusterState cluster = dependencies.cluster().get();
         return pending.next(COLLECTIONS_PER_STEP).stream()
                 .map(key -> {
