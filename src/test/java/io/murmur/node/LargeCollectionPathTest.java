@@ -24,7 +24,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// expected replies.
 @Execution(ExecutionMode.CONCURRENT)
 final class LargeCollectionPathTest {
-    private static final int ELEMENTS = 10_500;
+    private static final int ELEMENTS = 20_500;
     private static final int PER_COMMAND = 500;
     private static final String COMMANDS = """
         ZCARD @z

@@ -23,10 +23,9 @@ final class JoinedPages {
     private KeyType type = KeyType.HASH;
     private @Nullable DumpedKey last;
 
-    /// Adds a page, and returns false if the key has changed its type.
-    boolean add(DumpedKey page) {
+    void add(DumpedKey page) {
         Content content = DumpReader.read(page.payload().bytes(), NO_LIMITS);
-        KeyType earlier = type;
+
         if (content instanceof Content.ExpiringHash hash) {
             type = KeyType.HASH;
             entries.putAll(hash.entries());
@@ -35,9 +34,8 @@ final class JoinedPages {
             type = elements.type();
             entries.putAll(elements.entries());
         }
-        boolean fits = last == null || type == earlier;
+
         last = page;
-        return fits;
     }
 
     /// Returns the key with the expiry time of its last page, or null if there was no page.

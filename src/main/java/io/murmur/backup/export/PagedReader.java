@@ -26,6 +26,7 @@ final class PagedReader {
     private static final int ATTEMPTS_PER_QUORUM = 10;
 
     private static final int RETRY_PAUSE_MILLIS = 500;
+    private static final int ATTEMPTS_PER_KEY = 20;
 
     private final BackupCalls calls;
     private final Layout layout;
@@ -83,7 +84,7 @@ final class PagedReader {
         for (Reply entry : entries) {
             List<Reply> fields = Resp.elements(entry);
             DumpedKey key =
-                    fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part) : keyOf(fields);
+                    fields.size() == 1 ? readLarge(BackupCalls.bytesOf(fields.getFirst()), part, 1) : keyOf(fields);
             if (key != null) {
                 throttle.countKey(key);
                 sink.add(key);
@@ -103,19 +104,27 @@ final class PagedReader {
     }
 
     /// Reads a large collection page by page. Returns null if it has been deleted meanwhile.
-    private @Nullable DumpedKey readLarge(byte[] key, int part) throws CommandFailed, InterruptedException {
+    private @Nullable DumpedKey readLarge(byte[] key, int part, int attempt)
+            throws IOException, CommandFailed, InterruptedException {
         JoinedPages joined = new JoinedPages();
         long cursor = 0;
+        long identity = 0;
         do {
             List<Reply> page = Resp.elements(calls.send("ELEMENTS", key, part, cursor, skippedReplicas));
             DumpedKey piece = page.get(1) instanceof Reply.Array(var fields) ? keyOf(fields) : null;
-            if (Resp.number(page.get(2), 0) == 1) {
+            long earlier = identity;
+            identity = Resp.number(page.get(2), 0);
+            if (identity == 0) {
                 return piece;
+            } else if (cursor != 0 && identity != earlier) {
+                if (attempt == ATTEMPTS_PER_KEY) {
+                    throw new IOException("the key " + Key.ofOwned(key) + " is replaced faster than it can be read");
+                }
+                return readLarge(key, part, attempt + 1);
+            } else if (piece != null) {
+                joined.add(piece);
             }
             cursor = Resp.number(page.getFirst(), 0);
-            if (piece != null && !joined.add(piece)) {
-                return readLarge(key, part);
-            }
         } while (cursor != 0);
         return joined.toKey();
     }

@@ -31,7 +31,7 @@ final class BatchLoad {
     /// Has no colon and no brace, so that it changes neither the namespace nor the hash tag of a key.
     private static final Value STAGING_SUFFIX = Value.of(".murmur-loading");
 
-    private static final int COPIED_ELEMENTS_MAX = 50_000;
+    private static final int COPIED_ELEMENTS_MAX = 20_000;
 
     private static final int LENGTH_CHECKS_MAX = 120;
     private static final long LENGTH_CHECK_MILLIS = 500;
@@ -270,7 +270,7 @@ final class BatchLoad {
         return isLeaderless(key) && count > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
     }
 
-    /// Copying more elements could take longer than a command may.
+    /// A `COPY` of more elements is not atomic, and would leave no [LoadingMark] if it were interrupted.
     private static boolean isTooLargeToCopy(DumpedKey key) {
         Content.Elements elements =
                 Payloads.elementsOf(Payloads.decodeOrNull(key.payload().bytes()));

@@ -2,6 +2,7 @@ package io.murmur.leaderless.execution;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.bytes.XxHash64;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.engine.collection.HashedNames;
@@ -14,6 +15,9 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.sortedset.Ranking;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.ElementSum;
@@ -34,7 +38,9 @@ import org.jspecify.annotations.Nullable;
 /// @param content null if the key does not exist, or if the page has no element
 /// @param past the history of the key when the page was read
 /// @param next the cursor of the next page, or 0 after the last one
-public record ContentPage(@Nullable KeyContent content, CausalPast past, long next) {
+/// @param identity changes when the collection is deleted or replaced, and when it gets a new writer. It is 0 if the
+///     key is not large
+public record ContentPage(@Nullable KeyContent content, CausalPast past, long next, long identity) {
     /// The name under which a [Program] asks for a page. Clients cannot send it.
     private static final String COMMAND = "KV.CONTENT";
 
@@ -62,10 +68,11 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     }
 
     /// Reads the page that `request` names from a large collection.
-    static ContentPage read(Request request, Workspace workspace, Key key, KeyType type, CausalPast past, long bytes) {
+    static ContentPage read(
+            Request request, Workspace workspace, Key key, KeyType type, CausalPast past, StoredObject head) {
         Item item = workspace.find(key);
         if (item == null) {
-            return new ContentPage(null, past, 0);
+            return new ContentPage(null, past, 0, 0);
         }
         Elements elements = Elements.of(workspace, key, ((Head) item.content()).type());
         long cursor = request.number(1);
@@ -73,7 +80,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         var page = new Collector(
                 type,
                 workspace.untrackedMillis(),
-                cursor == 0 && elements.size() - from <= request.number(2) && bytes <= WHOLE_BYTES_MAX);
+                cursor == 0 && elements.size() - from <= request.number(2) && head.bytesWithRows() <= WHOLE_BYTES_MAX);
         elements.visit(from, elements.size(), false, (_, element) -> page.add(element));
         Content content = page.expiresAt.isEmpty()
                 ? new Content.Elements(type, page.values)
@@ -81,7 +88,22 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         return new ContentPage(
                 page.values.isEmpty() ? null : new KeyContent(content, KeyContent.lifetimeOf(item.expiresAt())),
                 past,
-                page.next);
+                page.next,
+                identityOf(head, type));
+    }
+
+    private static long identityOf(StoredObject head, KeyType type) {
+        BytesWriter out = new BytesWriter(64).bytes(Value.of(type.name()).bytes());
+        for (Sibling span : head.rowSpans()) {
+            span.dot().actor().writeTo(out);
+            out.varint(RowSpan.deletedUpTo(head, span.dot().actor()));
+        }
+        return XxHash64.hash(out.buffer(), 0, out.size(), 0) | 1;
+    }
+
+    /// Returns whether this page is from the same collection as `first`, and from a replica that knows as much.
+    public boolean continues(ContentPage first) {
+        return identity == first.identity && past.context().dominates(first.past.context());
     }
 
     private static final class Collector {
@@ -129,7 +151,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     }
 
     Reply toReply() {
-        BytesWriter out = new BytesWriter(256).varint(next);
+        BytesWriter out = new BytesWriter(256).varint(next).i64(identity);
         past.context().writeTo(out);
         out.u8(past.totals().isEmpty() ? 0 : 1);
         if (!past.totals().isEmpty()) {
@@ -145,9 +167,11 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     public static ContentPage of(Reply.Bulk reply) {
         BytesReader in = new BytesReader(reply.bytes());
         long next = in.varint();
+        long identity = in.i64();
         CausalPast past =
                 CausalPast.validated(VersionVector.readFrom(in), in.u8() == 0 ? Totals.EMPTY : Totals.readFrom(in));
         WriteContent write = in.isAtEnd() ? null : WriteContent.read(in.skip(1));
-        return new ContentPage(write == null ? null : new KeyContent(write.content(), write.end()), past, next);
+        return new ContentPage(
+                write == null ? null : new KeyContent(write.content(), write.end()), past, next, identity);
     }
 }

@@ -24,7 +24,7 @@ final class CreateEventStep {
     private final NamespaceSource namespaces;
     private final Terms.Rules rules;
     private final ClusterState cluster;
-    private final int headElements;
+    private final ExecuteStep.Context context;
     private final DotAssignment dotAssignment;
 
     CreateEventStep(BatchDraft draft, ExecuteStep.Context context) {
@@ -32,7 +32,7 @@ final class CreateEventStep {
         this.namespaces = context.namespaces();
         this.rules = context.rules();
         this.cluster = context.batch().cluster();
-        this.headElements = context.headElements();
+        this.context = context;
         this.dotAssignment = new DotAssignment(draft, namespaces);
     }
 
@@ -56,7 +56,9 @@ final class CreateEventStep {
                 now.wallMillis());
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
-        if (refusal == null && request.attempt().isFirst() && RowEdit.isNeeded(current, mutation, past, headElements)) {
+        if (refusal == null
+                && request.attempt().isFirst()
+                && RowEdit.isNeeded(current, mutation, past, context.headElementsFor(mutation, current))) {
             draft.replyNow(
                     loaded.from(), new ReplicaReply.NeedsRows(request.routing().correlation()));
             return;

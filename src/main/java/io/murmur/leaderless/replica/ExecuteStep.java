@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.leaderless.value.type.collection.PutElements;
@@ -48,9 +49,12 @@ final class ExecuteStep {
 
     /// The circumstances under which a batch is decided.
     record Context(NamespaceSource namespaces, Terms.Rules rules, RowLimits rows, LaneCommand.Handle batch, Now now) {
-        /// See [RowLimits#headElements].
-        int headElements() {
-            return batch.allowsRows() ? rows.headElements() : 0;
+        /// See [RowLimits#headElements]. Copies and restores ignore the limit on elements, so they always get rows in
+        /// the end.
+        int headElementsFor(Mutation write, StoredObject head) {
+            boolean isUnbounded =
+                    write instanceof WriteContent && head.siblings().size() > WriteDraft.ROWS_MAX;
+            return !batch.allowsRows() ? 0 : isUnbounded ? WriteDraft.ROWS_MAX : rows.headElements();
         }
     }
 
@@ -73,6 +77,7 @@ final class ExecuteStep {
         }
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
         if (runner.isBatchFull()
+                || collections.isBatchFull()
                 || objects.keySet().stream()
                         .anyMatch(key -> write.current(key).hasRows()
                                 && !write.collectionOf(key).prepareTree())) {
@@ -85,6 +90,10 @@ final class ExecuteStep {
     void changeRows(ReplicaRequest.ChangeRows request) {
         List<Value> foundBefore = request.foundBefore();
         if (foundBefore == null && repliesAsDuplicate(request.operation())) {
+            return;
+        }
+        if (collections.isBatchFull()) {
+            draft.replyNow(loaded.from(), new ReplicaReply.Postponed(correlation));
             return;
         }
         objects.put(request.key(), draft.objectOf(request.key(), loaded));
@@ -177,7 +186,7 @@ final class ExecuteStep {
 
         @Override
         public CausalPast pastOf(Key key) {
-            return write.pastOf(key);
+            return write.pastOf(key, false);
         }
 
         @Override

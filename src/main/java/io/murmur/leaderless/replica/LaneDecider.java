@@ -160,6 +160,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 } catch (RowStore.Damaged _) {
                     // Each step reads its rows before it records anything.
                     draft.refuse(loaded, Refusal.ROTTEN);
+                } catch (WriteDraft.TooLarge _) {
+                    draft.refuse(loaded, Refusal.TOO_MANY_ELEMENTS);
                 }
             }
         }

@@ -3,6 +3,7 @@ package io.murmur.leaderless.replica;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -16,6 +17,9 @@ import java.util.function.IntUnaryOperator;
 
 /// The large collections that one batch uses. It follows all changes of heads and rows, whichever step makes them.
 final class LargeCollections {
+    /// The size of the loaded rows from which further work waits for another batch.
+    static final long BATCH_BYTES_MAX = 8 << 20;
+
     private final BatchDraft draft;
     private final ExecuteStep.Context context;
     private final Map<Key, LargeCollection> open = new LinkedHashMap<>();
@@ -24,6 +28,8 @@ final class LargeCollections {
 
     /// The rows that the batch may still rebuild or free.
     private int rowsLeft;
+
+    private long loadedBytes;
 
     LargeCollections(BatchDraft draft, ExecuteStep.Context context) {
         this.draft = draft;
@@ -49,8 +55,21 @@ final class LargeCollections {
         if (object == null) {
             object = context.batch().store().object(partition, key);
             stored.put(key, object);
+            loadedBytes += object.valueBytes() + RowDelta.KEY_COPIES * key.length();
         }
         return object;
+    }
+
+    boolean isLoaded(Key key) {
+        return stored.contains(key);
+    }
+
+    long loadedBytes() {
+        return loadedBytes;
+    }
+
+    boolean isBatchFull() {
+        return loadedBytes > BATCH_BYTES_MAX;
     }
 
     void onChanged(Recorded recorded) {

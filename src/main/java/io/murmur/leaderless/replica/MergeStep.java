@@ -47,6 +47,10 @@ final class MergeStep {
     /// The number of dots up to which a linear search is used instead of a set.
     private static final int LINEAR_SEARCH_MAX = 8;
 
+    /// The most bytes of replaced rows in one batch. A small message can remove many large values, which must be
+    /// read.
+    private static final long FREED_BYTES_MAX = 32 << 20;
+
     private final BatchDraft draft;
     private final LargeCollections collections;
     private final NamespaceSource namespaces;
@@ -55,6 +59,7 @@ final class MergeStep {
     private final boolean isDiskFull;
     private final boolean acceptsRemovals;
     private final ObjectMerge objectMerge;
+    private long freedBytes;
 
     MergeStep(
             BatchDraft draft,
@@ -122,9 +127,9 @@ final class MergeStep {
         draft.replyStored(loaded, UnseenBySender.of(merged.row().after(), request.object(), request.applied()));
     }
 
-    /// Merges a head and its rows, all or none.
+    /// Merges a head and its rows, all or none, unless they exceed [#FREED_BYTES_MAX]. Each retry then gets further.
     ///
-    /// @return the reason why nothing was merged, or null
+    /// @return the reason why not all were merged, or null
     @Nullable
     Refusal mergeRows(
             ReplicaDraft replica, ReplicaRequest.MergeRows request, StoredObject head, boolean isReplica, Now now) {
@@ -161,8 +166,14 @@ final class MergeStep {
             }
             dots.addAll(merged.ids().dots());
             all.add(merged);
+            freedBytes += Math.max(
+                    0, merged.row().before().valueBytes() - merged.row().after().valueBytes());
+            if (freedBytes > FREED_BYTES_MAX) {
+                break;
+            }
         }
-        List<Dot> applied = request.delta().applied();
+        boolean isWhole = all.size() == received.size();
+        List<Dot> applied = isWhole ? request.delta().applied() : List.of();
         if (abortIfOldCopy(replica, applied)) {
             return Refusal.BOOTSTRAPPING;
         }
@@ -193,7 +204,7 @@ final class MergeStep {
             draft.recordDots(
                     partition, List.copyOf(dots), namespaces.of(request.key()).synced());
         }
-        return null;
+        return isWhole ? null : Refusal.BEHIND;
     }
 
     /// A merge that has not been recorded yet.

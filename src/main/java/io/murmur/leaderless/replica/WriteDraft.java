@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -36,6 +37,19 @@ final class WriteDraft implements RowEdit.Draft {
     /// The most rows that one command may change. They are in memory together, and the lane waits for them.
     static final int ROWS_MAX = 50_000;
 
+    /// The most bytes of rows that one command may read, beyond the first row.
+    private static final long LOADED_BYTES_MAX = 24 << 20;
+
+    /// The command needs more rows than fit into memory.
+    static final class TooLarge extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        TooLarge() {
+            super("a command needs too many rows", null, false, false);
+        }
+    }
+
+    private final long loadedBefore;
     private final LargeCollections collections;
     private final ReplicaDraft replica;
     private final ExecuteStep.Context context;
@@ -64,6 +78,7 @@ final class WriteDraft implements RowEdit.Draft {
             SortedMap<Key, StoredObject> objectsBefore,
             OperationId operation) {
         this.collections = collections;
+        this.loadedBefore = collections.loadedBytes();
         this.replica = replica;
         this.context = context;
         this.objectsBefore = objectsBefore;
@@ -89,7 +104,7 @@ final class WriteDraft implements RowEdit.Draft {
         StoredObject current = current(key);
         CausalPast past = given != null
                 ? given
-                : mutation.replacesKey() ? pastOf(key) : CreateEventStep.localPast(current, mutation);
+                : mutation.replacesKey() ? pastOf(key, true) : CreateEventStep.localPast(current, mutation);
         // A context cannot cover an event that this replica has not created yet. If it does, it belongs elsewhere.
         Refusal refusal = past.context().counterOf(replica.self()) > lastCounter
                 ? Refusal.FOREIGN_CONTEXT
@@ -97,7 +112,7 @@ final class WriteDraft implements RowEdit.Draft {
         if (refusal != null) {
             return refusal;
         }
-        return RowEdit.isNeeded(current, mutation, past, context.headElements())
+        return RowEdit.isNeeded(current, mutation, past, context.headElementsFor(mutation, current))
                 ? applyToRows(rows, mutation, past)
                 : applyToObject(key, mutation, past);
     }
@@ -135,13 +150,19 @@ final class WriteDraft implements RowEdit.Draft {
     }
 
     /// Returns the history of a key that this replica can show to a reader.
-    CausalPast pastOf(Key key) {
+    ///
+    /// @param includesGaps whether it covers all rows that are shown, even those behind missing ones
+    CausalPast pastOf(Key key, boolean includesGaps) {
         StoredObject head = current(key);
         if (!head.hasRows()) {
             return head.past();
         }
         RowVersion stored = collectionOf(key).version();
-        return HeadMarks.pastOf(head, stored.complete().merge(stored.newest()).raisedTo(replica.self(), lastCounter));
+        return HeadMarks.pastOf(
+                head,
+                stored.complete()
+                        .merge(includesGaps ? stored.newest() : VersionVector.EMPTY)
+                        .raisedTo(replica.self(), lastCounter));
     }
 
     /// Returns why the changes must be dropped although each was allowed, or null.
@@ -177,6 +198,12 @@ final class WriteDraft implements RowEdit.Draft {
     @Override
     public StoredObject current(Key key) {
         StoredObject changed = changedObjects.get(key);
+        if (changed == null
+                && key.isElementRow()
+                && !collections.isLoaded(key)
+                && collections.loadedBytes() - loadedBefore > LOADED_BYTES_MAX) {
+            throw new TooLarge();
+        }
         return changed != null ? changed : before(key);
     }
 

@@ -13,6 +13,7 @@ import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.set.Members;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// The visible elements of one large collection, in the engine's B+ tree. It gives counts, ranks and the order of
@@ -27,6 +29,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A delete starts a new *generation* with an empty tree. The pages of earlier generations are then freed in steps.
 final class ElementTree implements StoredKeys {
+    private static final int CHANGES_MAX = 256;
+
     private final LocalRows rows;
     private final Key owner;
 
@@ -34,6 +38,9 @@ final class ElementTree implements StoredKeys {
     private @Nullable Item root;
     private long bytes;
     private long count;
+
+    /// The earliest time at which a field changes its value, because one of its concurrent values expires.
+    private long nextChange = Expiry.NEVER;
 
     /// The key at which the freeing of old pages continues. It is empty if there are none.
     private byte[] firstOldPage = {};
@@ -82,6 +89,7 @@ final class ElementTree implements StoredKeys {
         for (ElementState state : states) {
             byte[] name = state.name().bytes();
             Sibling visible = state.visible(wallMillis);
+            scheduleChange(state.name(), state.changesAt(wallMillis));
             Value value = visible == null ? null : Objects.requireNonNullElse(visible.value(), Value.EMPTY);
             byte[] old = hash == null ? elements.get(HashedNames.of(name)) : hash.get(name);
             count += (value == null ? 0 : 1) - (old == null ? 0 : 1);
@@ -104,6 +112,49 @@ final class ElementTree implements StoredKeys {
             hash.save();
         }
         store(workspace);
+    }
+
+    private void scheduleChange(Value name, long atMillis) {
+        if (atMillis != Expiry.NEVER) {
+            nextChange = Math.min(nextChange, atMillis);
+            rows.putChecked(
+                    changeKeyOf(atMillis)
+                            .raw(ElementRows.keyOf(owner, name).elementId())
+                            .toByteArray(),
+                    new BytesWriter(name.length()).bytes(name.bytes()));
+        }
+    }
+
+    /// No page is in database 0, so these rows come before the pages of their generation, and are freed with them.
+    private BytesWriter changeKeyOf(long atMillis) {
+        return startOf(generation).u8(0).i64(atMillis);
+    }
+
+    boolean hasChangesDue(long wallMillis) {
+        return nextChange <= wallMillis;
+    }
+
+    /// Returns some of the fields that must be written again by now.
+    List<Value> takeChanges(long wallMillis) {
+        List<Value> names = new ArrayList<>();
+        Set<Value> keys = rows.scan(
+                        changeKeyOf(nextChange).toByteArray(),
+                        changeKeyOf(Expiry.NEVER).toByteArray(),
+                        CHANGES_MAX + 1)
+                .keySet();
+        for (Value key : keys) {
+            nextChange = new BytesReader(key.bytes())
+                    .skip(startOf(generation).size() + 1)
+                    .i64();
+            if (nextChange > wallMillis || names.size() == CHANGES_MAX) {
+                return names;
+            }
+            names.add(Value.ofOwned(
+                    Objects.requireNonNull(rows.getChecked(key.bytes())).bytes()));
+            rows.delete(key.bytes());
+        }
+        nextChange = Expiry.NEVER;
+        return names;
     }
 
     private void store(Workspace workspace) {
@@ -137,6 +188,7 @@ final class ElementTree implements StoredKeys {
         root = null;
         bytes = 0;
         count = 0;
+        nextChange = Expiry.NEVER;
     }
 
     boolean hasOldPages() {
@@ -162,7 +214,12 @@ final class ElementTree implements StoredKeys {
     }
 
     void writeTo(BytesWriter out) {
-        out.varint(generation).varint(bytes).varint(count).bytes(firstOldPage).u8(root == null ? 0 : 1);
+        out.varint(generation)
+                .varint(bytes)
+                .varint(count)
+                .i64(nextChange)
+                .bytes(firstOldPage)
+                .u8(root == null ? 0 : 1);
         if (root != null) {
             root.writeTo(out);
         }
@@ -172,6 +229,7 @@ final class ElementTree implements StoredKeys {
         generation = in.varint();
         bytes = in.varint();
         count = in.varint();
+        nextChange = in.i64();
         firstOldPage = in.bytes();
         root = in.u8() == 0 ? null : Item.readFrom(in);
     }

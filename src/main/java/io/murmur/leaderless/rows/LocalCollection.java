@@ -5,7 +5,6 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.StoredKeys;
-import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -59,8 +58,8 @@ public final class LocalCollection {
     private VersionVector newest = VersionVector.EMPTY;
     private RowFilter filter = RowFilter.NONE;
 
-    /// The time from which the tree must be rebuilt, because it is damaged or a field's value changes by expiry.
-    private long validUntil = Expiry.NEVER;
+    private boolean isTreeInvalid;
+    private boolean hasChangesDue;
 
     /// How far the rebuild and the sweep have come, or null if they are not running.
     private @Nullable VersionVector rebuilt;
@@ -144,7 +143,7 @@ public final class LocalCollection {
     }
 
     public void invalidateTree() {
-        validUntil = Long.MIN_VALUE;
+        isTreeInvalid = true;
     }
 
     /// Records that the rows are [complete][RowVersion#complete] up to `reached`.
@@ -171,13 +170,17 @@ public final class LocalCollection {
         newest = hasLostSummary ? newest.merge(head.context()) : newest;
         RowFilter next = RowFilter.of(head, rule, wallMillis);
 
-        if (!next.showsSameAs(filter) || validUntil <= wallMillis) {
+        if (!next.showsSameAs(filter) || isTreeInvalid) {
             tree.clear(wallMillis);
-            validUntil = Expiry.NEVER;
+            isTreeInvalid = false;
             rebuilt = next.type() == null ? null : VersionVector.EMPTY;
             markChanged(head.siblings());
         }
         filter = next;
+        if (tree.hasChangesDue(wallMillis)) {
+            changedNames.addAll(tree.takeChanges(wallMillis));
+        }
+        hasChangesDue = tree.hasChangesDue(wallMillis);
     }
 
     /// Writes the changed elements to the tree.
@@ -190,7 +193,6 @@ public final class LocalCollection {
                     source.objectOf(owner),
                     name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
             tree.update(type, states, wallMillis);
-            states.forEach(state -> validUntil = Math.min(validUntil, state.changesAt(wallMillis)));
         }
         changedNames.clear();
         addedBytes = 0;
@@ -262,7 +264,7 @@ public final class LocalCollection {
     }
 
     public boolean isRebuilding() {
-        return rebuilt != null || validUntil == Long.MIN_VALUE;
+        return rebuilt != null || isTreeInvalid || hasChangesDue;
     }
 
     /// Returns whether the rows may hold values, even deleted ones.
@@ -331,7 +333,7 @@ public final class LocalCollection {
 
     private BytesWriter writeSummary() {
         BytesWriter out =
-                new BytesWriter(savedSummary.length + 64).u8(isPending ? 1 : 0).i64(validUntil);
+                new BytesWriter(savedSummary.length + 64).u8(isPending ? 1 : 0).u8(isTreeInvalid ? 1 : 0);
         complete.writeTo(out);
         newest.writeTo(out);
         filter.writeTo(out);
@@ -350,7 +352,7 @@ public final class LocalCollection {
 
     private void readSummary(BytesReader in) {
         isPending = in.u8() == 1;
-        validUntil = in.i64();
+        isTreeInvalid = in.u8() == 1;
         complete = VersionVector.readFrom(in);
         newest = VersionVector.readFrom(in);
         filter = RowFilter.readFrom(in);

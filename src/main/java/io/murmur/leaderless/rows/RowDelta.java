@@ -27,6 +27,9 @@ public record RowDelta(
     /// The memory that a row needs while it is decided and stored, beside its values.
     public static final long ROW_OVERHEAD_BYTES = 1024;
 
+    /// How often the key of a row is in memory meanwhile. It contains the key of the collection.
+    public static final long KEY_COPIES = 6;
+
     /// Creates a delta that says nothing about the other rows.
     public RowDelta(StoredObject head, Map<Key, StoredObject> rows) {
         this(head, rows, List.of(), VersionVector.EMPTY, VersionVector.EMPTY, false);
@@ -49,8 +52,10 @@ public record RowDelta(
 
     public long memoryBytes() {
         long bytes = 2 * head.encodedBytesMin();
-        for (StoredObject row : rows.values()) {
-            bytes += ROW_OVERHEAD_BYTES + 2L * row.valueBytes();
+        for (Map.Entry<Key, StoredObject> row : rows.entrySet()) {
+            bytes += ROW_OVERHEAD_BYTES
+                    + KEY_COPIES * row.getKey().length()
+                    + 2L * row.getValue().valueBytes();
         }
         return bytes;
     }

@@ -27,7 +27,12 @@ public record RowSender(Key owner, LocalCollection local, Function<Key, StoredOb
 
     /// Each element may have replaced a removed one.
     private int rowsMax() {
-        return limits.stepRows() + (travelsWhole() ? 2 * limits.wholeElements() : 0);
+        return limits.stepRows()
+                + (travelsWhole()
+                        ? (int) Math.min(
+                                2L * limits.wholeElements(),
+                                WHOLE_BYTES_MAX / RowDelta.KEY_COPIES / (1 + owner.length()))
+                        : 0);
     }
 
     /// Returns the next page for a replica with the version `known`, or null if this replica must catch up first.

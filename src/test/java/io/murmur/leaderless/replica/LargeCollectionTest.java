@@ -2,8 +2,10 @@ package io.murmur.leaderless.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
@@ -11,6 +13,10 @@ import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.ObjectDigest;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.RemoveElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -20,6 +26,7 @@ import io.murmur.resp.Reply;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -266,5 +273,41 @@ class LargeCollectionTest {
         first.run("RENAME other k");
         assertEquals(Reply.number(50), first.run("SINTERCARD 2 k both"));
         assertEquals(Reply.number(250), first.run("SCARD k"));
+    }
+
+    @Test
+    void anOlderValueReturnsWhenTheNewerOneExpires() {
+        share("HSET k " + words("f# 1", 0, 100));
+        first.run("HSET k f0 lasting");
+        second.advance(1);
+        second.run("HSETEX k PX 100 FIELDS 1 f0 brief");
+        heal();
+        assertBoth(Reply.bulk("brief"), "HGET k f0");
+        first.advance(200);
+        second.advance(200);
+        assertBoth(Reply.bulk("lasting"), "HGET k f0");
+    }
+
+    @Test
+    void boundsTheBytesThatSmallRemovalsLoad() {
+        String value = "v".repeat(1_000_000);
+        IntStream.range(0, 40).forEach(field -> second.merge(KEY, first.write("HSET k f" + field + " " + value)));
+        List<Value> names =
+                IntStream.range(0, 39).mapToObj(field -> Value.of("f" + field)).toList();
+        assertEquals(
+                new ReplicaReply.Refused(1, Refusal.TOO_MANY_ELEMENTS),
+                first.handle(new ReplicaRequest.ChangeRows(
+                        RowLane.ROUTING,
+                        KEY,
+                        new RemoveElements(KeyType.HASH, names),
+                        null,
+                        new OperationId(9, 1),
+                        null)));
+        Map<Key, StoredObject> removals = new TreeMap<>();
+        names.forEach(name -> removals.putAll(first.write("HDEL k " + name).rows()));
+        var missed = new RowDelta(first.object(0, KEY), removals);
+        assertEquals(new ReplicaReply.Refused(1, Refusal.BEHIND), second.merge(KEY, missed));
+        assertInstanceOf(ReplicaReply.RowsHeld.class, second.merge(KEY, missed));
+        assertBoth(Reply.number(1), "HLEN k");
     }
 }

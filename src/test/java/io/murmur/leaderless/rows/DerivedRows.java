@@ -56,6 +56,19 @@ public final class DerivedRows {
         local.follow(head, rule, wallMillis);
         KeyType type = filter.type();
         if (type != null && !local.isRebuilding()) {
+            local.updateTree(
+                    new LocalCollection.Source() {
+                        @Override
+                        public StoredObject objectOf(Key key) {
+                            return store.object(0, key);
+                        }
+
+                        @Override
+                        public void sweep(Key row) {
+                            throw new AssertionError("a check frees nothing");
+                        }
+                    },
+                    wallMillis);
             Map<Value, Value> expected = new TreeMap<>();
             for (ElementState state : ElementState.of(
                     type, names, head, name -> filter.apply(store.object(0, ElementRows.keyOf(owner, name))))) {

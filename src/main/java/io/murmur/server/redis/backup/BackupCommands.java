@@ -255,8 +255,8 @@ public final class BackupCommands {
                 .readAndReply(server.cluster().databases(), request.number(4));
     }
 
-    /// Handles `ELEMENTS key part cursor unasked`. The reply has the next cursor, the page as an entry of `KEYS`, and 1
-    /// if that entry is the whole key, because the key is no longer large.
+    /// Handles `ELEMENTS key part cursor unasked`. The reply has the next cursor, the page as an entry of `KEYS`,
+    /// and the identity of the collection (`ContentPage`).
     private void elements(Call call) {
         Key key = Key.ofOwned(call.request().bytesAt(2));
         Namespace namespace = dependencies.namespaces().of(key);

@@ -53,9 +53,7 @@ record LeaderlessKeys(Call call, DataDependencies dependencies, String namespace
                         key,
                         cursor,
                         (page, object) -> call.answer(Reply.array(
-                                Reply.number(page.next()),
-                                entryOf(key, page, object),
-                                Reply.number(object.isKnown() ? 1 : 0))),
+                                Reply.number(page.next()), entryOf(key, page, object), Reply.number(page.identity()))),
                         call::answer);
     }
 

@@ -36,7 +36,7 @@ public final class FailureReplies {
     private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
             "the key would have more elements than murmur.replica.elements-max, or the command would change more than"
-                    + " 50000; nothing was done. Use several keys or several commands");
+                    + " 50000 elements or 24 MiB; nothing was done. Use several keys or several commands");
     private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");

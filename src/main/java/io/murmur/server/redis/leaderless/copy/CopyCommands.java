@@ -7,7 +7,6 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
-import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
@@ -22,7 +21,6 @@ import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /// Implements `COPY`, `RENAME` and `MOVE` for leaderless (`active` and `passive`) keys, and registers all commands of
 /// this package.
@@ -35,10 +33,6 @@ public final class CopyCommands {
     private static final Reply NO_SUCH_KEY = Reply.error("no such key");
     private static final Reply OLD_KEY_MAY_REMAIN = new Reply.Failure(
             "UNKNOWN", "the new key was written, but the old key may still exist; delete the old key, or retry");
-
-    private static final Reply PARTLY_COPIED = new Reply.Failure(
-            "UNKNOWN",
-            "the target key may have only some of the elements; the source is unchanged. Delete the target, and retry");
 
     private final DataDependencies dependencies;
     private final Arguments arguments;
@@ -80,13 +74,13 @@ public final class CopyCommands {
                         call,
                         dependencies,
                         new ContentWriter.Target(targetKey, content, null),
-                        () -> copyRest(call, sourceKey, source.next(), targetKey, () -> call.answer(ONE)));
+                        new RemainingPages(call, dependencies, sourceKey, source, targetKey, () -> call.answer(ONE)));
             } else {
                 copyIfAbsent(
                         call,
                         targetKey,
                         content,
-                        () -> copyRest(call, sourceKey, source.next(), targetKey, () -> call.answer(ONE)));
+                        new RemainingPages(call, dependencies, sourceKey, source, targetKey, () -> call.answer(ONE)));
             }
         });
     }
@@ -153,10 +147,11 @@ public final class CopyCommands {
                         call,
                         targetKey,
                         content,
-                        () -> copyRest(
+                        new RemainingPages(
                                 call,
+                                dependencies,
                                 sourceKey,
-                                source.next(),
+                                source,
                                 targetKey,
                                 () -> delete(call, sourceKey, source.past(), ONE)));
             }
@@ -179,10 +174,11 @@ public final class CopyCommands {
                         call,
                         dependencies,
                         new ContentWriter.Target(targetKey, content, null),
-                        () -> copyRest(
+                        new RemainingPages(
                                 call,
+                                dependencies,
                                 sourceKey,
-                                source.next(),
+                                source,
                                 targetKey,
                                 () -> delete(call, sourceKey, source.past(), Replies.OK)));
             }
@@ -207,50 +203,5 @@ public final class CopyCommands {
 
     private void readContent(Call call, Key key, Consumer<ContentPage> onDone) {
         ContentReader.ofPages(call, dependencies, 0).read(key, 0, (page, _) -> onDone.accept(page), call::answer);
-    }
-
-    /// Adds the further pages of a large collection to its copy.
-    private void copyRest(Call call, Key source, long cursor, Key target, Runnable onDone) {
-        if (cursor == 0) {
-            onDone.run();
-        } else if (!call.renewTimeout()) {
-            call.answer(PARTLY_COPIED);
-        } else {
-            ContentReader.ofPages(call, dependencies, 0)
-                    .read(
-                            source,
-                            cursor,
-                            (page, object) -> {
-                                if (object.isKnown()) {
-                                    // The source has been deleted or replaced since the first page.
-                                    call.answer(PARTLY_COPIED);
-                                } else {
-                                    addPage(
-                                            call,
-                                            target,
-                                            page.content(),
-                                            () -> copyRest(call, source, page.next(), target, onDone));
-                                }
-                            },
-                            _ -> call.answer(PARTLY_COPIED));
-        }
-    }
-
-    private void addPage(Call call, Key target, @Nullable KeyContent page, Runnable onDone) {
-        call.setRetainedBytes(0);
-        if (page == null) {
-            onDone.run();
-            return;
-        }
-
-        call.submit(
-                dependencies.newWrite(target, new WriteContent(page.content(), page.expiry()), CausalPast.EMPTY),
-                outcome -> {
-                    if (outcome instanceof Outcome.Written) {
-                        onDone.run();
-                    } else {
-                        call.answer(PARTLY_COPIED);
-                    }
-                });
     }
 }

@@ -34,9 +34,9 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
         return new ContentReader(call, dependencies, 0, EffectRecorder.STORED_ELEMENTS_MAX);
     }
 
-    /// Returns a reader that gets any collection in one piece if it could also be a single object.
+    /// Returns a reader that gets any collection in one piece if it could be the merge of two single objects.
     public static ContentReader ofPages(Call call, DataDependencies dependencies, int readQuorum) {
-        return new ContentReader(call, dependencies, readQuorum, RowLimits.DEFAULT.wholeElements());
+        return new ContentReader(call, dependencies, readQuorum, 2 * RowLimits.DEFAULT.wholeElements());
     }
 
     /// Reads one page.
@@ -48,7 +48,7 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
                 : new ClientOperation.Get(key, readQuorum);
         call.submit(read, outcome -> {
             if (outcome instanceof Outcome.Read(var object) && !dependencies.showsRows(key, object)) {
-                onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0), object);
+                onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0, 0), object);
                 return;
             }
             Reply reply = replyOf(outcome);
