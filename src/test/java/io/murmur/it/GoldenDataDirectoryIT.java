@@ -48,6 +48,10 @@ final class GoldenDataDirectoryIT {
     /// The feature levels of the directories that may be at the current level already.
     private static final Map<String, Integer> LEVELS = Map.of("4-limits", 15);
 
+    /// The key prefixes of the leaderless collections that a test grows after it has compared the replies.
+    private static final Map<String, String> COLLECTIONS =
+            Map.of("1-types", "", "1-users", "", "3-all", "passive:", "4-limits", "active:merged-");
+
     @TempDir
     private Path folder;
 
@@ -65,6 +69,7 @@ final class GoldenDataDirectoryIT {
             Process process = nodes.startServing("node", configuration, node);
             Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(node.redisPort()));
             switchDatabasesOn(node, plainPort);
+            growCollections(name, plainPort);
             nodes.assertStopsCleanly(process, "node");
         }
     }
@@ -191,6 +196,14 @@ final class GoldenDataDirectoryIT {
                 assertEquals(2, DataDirectories.identityFormat(dataDirectories.get(index)));
             }
             Tools.output(Tools.MURMUR, "verify", address);
+            growCollections(name, plainPorts.getFirst());
+        }
+    }
+
+    private static void growCollections(String name, int port) throws IOException {
+        String prefix = COLLECTIONS.get(name);
+        if (prefix != null) {
+            ReleasedCollections.assertGrow(port, prefix);
         }
     }
 

@@ -28,6 +28,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -55,6 +56,9 @@ class ElementChangeTest {
     private static final Mutation ADD = put(KeyType.SET, "x", null);
     private static final Mutation SET = put(KeyType.HASH, "x", "v");
     private static final Mutation REMOVE = new RemoveElements(KeyType.SET, List.of(Value.of("x")));
+    private static final Sibling REMOVAL = element(dot(A, 1), OPERATION, KeyType.SET, null);
+    private static final Sibling SPAN =
+            new Sibling(dot(B, 4), 4, OperationHarness.operation(9), null, null, new RowSpan(KeyType.SET, 2, 11));
 
     private final OperationHarness stand = new OperationHarness();
 
@@ -82,16 +86,18 @@ class ElementChangeTest {
         return StoredObject.of(context, List.of(siblings));
     }
 
-    private void begin(Mutation mutation, StoredObject created, Safeguards safeguards, Value... found) {
+    private WriteMachine begin(Mutation mutation, StoredObject created, Safeguards safeguards, Value... found) {
         var put = new ClientOperation.Put(KEY, mutation, null, OPERATION, AttemptCount.ONLY, 0);
-        stand.begin(new WriteMachine(
+        var machine = new WriteMachine(
                 stand.target(),
                 OperationHarness.ticket(),
                 put,
                 new Level(2, 2),
-                new CoordinatorSettings(OperationHarness.LIMITS, safeguards)));
+                new CoordinatorSettings(OperationHarness.LIMITS, safeguards));
+        stand.begin(machine);
         stand.reply(A, created(FIRST, created, found));
         stand.reply(A, stored(FIRST));
+        return machine;
     }
 
     private static ReplicaReply created(int phase, StoredObject object, Value... found) {
@@ -160,6 +166,21 @@ class ElementChangeTest {
         begin(REMOVE, holding(own), Safeguards.ALL);
         StoredObject theirs = holding(own, element(dot(B, 4), OperationHarness.operation(9), KeyType.SET, "x"));
         learnAndRepeat(REMOVE, theirs, holding(element(dot(A, 2), OPERATION, KeyType.SET, null)), 1, Value.of("x"));
+    }
+
+    /// An acknowledgement carries only the head, which does not show whether a row holds the element.
+    @Test
+    void removalContinuesOnRowsThatOnlyOtherReplicasHold() {
+        WriteMachine machine = begin(REMOVE, holding(REMOVAL), Safeguards.ALL);
+        assertEquals(List.of(), stand.reply(C, beyond(holding(REMOVAL, SPAN))));
+        var again = new ClientOperation.Put(KEY, REMOVE, null, OPERATION, AttemptCount.ONLY, 0);
+        assertEquals(new LaneWork(again, List.of()), machine.workOnRows());
+    }
+
+    @Test
+    void removalMissesRowsWithoutItsSafeguard() {
+        begin(REMOVE, holding(REMOVAL), Safeguards.without(Safeguard.REPEAT_CHANGE_ON_ROWS));
+        assertEquals(List.of(written(holding(REMOVAL), 0)), stand.reply(C, beyond(holding(REMOVAL, SPAN))));
     }
 
     /// Two removals target an element that only other replicas held. The first removal to find it after the merge
