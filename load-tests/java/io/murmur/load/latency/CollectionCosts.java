@@ -44,9 +44,10 @@ final class CollectionCosts {
         this.elements = elements;
     }
 
-    void run(int warmUpSeconds, int rounds, int watchSeconds) throws IOException, InterruptedException {
+    void run(List<DataType> types, int warmUpSeconds, int rounds, int watchSeconds)
+            throws IOException, InterruptedException {
         List<NumberedCollection> large = new ArrayList<>();
-        for (DataType type : DataType.values()) {
+        for (DataType type : types) {
             long startNanos = System.nanoTime();
             large.add(create(type, elements));
             cluster.say(
@@ -63,7 +64,6 @@ final class CollectionCosts {
             compareCpu(collection, rounds);
             all.addAll(List.of(create(collection.type(), SMALL), collection));
         }
-        cluster.admin().awaitAgreement(0);
         Quiet.await(cluster.pids(), SETTLE_SECONDS_MAX);
         Growth idle = cluster.watch(REPAIR_SECONDS);
         cluster.say("idle nodes send %,.0f bytes a second", idle.perSecond(CollectionCluster.SENT));

@@ -3,6 +3,7 @@ package io.murmur.load.latency;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.scene.Enclosure;
 import io.murmur.load.scene.Network;
@@ -39,6 +40,9 @@ public final class LeaderlessCollections implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",", description = "Any of active, passive and partition (default: all).")
     private List<Part> parts = List.of(Part.values());
+
+    @Option(names = "--types", split = ",", description = "Any of set, hash and zset (default: all).")
+    private List<DataType> types = List.of(DataType.values());
 
     @Option(names = "--elements", description = "Elements of each large collection (default: ${DEFAULT-VALUE}).")
     private int elements = 1_000_000;
@@ -121,7 +125,7 @@ public final class LeaderlessCollections implements Callable<Integer> {
         if (part == Part.PARTITION) {
             new CollectionMerge(cluster, changes).run();
         } else {
-            new CollectionCosts(cluster, elements).run(warmUpSeconds, rounds, watchSeconds);
+            new CollectionCosts(cluster, elements).run(types, warmUpSeconds, rounds, watchSeconds);
         }
         cluster.judgeMemory();
     }
