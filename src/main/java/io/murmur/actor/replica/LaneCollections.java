@@ -79,10 +79,10 @@ final class LaneCollections {
         return false;
     }
 
-    /// Leaves clients at least half of the lane's time.
+    /// Leaves clients at least two thirds of the lane's time.
     void onBatchEnded(Now now) {
         if (stepBeganNanos != null && !now.hasReached(servingUntilNanos)) {
-            nextStepNanos = now.nanos() + Math.max(nextStepNanos - now.nanos(), now.nanos() - stepBeganNanos);
+            nextStepNanos = now.nanos() + Math.max(nextStepNanos - now.nanos(), 2 * (now.nanos() - stepBeganNanos));
         }
         stepBeganNanos = null;
     }

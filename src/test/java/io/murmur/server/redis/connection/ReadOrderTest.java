@@ -12,8 +12,10 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class ReadOrderTest {
@@ -60,5 +62,25 @@ final class ReadOrderTest {
         order.finish(order.begin(KEY), version(2), delivered::add);
         order.finish(order.begin(KEY), version(1), delivered::add);
         assertEquals(List.of(version(2), version(1)), delivered);
+    }
+
+    /// Replies from rows cannot be merged, so the later read is repeated.
+    @Test
+    void repeatsQueryThatSawLessThanEarlierOne() {
+        ReadOrder order = new ReadOrder(Safeguards.ALL);
+        List<Outcome> delivered = new ArrayList<>();
+        AtomicInteger retries = new AtomicInteger();
+        ReadOrder.Read first = order.begin(KEY, retries::incrementAndGet);
+        ReadOrder.Read second = order.begin(KEY, retries::incrementAndGet);
+        order.finish(second, queried(1), delivered::add);
+        order.finish(first, queried(2), delivered::add);
+        assertEquals(1, retries.get());
+        order.finish(second, queried(3), delivered::add);
+        assertEquals(List.of(queried(2), queried(3)), delivered);
+    }
+
+    private static Outcome queried(long counter) {
+        return new Outcome.Executed(
+                Value.EMPTY, VersionVector.of(new Dot(new ActorId(new NodeId(1), 1), counter)), false);
     }
 }
