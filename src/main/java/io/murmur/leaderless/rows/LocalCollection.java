@@ -13,6 +13,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -91,6 +92,21 @@ public final class LocalCollection {
         }
         this.savedSummary = saved;
         this.wasPending = isPending;
+    }
+
+    /// Returns whether the partition may have a large collection.
+    public static boolean existsIn(RowStore store, int partition) {
+        List<byte[]> first = new ArrayList<>(1);
+        try {
+            store.scanLocal(
+                    partition,
+                    new byte[] {LocalRows.SUMMARY},
+                    new byte[] {LocalRows.SUMMARY + 1},
+                    (key, _) -> !first.add(key));
+        } catch (RowStore.Damaged _) {
+            return true;
+        }
+        return !first.isEmpty();
     }
 
     /// Follows the change of a row.

@@ -30,10 +30,16 @@ final class MissingRows {
     /// Returns the answer with its collections. It ends before the first row for which there is no room.
     SurveyAnswer.Missing addTo(SurveyAnswer.Missing missing, PartitionClock known) {
         Map<Key, Map<Dot, Key>> unread = new TreeMap<>();
+        // The list may end between the events of a head and those of its rows.
+        boolean mayHaveLoneHeads = !missing.isComplete() && LocalCollection.existsIn(store, missing.partition());
         for (SurveyAnswer.LiveDot live : missing.living()) {
             if (live.key().isElementRow()) {
                 unread.computeIfAbsent(live.key().owner(), _ -> new LinkedHashMap<>())
                         .put(live.dot(), live.key());
+            } else if (mayHaveLoneHeads
+                    && !unread.containsKey(live.key())
+                    && new LocalCollection(store, missing.partition(), live.key()).count() > 0) {
+                unread.put(live.key(), new LinkedHashMap<>());
             }
         }
         if (unread.isEmpty()) {
@@ -84,7 +90,8 @@ final class MissingRows {
                             limits)
                     .forRepair(listed, missing.isComplete(), known);
             bytesLeft -= delta.encodedBytes();
-            return delta;
+            // A head without rows is sent as an ordinary object.
+            return delta.rows().isEmpty() ? null : delta;
         } catch (RowStore.Damaged _) {
             return null;
         }
