@@ -19,6 +19,7 @@ import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.ElementSum;
 import io.murmur.leaderless.version.VersionVector;
@@ -28,6 +29,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// @param next the cursor of the next page, or 0 after the last one
 /// @param identity changes when the collection is deleted or replaced, and when it gets a new writer. It is 0 if the
 ///     key is not large
-public record ContentPage(@Nullable KeyContent content, CausalPast past, long next, long identity) {
+/// @param lacksRows whether the replica knew of rows that it had not received yet
+public record ContentPage(@Nullable KeyContent content, CausalPast past, long next, long identity, boolean lacksRows) {
     /// The name under which a [Program] asks for a page. Clients cannot send it.
     private static final String COMMAND = "KV.CONTENT";
 
@@ -68,11 +71,12 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     }
 
     /// Reads the page that `request` names from a large collection.
-    static ContentPage read(
-            Request request, Workspace workspace, Key key, KeyType type, CausalPast past, StoredObject head) {
+    static ContentPage read(Request request, Workspace workspace, Key key, KeyType type, CommandRunner.Keys keys) {
+        StoredObject head = Objects.requireNonNull(keys.objectOf(key));
+        CausalPast past = keys.pastOf(key);
         Item item = workspace.find(key);
         if (item == null) {
-            return new ContentPage(null, past, 0, 0);
+            return new ContentPage(null, past, 0, 0, keys.lacksRows(key));
         }
         Elements elements = Elements.of(workspace, key, ((Head) item.content()).type());
         long cursor = request.number(1);
@@ -89,7 +93,8 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
                 page.values.isEmpty() ? null : new KeyContent(content, KeyContent.lifetimeOf(item.expiresAt())),
                 past,
                 page.next,
-                identityOf(head, type));
+                identityOf(head, type),
+                keys.lacksRows(key));
     }
 
     private static long identityOf(StoredObject head, KeyType type) {
@@ -151,7 +156,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     }
 
     Reply toReply() {
-        BytesWriter out = new BytesWriter(256).varint(next).i64(identity);
+        BytesWriter out = new BytesWriter(256).varint(next).i64(identity).u8(lacksRows ? 1 : 0);
         past.context().writeTo(out);
         out.u8(past.totals().isEmpty() ? 0 : 1);
         if (!past.totals().isEmpty()) {
@@ -168,10 +173,11 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         BytesReader in = new BytesReader(reply.bytes());
         long next = in.varint();
         long identity = in.i64();
+        boolean lacksRows = in.u8() == 1;
         CausalPast past =
                 CausalPast.validated(VersionVector.readFrom(in), in.u8() == 0 ? Totals.EMPTY : Totals.readFrom(in));
         WriteContent write = in.isAtEnd() ? null : WriteContent.read(in.skip(1));
         return new ContentPage(
-                write == null ? null : new KeyContent(write.content(), write.end()), past, next, identity);
+                write == null ? null : new KeyContent(write.content(), write.end()), past, next, identity, lacksRows);
     }
 }

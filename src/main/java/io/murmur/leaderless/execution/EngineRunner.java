@@ -141,7 +141,7 @@ public final class EngineRunner implements CommandRunner {
         private ContentPage readPage(Key key, Workspace workspace) {
             StoredObject head = objectOf(key);
             KeyType type = Objects.requireNonNull(head.typeAt(keys.namespace().conflict(), now.wallMillis()));
-            return ContentPage.read(program.commands().getFirst(), workspace, key, type, keys.pastOf(key), head);
+            return ContentPage.read(program.commands().getFirst(), workspace, key, type, keys);
         }
 
         private Workspace newWorkspace(EffectLog effects) {

@@ -310,4 +310,15 @@ class LargeCollectionTest {
         assertInstanceOf(ReplicaReply.RowsHeld.class, second.merge(KEY, missed));
         assertBoth(Reply.number(1), "HLEN k");
     }
+
+    /// `RENAME` would otherwise split the elements of one write between two keys.
+    @Test
+    void pageReportsRowsThatHaveNotArrived() {
+        share("SADD k a b");
+        first.run("SADD k c d");
+        second.mergeFrom(first, KEY);
+        assertTrue(second.readContent(KEY).lacksRows());
+        second.pull(first, KEY);
+        assertFalse(second.readContent(KEY).lacksRows());
+    }
 }

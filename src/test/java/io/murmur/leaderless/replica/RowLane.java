@@ -6,7 +6,9 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.ProgramResult;
+import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
@@ -90,6 +92,12 @@ public final class RowLane implements RowStore {
 
     Reply run(String command) {
         return run(wallMillis, List.of(Request.of(command.split(" ", -1))));
+    }
+
+    ContentPage readContent(Key key) {
+        var query = new ReplicaRequest.Execute(ROUTING, List.of(key), ContentPage.programFor(0, 0), OperationId.NONE);
+        var executed = assertInstanceOf(ReplicaReply.Executed.class, handle(query));
+        return ContentPage.of((Reply.Bulk) QueryResult.decode(executed.result()).reply());
     }
 
     void advance(long millis) {

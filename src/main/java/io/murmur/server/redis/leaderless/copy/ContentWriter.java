@@ -120,6 +120,8 @@ final class ContentWriter {
             onDone.run();
             return;
         }
+        // A step with thousands of elements can use most of the timeout. A closed connection fails the next step.
+        boolean _ = call.renewTimeout();
         // Only a write that replaces the whole value takes a causal context. Writes of elements and of expiry times
         // determine their own context.
         boolean replacesValue = step instanceof Mutation.Set || step instanceof WriteContent;

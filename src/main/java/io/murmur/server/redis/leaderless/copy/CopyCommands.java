@@ -186,6 +186,7 @@ public final class CopyCommands {
     }
 
     private void delete(Call call, Key key, CausalPast pastAsRead, Reply successReply) {
+        boolean _ = call.renewTimeout();
         call.submit(
                 dependencies.newWrite(key, new Mutation.Delete(), pastAsRead),
                 outcome -> call.answer(outcome instanceof Outcome.Written ? successReply : OLD_KEY_MAY_REMAIN));

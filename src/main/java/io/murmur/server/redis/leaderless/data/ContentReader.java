@@ -26,8 +26,12 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
             "TOOLARGE",
             "the command needs a whole leaderless collection, which may have at most "
                     + EffectRecorder.STORED_ELEMENTS_MAX + " elements and " + (ContentPage.WHOLE_BYTES_MAX >> 20)
-                    + " MiB; nothing was done. Use HSCAN, SSCAN or ZSCAN, or give all keys of the command the same"
-                    + " {tag}");
+                    + " MiB; nothing was done. Use HSCAN, SSCAN or ZSCAN. If the command has several keys, give them"
+                    + " the same {tag}");
+
+    /// A copy would make the part of a write that has arrived permanent.
+    private static final Reply INCOMPLETE = new Reply.Failure(
+            "TRYAGAIN", "this replica is still receiving elements of the collection; nothing was done");
 
     /// Returns a reader for a command that cannot work page by page.
     public static ContentReader ofWholeKeys(Call call, DataDependencies dependencies) {
@@ -48,21 +52,28 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
                 : new ClientOperation.Get(key, readQuorum);
         call.submit(read, outcome -> {
             if (outcome instanceof Outcome.Read(var object) && !dependencies.showsRows(key, object)) {
-                onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0, 0), object);
+                onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0, 0, false), object);
                 return;
             }
             Reply reply = replyOf(outcome);
-            if (reply instanceof Reply.Bulk page) {
-                onPage.accept(ContentPage.of(page), StoredObject.ABSENT);
-            } else {
+            ContentPage page = reply instanceof Reply.Bulk encoded ? ContentPage.of(encoded) : null;
+            if (page == null) {
                 onFailure.accept(reply);
+            } else if (cursor == 0 && page.lacksRows() && readsOneReplica(key)) {
+                onFailure.accept(INCOMPLETE);
+            } else {
+                onPage.accept(page, StoredObject.ABSENT);
             }
         });
     }
 
+    /// With a larger quorum, the replica has just fetched the rows of other replicas.
+    private boolean readsOneReplica(Key key) {
+        return readQuorum == 0 && dependencies.namespaces().of(key).readQuorum() == 1;
+    }
+
     /// Returns the reply to a query. A head alone is no answer: the replica has taken the key for expired, or this node
-    /// has
-    /// not heard yet that the upgrade is complete.
+    /// has not heard yet that the upgrade is complete.
     public static Reply replyOf(Outcome outcome) {
         return outcome instanceof Outcome.Executed executed
                 ? QueryResult.decode(executed.result()).reply()
