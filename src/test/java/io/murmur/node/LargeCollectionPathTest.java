@@ -94,8 +94,23 @@ final class LargeCollectionPathTest {
             nodes.run(new RestoreCommand(Map.of(), false), 1, "--from " + backups)
                     .assertIs(0, "Restored");
             assertEquals(content, ask(nodes, 1, "active:", READS));
+            renameTakesWholeWriteAtLaggingReplica(nodes, 2);
+            renameTakesWholeWriteAtLaggingReplica(nodes, 3);
             assertEquals(List.of(), nodes.stops);
         }
+    }
+
+    /// The write has too many elements to reach other replicas in one piece.
+    private static void renameTakesWholeWriteAtLaggingReplica(OperatedNodes nodes, int node) throws Exception {
+        String prefix = "passive:{lag}" + node;
+        String members = IntStream.range(0, 11_000).mapToObj(i -> " m" + i).collect(Collectors.joining());
+        assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
+        await(
+                "the key is renamed",
+                () -> ask(nodes, node, prefix, "RENAME @old @new").equals(List.of("OK")));
+        await(
+                "all members have moved",
+                () -> ask(nodes, node, prefix, "SCARD @new").equals(List.of("11000")));
     }
 
     private static void fill(OperatedNodes nodes, String prefix) throws IOException {

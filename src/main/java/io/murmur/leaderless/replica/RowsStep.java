@@ -35,8 +35,7 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
     }
 
     /// Merges the head, and then the rows. A replica that has missed earlier rows merges them too, or it could never
-    /// catch
-    /// up with a busy collection. Its version then shows that it is not complete.
+    /// catch up with a busy collection. Its version then shows that it is not complete.
     void merge(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeRows request, boolean isReplica) {
         LargeCollection collection = collections.of(replica, request.key(), loaded.object());
         RowDelta delta = request.delta();

@@ -75,8 +75,7 @@ public final class HeadMarks {
     }
 
     /// Deletes all rows of a collection that is empty or has expired. A pending expiry ends with it. One that has
-    /// passed
-    /// must stay, because it may hide elements that other replicas hold.
+    /// passed must stay, because it may hide elements that other replicas hold.
     public static StoredObject endRows(StoredObject head, KeyType type, NewEvents event, Terms terms) {
         long wallMillis = terms.wallMillis();
         boolean keyEnds = head.siblings().stream()

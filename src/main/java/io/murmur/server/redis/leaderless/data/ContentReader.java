@@ -29,7 +29,9 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
                     + " MiB; nothing was done. Use HSCAN, SSCAN or ZSCAN. If the command has several keys, give them"
                     + " the same {tag}");
 
-    /// A copy would make the part of a write that has arrived permanent.
+    /// The coordinator reduces this quorum to the number of replicas.
+    private static final int ALL_REPLICAS = Byte.MAX_VALUE;
+
     private static final Reply INCOMPLETE = new Reply.Failure(
             "TRYAGAIN", "this replica is still receiving elements of the collection; nothing was done");
 
@@ -47,6 +49,31 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
     ///
     /// @param onPage also gets the object of a key without rows, and otherwise [StoredObject#ABSENT]
     public void read(Key key, long cursor, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
+        if (cursor == 0 && readQuorum == 0 && dependencies.namespaces().of(key).readQuorum() == 1) {
+            readWholeWrites(key, onPage, onFailure);
+        } else {
+            query(key, cursor, onPage, onFailure);
+        }
+    }
+
+    /// Reads the first page from one replica. If that lacks rows, reads from two, and then from all. A copy would
+    /// otherwise keep only the part of a write that has arrived.
+    private void readWholeWrites(Key key, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
+        query(
+                key,
+                0,
+                (page, object) -> {
+                    if (page.lacksRows() && readQuorum != ALL_REPLICAS) {
+                        new ContentReader(call, dependencies, readQuorum == 0 ? 2 : ALL_REPLICAS, wholeElementsMax)
+                                .readWholeWrites(key, onPage, _ -> onFailure.accept(INCOMPLETE));
+                    } else {
+                        onPage.accept(page, object);
+                    }
+                },
+                onFailure);
+    }
+
+    private void query(Key key, long cursor, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
         ClientOperation read = dependencies.expiryOptions().cluster().hasLeaderlessCommands()
                 ? new ClientOperation.Query(List.of(key), ContentPage.programFor(cursor, wholeElementsMax), readQuorum)
                 : new ClientOperation.Get(key, readQuorum);
@@ -56,20 +83,12 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
                 return;
             }
             Reply reply = replyOf(outcome);
-            ContentPage page = reply instanceof Reply.Bulk encoded ? ContentPage.of(encoded) : null;
-            if (page == null) {
-                onFailure.accept(reply);
-            } else if (cursor == 0 && page.lacksRows() && readsOneReplica(key)) {
-                onFailure.accept(INCOMPLETE);
+            if (reply instanceof Reply.Bulk page) {
+                onPage.accept(ContentPage.of(page), StoredObject.ABSENT);
             } else {
-                onPage.accept(page, StoredObject.ABSENT);
+                onFailure.accept(reply);
             }
         });
-    }
-
-    /// With a larger quorum, the replica has just fetched the rows of other replicas.
-    private boolean readsOneReplica(Key key) {
-        return readQuorum == 0 && dependencies.namespaces().of(key).readQuorum() == 1;
     }
 
     /// Returns the reply to a query. A head alone is no answer: the replica has taken the key for expired, or this node
