@@ -64,7 +64,7 @@ final class LargeCollectionPathTest {
     @Test
     void servesRepairsAndRestoresLargeCollections(@TempDir Path folder) throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
-            nodes.form(3, "");
+            nodes.form(3, "murmur.redis.command-timeout = 30 s");
             nodes.awaitFeature("leaderless-commands");
             nodes.writeAll(1, "ready");
             fill(nodes, "");

@@ -282,7 +282,7 @@ final class LargeCollection implements LocalCollection.Source {
         boolean isCorrect = correctHead();
         if (prepareTree()) {
             try {
-                all.spend(rowsMax -> local.free(this, rowsMax));
+                all.spendOnFreeing(rowsMax -> local.free(this, rowsMax));
             } catch (RowStore.Damaged _) {
                 // The sweep continues when the row has been restored.
             }

@@ -20,6 +20,8 @@ final class LargeCollections {
     /// The size of the loaded rows from which further work waits for another batch.
     static final long BATCH_BYTES_MAX = 8 << 20;
 
+    private static final int FREEING_FACTOR = 4;
+
     private final BatchDraft draft;
     private final ExecuteStep.Context context;
     private final Map<Key, LargeCollection> open = new LinkedHashMap<>();
@@ -30,6 +32,8 @@ final class LargeCollections {
     private int rowsLeft;
 
     private long loadedBytes;
+    private int addedRows;
+    private int freedRows;
 
     LargeCollections(BatchDraft draft, ExecuteStep.Context context) {
         this.draft = draft;
@@ -74,6 +78,7 @@ final class LargeCollections {
 
     void onChanged(Recorded recorded) {
         RowChange row = Objects.requireNonNull(recorded.row());
+        addedRows += row.key().isElementRow() && !row.before().isKnown() ? 1 : 0;
         if (row.key().isElementRow()
                 || row.before().hasRows()
                 || row.after().hasRows()
@@ -96,6 +101,14 @@ final class LargeCollections {
     /// Runs a step that gets the rows that are left, and returns how many it has used.
     void spend(IntUnaryOperator step) {
         rowsLeft -= step.applyAsInt(rowsLeft);
+    }
+
+    /// Works like [#spend] for freeing deleted rows. No command waits for that, so its steps are shorter. They grow
+    /// with the rows that the batch adds, so that they keep up with a client that deletes and refills collections.
+    void spendOnFreeing(IntUnaryOperator step) {
+        int stepRows = context.rows().stepRows();
+        int rowsMax = Math.ceilDiv(stepRows, FREEING_FACTOR) + FREEING_FACTOR * Math.min(addedRows, stepRows);
+        freedRows += step.applyAsInt(rowsMax - freedRows);
     }
 
     /// Defers a reply until the collections have their final state.
