@@ -6,8 +6,8 @@ import java.lang.ref.WeakReference;
 import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
-/// Decodes stored objects. Concurrent and repeated requests for one large object, or for the head of one large
-/// collection, share a single decoded copy. Thread-safe.
+/// Decodes stored objects. Concurrent and repeated requests for one large object share a single decoded copy.
+/// Thread-safe.
 final class ObjectDecoder {
     private static final int LARGE_BYTES = 64 << 10;
 
@@ -15,12 +15,13 @@ final class ObjectDecoder {
 
     /// See [DataTypes#readObject].
     StoredObject decode(byte[] row) {
+        if (row.length < LARGE_BYTES) {
+            return DataTypes.readObject(row);
+        }
         StoredObject object = lastLarge.get();
         if (object == null || !Arrays.equals(object.encoded(), row)) {
             object = DataTypes.readObject(row);
-            if (row.length >= LARGE_BYTES || object.hasRows()) {
-                lastLarge = new WeakReference<>(object);
-            }
+            lastLarge = new WeakReference<>(object);
         }
         return object;
     }

@@ -28,7 +28,7 @@ final class LargeCollections {
     private final LookupTable<Key, StoredObject> stored = new LookupTable<>();
     private final List<Runnable> replies = new ArrayList<>(0);
 
-    /// The rows that the batch may still rebuild or free.
+    /// The rows that the batch may still rebuild.
     private int rowsLeft;
 
     private long loadedBytes;

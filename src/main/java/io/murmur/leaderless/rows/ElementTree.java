@@ -16,7 +16,6 @@ import io.murmur.engine.sortedset.Ranking;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Key;
-import io.murmur.machine.LookupTable;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,13 +30,6 @@ import org.jspecify.annotations.Nullable;
 /// A delete starts a new *generation* with an empty tree. The pages of earlier generations are then freed in steps.
 final class ElementTree implements StoredKeys {
     private static final int CHANGES_MAX = 256;
-
-    private static final int CACHED_BYTES_MAX = 32 << 10;
-
-    /// The pages that this batch has read since it last changed the tree. Every search passes the same inner pages.
-    private final LookupTable<Key, Item> cached = new LookupTable<>();
-
-    private long cachedBytes;
 
     private final LocalRows rows;
     private final Key owner;
@@ -76,18 +68,6 @@ final class ElementTree implements StoredKeys {
         if (key.equals(owner)) {
             return root;
         }
-        Item page = cached.get(key);
-        if (page == null) {
-            page = read(key);
-            if (page != null && cachedBytes + page.weight() <= CACHED_BYTES_MAX) {
-                cachedBytes += page.weight();
-                cached.put(key, page);
-            }
-        }
-        return page;
-    }
-
-    private @Nullable Item read(Key key) {
         BytesReader stored = rows.getChecked(keyOf(key));
         if (stored == null && HiddenKeys.isPage(key)) {
             throw new RowStore.Damaged();
@@ -178,7 +158,6 @@ final class ElementTree implements StoredKeys {
     }
 
     private void store(Workspace workspace) {
-        cached.clear();
         List<Key> garbage = new ArrayList<>(0);
         workspace.changes().forEach((key, item) -> {
             if (key.equals(owner)) {
@@ -204,7 +183,6 @@ final class ElementTree implements StoredKeys {
 
     /// Starts an empty generation. Its number follows the time, in case the previous number was lost.
     void clear(long wallMillis) {
-        cached.clear();
         generation = Math.max(generation + 1, wallMillis);
         firstOldPage = hasOldPages() ? firstOldPage : startOf(0).toByteArray();
         root = null;
