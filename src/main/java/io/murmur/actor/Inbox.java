@@ -2,6 +2,7 @@ package io.murmur.actor;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
@@ -24,6 +25,7 @@ public final class Inbox<C> {
     private final AtomicInteger size = new AtomicInteger();
     private final AtomicLong bytes = new AtomicLong();
     private final ToLongFunction<? super C> weigher;
+    private final Executor waker;
     private final AtomicBoolean isWakePending = new AtomicBoolean();
     private final AtomicBoolean hasOverflowed = new AtomicBoolean();
     private volatile Runnable wakeCallback = () -> {};
@@ -39,6 +41,12 @@ public final class Inbox<C> {
     ///
     /// @param weigher returns the number of bytes that a command keeps in memory, see [#bytes]
     public Inbox(int capacity, ToLongFunction<? super C> weigher) {
+        this(capacity, weigher, Runnable::run);
+    }
+
+    /// Creates an inbox whose owner is woken through `waker`, which may wait for the sender's further commands.
+    public Inbox(int capacity, ToLongFunction<? super C> weigher, Executor waker) {
+        this.waker = waker;
         this.capacity = capacity;
         this.weigher = weigher;
     }
@@ -79,7 +87,7 @@ public final class Inbox<C> {
     private void wakeOnce() {
         // The plain read avoids a contended write while a wake-up is pending.
         if (!isWakePending.get() && isWakePending.compareAndSet(false, true)) {
-            wakeCallback.run();
+            waker.execute(wakeCallback);
         }
     }
 

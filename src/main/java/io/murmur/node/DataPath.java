@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.actor.Inbox;
+import io.murmur.actor.LoopDispatcher;
 import io.murmur.actor.access.UserActor;
 import io.murmur.actor.background.BackgroundActor;
 import io.murmur.actor.background.LaneSurveys;
@@ -25,6 +26,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.message.ShardFrame;
+import io.murmur.link.LinkThread;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
@@ -34,17 +36,21 @@ import io.murmur.server.redis.statistics.KeyStatistics;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
+import org.jspecify.annotations.Nullable;
 
 /// Creates and starts the actors that execute operations in leaderless namespaces: coordinators, lanes and readers.
 /// It also starts the gossip actor. [ServingNode] creates this class once the node is a member of its cluster.
@@ -73,6 +79,22 @@ final class DataPath {
         }
     }
 
+    /// The threads of the actors.
+    ///
+    /// @param waker wakes the actors that may wait for the disk
+    /// @param clientThread selects the thread that serves all connections, or is null if several threads do
+    record Threads(Executor waker, @Nullable Props clientThread) {
+
+        static Threads of(ActorSystem<?> system, LinkThread links, boolean servesClients) {
+            return new Threads(
+                    links::wake,
+                    servesClients
+                            ? LoopDispatcher.register(
+                                    system, links.eventLoopGroup().next())
+                            : null);
+        }
+    }
+
     /// The maximum number of queued gossip messages. Further messages are dropped, and later rounds send their
     /// content again.
     private static final int GOSSIP_QUEUE_CAPACITY = 1_024;
@@ -92,6 +114,8 @@ final class DataPath {
     private final List<Inbox<ReaderActor.Command>> readers = new ArrayList<>();
     private final Inbox<GossipActor.Command> gossip = new Inbox<>(GOSSIP_QUEUE_CAPACITY);
     private final Inbox<BackgroundActor.Command> background = new Inbox<>(BACKGROUND_QUEUE_CAPACITY);
+    private final Inbox<ReaderActor.Command> cacheReader;
+    private final @Nullable Props clientThread;
     private final LaneSurveys surveys;
     private final List<AtomicInteger> inFlight = new ArrayList<>();
     private final AtomicInteger recoveringLanes;
@@ -108,7 +132,10 @@ final class DataPath {
             CoordinatorSettings settings,
             ReplicaDependencies replicas,
             NamespaceSource namespaces,
-            GossipDependencies condition) {
+            GossipDependencies condition,
+            Threads threads) {
+        this.clientThread = coordinatorCount == 1 ? threads.clientThread() : null;
+        this.cacheReader = new Inbox<>(actorSettings.waitingMax());
         this.actorSettings = actorSettings;
         this.settings = settings;
         this.replicas = replicas;
@@ -117,11 +144,11 @@ final class DataPath {
         this.coordinators = new Coordinators(coordinatorCount, settings.limits().inFlightMax(), replicas.clock());
         this.recoveringLanes = new AtomicInteger(laneCount);
         for (int lane = 0; lane < laneCount; lane++) {
-            lanes.add(new Inbox<>(actorSettings.waitingMax(), LaneActor.Command::objectBytes));
+            lanes.add(new Inbox<>(actorSettings.waitingMax(), LaneActor.Command::objectBytes, threads.waker()));
         }
         this.surveys = new LaneSurveys(lanes);
         for (int reader = 0; reader < actorSettings.readers(); reader++) {
-            readers.add(new Inbox<>(actorSettings.waitingMax()));
+            readers.add(new Inbox<>(actorSettings.waitingMax(), _ -> 0, threads.waker()));
         }
     }
 
@@ -143,7 +170,7 @@ final class DataPath {
         return new MessageDispatcher(
                 coordinators,
                 lanes,
-                readers,
+                clientThread == null ? readers : List.of(cacheReader),
                 transfers,
                 background,
                 gossip,
@@ -203,8 +230,16 @@ final class DataPath {
             NodeGuardian.start(
                     guardian, ReaderActor.create(replicas, readers.get(reader)), "reader-" + reader, READER_DISPATCHER);
         }
+        if (clientThread != null) {
+            NodeGuardian.start(
+                    guardian, ReaderActor.createForCache(replicas, cacheReader, readers), "cache-reader", clientThread);
+        }
         for (int index = 0; index < coordinators.count(); index++) {
-            NodeGuardian.start(guardian, newCoordinator(index, boot), "coordinator-" + index, Props.empty());
+            NodeGuardian.start(
+                    guardian,
+                    newCoordinator(index, boot),
+                    "coordinator-" + index,
+                    Objects.requireNonNullElse(clientThread, Props.empty()));
         }
         NodeGuardian.start(
                 guardian, GossipActor.create(gossipActorDependencies(boot), gossip), "gossip", Props.empty());

@@ -183,7 +183,7 @@ final class NodeActors {
         return routes;
     }
 
-    ActorRef<NodeGuardian.Command> guardian() {
+    ActorSystem<NodeGuardian.Command> guardian() {
         return system;
     }
 

@@ -248,7 +248,9 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         Duration.ofMillis(settings.membership().gossipMillis()),
                         gossip,
                         () -> metrics.readsPerSecond() + metrics.writesPerSecond(),
-                        () -> report.disk().freeBytes()));
+                        () -> report.disk().freeBytes()),
+                DataPath.Threads.of(
+                        actors.guardian(), actors.linkThread(), settings.redis().threads() == 1));
         formed.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
         this.leaderless = new LeaderlessModel(data, cluster, dataPath, replicas);
         this.models = new ReplicationModels(

@@ -58,6 +58,11 @@ public final class ObjectTable {
         return object;
     }
 
+    /// Returns the encoded object of a key if it is small and in memory, and otherwise null.
+    public byte @Nullable [] cachedObject(int partition, Key key) throws StorageFailure {
+        return tables.cachedObject(Keys.object(partition, key));
+    }
+
     /// Removes an object from the cache. Called when its stored row is damaged.
     public void evict(int partition, Key key) throws StorageFailure {
         database.evictObject(Keys.object(partition, key));

@@ -279,7 +279,8 @@ final class ThreeNodes {
                 new CoordinatorSettings(limits, Safeguards.ALL),
                 supplies,
                 namespaces,
-                gossip(self, base));
+                gossip(self, base),
+                new DataPath.Threads(Runnable::run, Props.empty()));
         exchange.open(path.newDispatcher(
                 transfers,
                 new Inbox<>(1),

@@ -32,6 +32,9 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
 
     private static final int BATCH_MAX = 512;
 
+    /// The actor may share its thread with the connections, and large objects take long to merge.
+    private static final long BATCH_MILLIS_MAX = 10;
+
     public sealed interface Command {
         /// An operation from a client of this node.
         ///
@@ -110,11 +113,11 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     public Behavior<Command> onMessage(Command command) {
         now = clock.now();
         switch (command) {
-            case Command.Drain _ -> inbox.drain(BATCH_MAX, this::handle);
+            case Command.Drain _ -> drain();
             case TickDue _ -> {
                 ticks.onTick();
                 // Handle the inbox first, so that a request does not time out while its reply is already queued.
-                inbox.drain(BATCH_MAX, this::handle);
+                drain();
                 runMachine(new CoordinatorInput.Ticked());
             }
             case Command.Submit _, Command.Input _ -> handle(command);
@@ -124,6 +127,14 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         inFlight.set(machine.inFlight());
         ticks.scheduleIfNeeded(machine.hasWork());
         return this;
+    }
+
+    private void drain() {
+        long deadlineNanos = now.nanosAfterMillis(BATCH_MILLIS_MAX);
+        inbox.drainWhile(BATCH_MAX, command -> {
+            handle(command);
+            return clock.nanos() - deadlineNanos < 0;
+        });
     }
 
     private void handle(Command command) {

@@ -66,6 +66,18 @@ final class ObjectLoader {
         }
     }
 
+    /// Returns a small, intact object that is in memory, and otherwise null. Never waits for the disk.
+    @Nullable
+    StoredObject loadCached(int partition, Key key) {
+        try {
+            byte[] row = table.cachedObject(partition, key);
+            return row == null ? null : decoder.decode(row);
+        } catch (IOException | MalformedBytes _) {
+            // `load` reports the damage.
+            return null;
+        }
+    }
+
     /// Returns the damage in the rows of `key`, or null if the rows are consistent.
     ///
     /// @throws IOException if the dot index cannot be read

@@ -18,6 +18,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
 import org.apache.pekko.actor.typed.Behavior;
@@ -30,7 +31,8 @@ import org.slf4j.Logger;
 /// The actor that serves the read requests of coordinators from durable data. It is independent of the lanes, so that
 /// a read never waits for a disk sync.
 ///
-/// Table reads may block, so the actor runs on the readers' own dispatcher.
+/// Table reads may block, so the actor runs on the readers' own dispatcher. A *cache reader* serves only small objects
+/// that are in memory, and passes all other requests on. It can therefore run on the thread of the connections.
 public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Command> {
 
     private static final int BATCH_MAX = 128;
@@ -54,6 +56,8 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
 
     private final ReplicaDependencies dependencies;
     private final Inbox<Command> inbox;
+    /// Empty unless this is a cache reader.
+    private final List<Inbox<Command>> diskReaders;
     private final ObjectTable table;
     private final ObjectLoader objects;
     private final Outbox outbox;
@@ -73,14 +77,25 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     }
 
     public static Behavior<Command> create(ReplicaDependencies dependencies, Inbox<Command> inbox) {
+        return createForCache(dependencies, inbox, List.of());
+    }
+
+    /// Creates a cache reader in front of `diskReaders`.
+    public static Behavior<Command> createForCache(
+            ReplicaDependencies dependencies, Inbox<Command> inbox, List<Inbox<Command>> diskReaders) {
         return Behaviors.setup(context -> {
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
-            return new ReaderActor(context, dependencies, inbox);
+            return new ReaderActor(context, dependencies, inbox, diskReaders);
         });
     }
 
-    private ReaderActor(ActorContext<Command> context, ReplicaDependencies dependencies, Inbox<Command> inbox) {
+    private ReaderActor(
+            ActorContext<Command> context,
+            ReplicaDependencies dependencies,
+            Inbox<Command> inbox,
+            List<Inbox<Command>> diskReaders) {
         super(context);
+        this.diskReaders = List.copyOf(diskReaders);
         this.dependencies = dependencies;
         this.inbox = inbox;
         this.table = dependencies.dataDirectory().objects();
@@ -116,7 +131,8 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     /// fill the memory.
     private void awaitCoordinators() {
         long deadlineNanos = dependencies.clock().now().nanosAfterMillis(WAIT_MILLIS_MAX);
-        while (dependencies.routes().local().isBehind()
+        while (diskReaders.isEmpty()
+                && dependencies.routes().local().isBehind()
                 && !dependencies.clock().now().hasReached(deadlineNanos)) {
             LockSupport.parkNanos(POLL_INTERVAL_NANOS);
         }
@@ -130,13 +146,30 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         }
         ReplicaReply reply = refusalOf(query.request());
         if (reply == null) {
-            reply = query(query, now);
+            reply = diskReaders.isEmpty() ? query(query, now) : readCacheOrPassOn(query);
+            if (reply == null) {
+                return;
+            }
             // Check again: a new epoch may have dropped the rows while they were being read.
             reply = Objects.requireNonNullElse(refusalOf(query.request()), reply);
         }
 
         var timing = new Outbox.RequestTiming(query.arrivedNanos(), now.nanos() - query.arrivedNanos());
         outbox.answer(query.from(), reply, timing);
+    }
+
+    /// Returns the reply, or null if a disk reader will send it.
+    private @Nullable ReplicaReply readCacheOrPassOn(Command.ReadRequest query) {
+        Routing routing = query.request().routing();
+        if (query.request() instanceof ReplicaRequest.Read read) {
+            StoredObject object = objects.loadCached(routing.partition(), read.key());
+            if (object != null) {
+                return replyWith(routing, object, read.fullBytesMax());
+            }
+        }
+        return diskReaders.get(routing.partition() % diskReaders.size()).offer(query)
+                ? null
+                : new ReplicaReply.Refused(routing.correlation(), Refusal.OVERLOADED);
     }
 
     private @Nullable ReplicaReply refusalOf(ReplicaRequest.Query request) {

@@ -177,8 +177,8 @@ public final class RedisServer {
         ClientEncryption encryption =
                 tls == null ? null : new ClientEncryption(tls, services.users().audit());
         RaftServices raft = services.raft();
-        // A single-threaded server with Raft or Paxos groups borrows the shard's thread (see `RaftServices`).
-        this.ownsEventLoops = raft == null || raft.plan().get().isEmpty() || settings.threads() > 1;
+        // A single-threaded server borrows the shard's thread (see `RaftServices`).
+        this.ownsEventLoops = raft == null || settings.threads() > 1;
         this.eventLoops = raft == null || ownsEventLoops
                 ? newEventLoops("redis-door", settings.threads())
                 : raft.thread().eventLoopGroup();

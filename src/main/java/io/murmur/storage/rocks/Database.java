@@ -253,6 +253,15 @@ public final class Database implements BatchWriter, AutoCloseable {
         return stored;
     }
 
+    byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try {
+            return objectCache.get(key);
+        } finally {
+            readLock.unlock();
+        }
+    }
+
     /// Removes an object from the cache, so that its next read goes to RocksDB.
     public void evictObject(byte[] key) throws StorageFailure {
         Lock readLock = lockIfOpen();

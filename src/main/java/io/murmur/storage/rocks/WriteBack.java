@@ -17,6 +17,8 @@ import java.util.Map;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
@@ -67,7 +69,9 @@ public final class WriteBack implements BatchWriter {
     private final Safeguards safeguards;
     private final long journalBytesMax;
 
-    /// Readers hold the monitor of this list, and so does the writer while it changes a buffer.
+    /// Readers hold this lock, and so does the writer while it changes a buffer.
+    private final Lock bufferLock = new ReentrantLock();
+
     private final List<DirtyRows> buffers = new ArrayList<>(BUFFERS);
 
     /// The buffers that hold rows, each with the position of its oldest row, oldest first. This field and those below
@@ -306,7 +310,8 @@ public final class WriteBack implements BatchWriter {
     /// Makes the rows of the next record visible.
     private void onJournaled(List<Operation> rows) {
         long bytes = next.bytes();
-        synchronized (buffers) {
+        bufferLock.lock();
+        try {
             for (Operation row : rows) {
                 DirtyRows buffer = bufferOf(row.partition());
                 if (buffer.isEmpty()) {
@@ -318,18 +323,23 @@ public final class WriteBack implements BatchWriter {
                 }
                 bytes += row.length();
             }
+        } finally {
+            bufferLock.unlock();
         }
         next = new Position(next.number() + 1, bytes);
     }
 
     /// Clears the buffers that the next record names.
     private void onSettled(Collection<DirtyRows> settled) {
-        synchronized (buffers) {
+        bufferLock.lock();
+        try {
             for (DirtyRows buffer : settled) {
                 buffer.clear();
                 dirtySince.remove(buffer);
                 nearlyFull.remove(buffer);
             }
+        } finally {
+            bufferLock.unlock();
         }
         next = new Position(next.number() + 1, next.bytes());
     }
@@ -340,13 +350,33 @@ public final class WriteBack implements BatchWriter {
 
     /// Returns the value of a table row, or null if the row does not exist.
     public byte @Nullable [] get(Family family, byte[] key, ReadMode readMode) throws StorageFailure {
-        synchronized (buffers) {
+        bufferLock.lock();
+        try {
             Operation dirty = bufferOf(Keys.partitionAt(key, 0)).find(family, key);
             if (dirty != null) {
                 return dirty.value();
             }
+        } finally {
+            bufferLock.unlock();
         }
         return database.get(family, key, readMode);
+    }
+
+    /// Returns a small object that is in memory, and otherwise null. It does not wait for a scan, whose thread may have
+    /// a low priority.
+    public byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
+        if (!bufferLock.tryLock()) {
+            return null;
+        }
+        try {
+            Operation dirty = bufferOf(Keys.partitionAt(key, 0)).find(Family.OBJECTS, key);
+            if (dirty != null) {
+                return dirty.length() <= ObjectCache.ENTRY_BYTES_MAX ? dirty.value() : null;
+            }
+        } finally {
+            bufferLock.unlock();
+        }
+        return database.cachedObject(key);
     }
 
     /// Passes the keys and values in a snapshot of a table to `visitor`, in order, until it returns false.
@@ -358,9 +388,12 @@ public final class WriteBack implements BatchWriter {
         Map<byte[], byte @Nullable []> dirty;
         Rows stored;
         // No buffer changes between the two snapshots, so together they show the table at one moment.
-        synchronized (buffers) {
+        bufferLock.lock();
+        try {
             dirty = copyDirtyRows(family, from, end);
             stored = database.rows(family, end, readMode);
+        } finally {
+            bufferLock.unlock();
         }
         try (stored) {
             stored.seek(from);
