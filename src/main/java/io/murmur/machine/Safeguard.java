@@ -658,5 +658,9 @@ public enum Safeguard {
     /// A collection without elements ends only on a replica that has all its rows. Protects: G4.
     END_ONLY_COMPLETE_COLLECTION,
     /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.
-    REPEAT_CHANGE_ON_ROWS
+    REPEAT_CHANGE_ON_ROWS,
+    /// A command first fetches the rows of writes that have arrived in part. Protects: a write is seen whole.
+    AWAIT_WHOLE_WRITES,
+    /// An expiry time that finds a missed one which has passed begins a new series. Protects: expired values stay gone.
+    END_SERIES_AT_MISSED_EXPIRY
 }

@@ -301,6 +301,8 @@ class ActiveReplicationSimulationTest {
                     PURGE_ROWS_BEFORE_HEAD,
                     END_ONLY_COMPLETE_COLLECTION,
                     REPEAT_CHANGE_ON_ROWS,
+                    AWAIT_WHOLE_WRITES,
+                    END_SERIES_AT_MISSED_EXPIRY,
                     DROP_PURGED_WITH_QUORUM,
                     AGREE_AFTER_DROPPING_PURGED,
                     REFUSE_RESERVED_KEYS,

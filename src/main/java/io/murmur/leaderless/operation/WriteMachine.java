@@ -9,6 +9,7 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.write.CatchUp;
 import io.murmur.leaderless.operation.write.Correction;
 import io.murmur.leaderless.operation.write.Learning;
+import io.murmur.leaderless.operation.write.MissedExpiry;
 import io.murmur.leaderless.operation.write.OperationLookup;
 import io.murmur.leaderless.operation.write.PreviousAttempt;
 import io.murmur.leaderless.operation.write.RefusalCheck;
@@ -111,7 +112,7 @@ final class WriteMachine implements EventCreator {
     private StoredObject extraState = StoredObject.ABSENT;
     /// The kind of attempt under which the first event is created.
     private Attempt firstAttempt;
-    /// Whether the second event must revert the first, because the key has another type.
+    /// Whether the second event must revert the first, because the key has another type or had expired.
     private boolean mustRevert;
     /// The events that a second round may supersede if it only has to end an expiry; otherwise null.
     private @Nullable CausalPast emptiedPast;
@@ -516,6 +517,8 @@ final class WriteMachine implements EventCreator {
         }
         StoredObject object = replication.object();
         CausalPast past = object.past().merge(extraState.past());
+        mustRevert = MissedExpiry.isReported(object, replication.applied(), extraState)
+                && safeguards.has(Safeguard.END_SERIES_AT_MISSED_EXPIRY);
         if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
             requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), put.mutation(), past, now, out);
         } else {

@@ -13,7 +13,8 @@ public enum Attempt {
     /// replicas held.
     SUPERSEDE,
     /// The second event of the same attempt. It reverts the first event, because the key turned out to have another
-    /// type. This applies only to elements and HyperLogLogs.
+    /// type. This applies to elements and HyperLogLogs. For an expiry time, it reverts only the extension of values
+    /// that turned out to have expired.
     REVERT;
 
     /// Returns whether this is the first event of its attempt.

@@ -24,12 +24,13 @@ public final class UnseenBySender {
     /// Returns the part of the replica's state that the sender needs, or an empty object if the sender's context
     /// covers all siblings.
     ///
-    /// Normally the sender needs only the causal history, which it may have to supersede. There are three
+    /// Normally the sender needs only the causal history, which it may have to supersede. There are four
     /// exceptions:
     ///
     /// - After an increment of the key or an addition to a HyperLogLog, the sender needs the whole object. The
     ///   change may have expired with the rest of the key, and its reply depends on the earlier contents.
     /// - After a delete, the sender needs the whole object to count the deleted values.
+    /// - After an expiry time, the sender needs the whole object if it has missed one, which may have passed.
     /// - After a change of elements, the sender needs the whole object if the replica has unseen events of the same
     ///   elements, an expiry of the whole key, or a value of another type. Otherwise the sender needs nothing.
     ///
@@ -50,6 +51,10 @@ public final class UnseenBySender {
             return merged;
         }
         if (applied.stream().map(sent::find).anyMatch(sibling -> sibling != null && sibling.isDelete())) {
+            return merged;
+        }
+        if (sent.expiries().stream().anyMatch(event -> applied.contains(event.dot()))
+                && merged.expiries().stream().anyMatch(event -> !sent.context().covers(event.dot()))) {
             return merged;
         }
         List<Element> changedElements = elementsChangedBy(sent, applied);

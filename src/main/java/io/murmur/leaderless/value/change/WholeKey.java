@@ -57,7 +57,10 @@ final class WholeKey {
         Expiry expiry = !expires ? null : lifetime == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(lifetime);
         if (write instanceof Mutation.Expire) {
             VersionVector appliesTo = current.context().merge(terms.past().context());
-            expiry = new Expiry(lifetime, issuedMillis(current, appliesTo, terms.wallMillis()), appliesTo);
+            long issuedMillis = terms.attempt() == Attempt.REVERT
+                    ? terms.wallMillis()
+                    : issuedMillis(current, appliesTo, terms.wallMillis());
+            expiry = new Expiry(lifetime, issuedMillis, appliesTo);
         }
         return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
     }
