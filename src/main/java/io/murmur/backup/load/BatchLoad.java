@@ -6,6 +6,7 @@ import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.LockText;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -30,8 +31,6 @@ final class BatchLoad {
 
     /// Has no colon and no brace, so that it changes neither the namespace nor the hash tag of a key.
     private static final Value STAGING_SUFFIX = Value.of(".murmur-loading");
-
-    private static final int COPIED_ELEMENTS_MAX = 20_000;
 
     private static final int LENGTH_CHECKS_MAX = 120;
     private static final long LENGTH_CHECK_MILLIS = 500;
@@ -274,7 +273,7 @@ final class BatchLoad {
     private static boolean isTooLargeToCopy(DumpedKey key) {
         Content.Elements elements =
                 Payloads.elementsOf(Payloads.decodeOrNull(key.payload().bytes()));
-        return elements != null && elements.entries().size() > COPIED_ELEMENTS_MAX;
+        return elements != null && elements.entries().size() > RowLimits.COPIED_ELEMENTS_MAX;
     }
 
     /// Loads a key that is too large for one command. If it replaces a complete leaderless value, it is assembled

@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 ///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
 ///
 /// For a large collection, steps 1 and 3 are a [RowSync]. Its reads and plain writes take these steps too ([LaneWork]).
+/// If the local replica has only a part of a write, step 2 waits for a pull from all reachable replicas. That wait is
+/// limited, because the rest may be on a node that has failed.
 ///
 /// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
 /// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
@@ -86,6 +88,11 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private @Nullable Outcome outcome;
     private @Nullable Dot lastEvent;
     private @Nullable Failure localRefusal;
+
+    /// Until when the program waits for the rest of a write, or null if it has found none in part.
+    private @Nullable Long completionDeadlineNanos;
+
+    private int completingPulls;
     private boolean isResumed;
     private boolean isAbandoned;
 
@@ -116,7 +123,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (isDone() || inFlight > 0 || !waiting.isEmpty() || !outdated.isEmpty()) {
             return;
         }
-        if (phase == Phase.READING) {
+        if (phase == Phase.READING || (phase == Phase.POSTPONED && completingPulls == 0)) {
             execute(now, out);
         } else if (outcome != null) {
             ticket.answer(outcome, out);
@@ -182,6 +189,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     ///
     /// @param failure null after a success
     void onRowsSynced(RowSync sync, @Nullable Failure failure, Outputs<Outcome> out) {
+        if (phase != Phase.READING && sync.goal().pushed() == null) {
+            completingPulls--;
+            return;
+        }
         inFlight--;
         if (failure == null) {
             pulls.put(sync.goal().key(), sync);
@@ -215,7 +226,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
         phase = Phase.EXECUTING;
 
-        out.send(target.self(), task.work().toRequest(target.routing(0)), ticket.remainingMillis(now));
+        boolean needsWholeWrites =
+                completionDeadlineNanos == null || (completingPulls > 0 && !now.hasReached(completionDeadlineNanos));
+        out.send(
+                target.self(), task.work().toRequest(target.routing(0), needsWholeWrites), ticket.remainingMillis(now));
     }
 
     @Override
@@ -225,6 +239,8 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
         if (reply instanceof ReplicaReply.Executed executed) {
             replicate(executed, now, out);
+        } else if (reply instanceof ReplicaReply.NeedsRows) {
+            completeWrites(now, out);
         } else if (reply instanceof ReplicaReply.Postponed || reply instanceof ReplicaReply.StaleEpoch) {
             phase = Phase.POSTPONED;
         } else if (reply instanceof ReplicaReply.Refused(_, var reason)) {
@@ -233,6 +249,21 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             // The replica has executed a duplicate of the forwarded operation, and has not kept the reply.
             ticket.fail(Failure.UNKNOWN, out);
         }
+    }
+
+    private void completeWrites(Now now, Outputs<Outcome> out) {
+        phase = Phase.POSTPONED;
+        if (completionDeadlineNanos == null) {
+            completionDeadlineNanos =
+                    now.nanosAfterMillis(Math.min(RowSync.CATCH_UP_MILLIS_MAX, ticket.remainingMillis(now) / 2));
+            RowSyncs rows = task.keyRequests().rows();
+            var reachable = new Quorum(target, target.voters().count(rows::isReachable));
+            for (Key key : task.work().keys()) {
+                completingPulls++;
+                rows.await(new RowSync.Goal(key, reachable, VersionVector.EMPTY, null, false), this);
+            }
+        }
+        proceed(now, out);
     }
 
     private void refuse(Failure failure, Outputs<Outcome> out) {

@@ -32,12 +32,13 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable List<Value> foundBefo
         return foundBefore != null;
     }
 
-    ReplicaRequest toRequest(Routing routing) {
+    ReplicaRequest toRequest(Routing routing, boolean needsWholeWrites) {
         return switch (operation) {
             case ClientOperation.Execute execute ->
-                new ReplicaRequest.Execute(routing, execute.keys(), execute.program(), execute.operation());
+                new ReplicaRequest.Execute(
+                        routing, execute.keys(), execute.program(), execute.operation(), needsWholeWrites);
             case ClientOperation.Query query ->
-                new ReplicaRequest.Execute(routing, query.keys(), query.program(), OperationId.NONE);
+                new ReplicaRequest.Execute(routing, query.keys(), query.program(), OperationId.NONE, needsWholeWrites);
             case ClientOperation.Put put ->
                 new ReplicaRequest.ChangeRows(
                         routing, put.key(), put.mutation(), put.past(), put.operation(), foundBefore);

@@ -41,7 +41,7 @@ final class RowSync implements RequestMachine {
     private static final long PAGE_TIMEOUT_FACTOR = 8;
 
     /// How long commands wait for a local replica that is far behind. Another replica can then execute them.
-    private static final long CATCH_UP_MILLIS_MAX = 300;
+    static final long CATCH_UP_MILLIS_MAX = 300;
 
     /// @param seen the events of the partition that a pull's session has seen
     /// @param pushed what a push must deliver, or null for a pull

@@ -76,15 +76,29 @@ final class ExecuteStep {
             objects.put(key, draft.objectOf(key, loaded.objects().get(i)));
         }
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
-        if (runner.isBatchFull()
-                || collections.isBatchFull()
-                || objects.keySet().stream()
-                        .anyMatch(key -> write.current(key).hasRows()
-                                && !write.collectionOf(key).prepareTree())) {
-            draft.replyNow(loaded.from(), new ReplicaReply.Postponed(correlation));
+        ReplicaReply obstacle = runner.isBatchFull() || collections.isBatchFull()
+                ? new ReplicaReply.Postponed(correlation)
+                : prepareCollections(request, write);
+        if (obstacle != null) {
+            draft.replyNow(loaded.from(), obstacle);
             return;
         }
         reply(write, runner.run(request.program(), new ProgramKeys(request, write), context.now()));
+    }
+
+    /// Returns why the program must wait for one of its large collections, or null if it can run.
+    private @Nullable ReplicaReply prepareCollections(ReplicaRequest.Execute request, WriteDraft write) {
+        for (Key key : objects.keySet()) {
+            if (write.current(key).hasRows()) {
+                LargeCollection collection = write.collectionOf(key);
+                if (!collection.prepareTree()) {
+                    return new ReplicaReply.Postponed(correlation);
+                } else if (request.needsWholeWrites() && collection.awaitsRows()) {
+                    return new ReplicaReply.NeedsRows(correlation);
+                }
+            }
+        }
+        return null;
     }
 
     void changeRows(ReplicaRequest.ChangeRows request) {

@@ -67,6 +67,7 @@ final class LargeCollection implements LocalCollection.Source {
     private final List<Dot> applied = new ArrayList<>();
     private @Nullable VersionVector headBefore;
     private @Nullable StoredObject followedHead;
+    private @Nullable StoredObject wholeHead;
     private ExecutedKey.@Nullable Rows result;
 
     LargeCollection(
@@ -170,6 +171,20 @@ final class LargeCollection implements LocalCollection.Source {
             local.invalidateTree();
         }
         return !local.isRebuilding();
+    }
+
+    /// Returns whether a write may have arrived only in part, and one transfer can bring the rest.
+    @SuppressWarnings("ReferenceEquality") // Most reads of a batch find the same head.
+    boolean awaitsRows() {
+        if (local.count() > context.rows().wholeElements()
+                || !context.rules().safeguards().has(Safeguard.AWAIT_WHOLE_WRITES)) {
+            return false;
+        }
+        StoredObject head = objectOf(owner);
+        if (head != wholeHead && HeadMarks.areWritesWithin(version().complete(), head)) {
+            wholeHead = head;
+        }
+        return head != wholeHead;
     }
 
     /// Makes the head agree with the tree, and returns false if that must be tried again.

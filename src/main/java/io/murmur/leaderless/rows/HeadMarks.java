@@ -5,6 +5,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
@@ -116,6 +117,19 @@ public final class HeadMarks {
         return head.rowSpans().stream()
                 .allMatch(span ->
                         events.counterOf(span.dot().actor()) >= span.dot().counter() - 1);
+    }
+
+    /// Works like [#areRowsWithin], and also covers the rows of the last removal.
+    public static boolean areWritesWithin(VersionVector events, StoredObject head) {
+        for (Sibling mark : head.siblings()) {
+            if (mark.part() instanceof RowNote
+                    && !mark.operation()
+                            .equals(OperationId.ofCorrections(mark.dot().actor()))
+                    && events.counterOf(mark.dot().actor()) < mark.dot().counter() - 1) {
+                return false;
+            }
+        }
+        return areRowsWithin(events, head);
     }
 
     /// Returns the history that a reader of the collection has seen. It leaves out the rows that are still to arrive,

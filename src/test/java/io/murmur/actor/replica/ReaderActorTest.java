@@ -27,6 +27,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -52,6 +53,8 @@ import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Readers wait while the coordinators still have earlier objects to process, and skip partitions that cannot match.
 final class ReaderActorTest {
@@ -261,6 +264,31 @@ final class ReaderActorTest {
             Message reply = arrivals.receiveMessage(PATIENCE).message();
             kit.stop(reader);
             return reply;
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 0", "100000, 1"})
+    void cacheReaderServesSmallObjectsAndPassesOthersOn(int bytes, int passedOn) throws Exception {
+        try (DataDirectory dataDirectory = new DataDirectories().opened(folder)) {
+            store(dataDirectory, 1, bytes);
+            NodeId self = dataDirectory.identity().node();
+            Inbox<ReaderActor.Command> inbox = new Inbox<>(2);
+            Inbox<ReaderActor.Command> disk = new Inbox<>(1);
+            var read = new ReaderActor.Command.ReadRequest(
+                    self, new ReplicaRequest.Read(new Routing(1, 0, 1), KEY, Integer.MAX_VALUE), Deadline.NEVER, 0);
+            inbox.offer(read);
+            inbox.offer(read);
+            var reader = kit.spawn(ReaderActor.createForCache(
+                    supplies(dataDirectory, NodeClock.SYSTEM, ways(self, NodeClock.SYSTEM, 0)), inbox, List.of(disk)));
+            Message reply = arrivals.receiveMessage(PATIENCE).message();
+            kit.stop(reader);
+            assertEquals(passedOn, disk.size());
+            if (passedOn == 0) {
+                assertEquals(bytes, ((ReplicaReply.Held) reply).object().valueBytes());
+            } else {
+                assertEquals(new ReplicaReply.Refused(1, Refusal.OVERLOADED), reply);
+            }
         }
     }
 }

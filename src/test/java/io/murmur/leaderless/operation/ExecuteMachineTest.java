@@ -8,6 +8,7 @@ import static io.murmur.leaderless.operation.OperationHarness.dot;
 import static io.murmur.leaderless.operation.OperationHarness.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -20,6 +21,7 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.VersionVector;
@@ -122,6 +124,33 @@ class ExecuteMachineTest {
         beginExecuting();
         executed(unchanged(KEY, NEW));
         return receivers(ReplicaRequest.Merge.class);
+    }
+
+    @Test
+    void fetchesRestOfAWriteFromAllReplicasBeforeExecuting() {
+        submit(PASSIVE);
+        answerProgram(ReplicaReply.NeedsRows::new);
+        assertEquals(List.of(A, B, C), receivers(ReplicaRequest.ReadRows.class));
+        var empty = new RowVersion(VersionVector.EMPTY, VersionVector.EMPTY, VersionVector.EMPTY);
+        for (NodeId replica : replicas) {
+            assertEquals(1, executions);
+            answer(
+                    ReplicaRequest.ReadRows.class,
+                    replica,
+                    correlation -> new ReplicaReply.RowsHeld(correlation, 0, empty, false, null));
+        }
+        assertFalse(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
+    }
+
+    @Test
+    void executesWithoutRestOfAWriteIfReplicasStaySilent() {
+        submit(PASSIVE);
+        answerProgram(ReplicaReply.NeedsRows::new);
+        tick(20);
+        assertTrue(((ReplicaRequest.Execute) pending.getLast().message()).needsWholeWrites());
+        answerProgram(ReplicaReply.NeedsRows::new);
+        tick(RowSync.CATCH_UP_MILLIS_MAX);
+        assertFalse(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
     }
 
     @Test

@@ -162,7 +162,7 @@ class ExecuteStepTest {
         assertRefused(Refusal.CLOCK_AHEAD, lane.decide(Refusal.CLOCK_AHEAD, program("a")));
         assertInstanceOf(ReplicaReply.Refused.class, onlyReplyOf(lane.handle(program("a", "reserved:b"))));
         var stale = new ReplicaRequest.Execute(
-                new Routing(1, 0, TestLane.EPOCH - 1), List.of(A), Value.EMPTY, lane.operation());
+                new Routing(1, 0, TestLane.EPOCH - 1), List.of(A), Value.EMPTY, lane.operation(), true);
         assertInstanceOf(ReplicaReply.StaleEpoch.class, onlyReplyOf(lane.handle(stale)));
 
         assertEquals(0, runner.runs);
@@ -207,7 +207,7 @@ class ExecuteStepTest {
 
     private ReplicaRequest.Execute program(String... keys) {
         return new ReplicaRequest.Execute(
-                lane.routing(), Stream.of(keys).map(Key::of).toList(), Value.of("program"), lane.operation());
+                lane.routing(), Stream.of(keys).map(Key::of).toList(), Value.of("program"), lane.operation(), true);
     }
 
     private Dot dot(long counter) {

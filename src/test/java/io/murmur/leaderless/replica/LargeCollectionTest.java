@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
@@ -320,5 +321,20 @@ class LargeCollectionTest {
         assertTrue(second.readContent(KEY).lacksRows());
         second.pull(first, KEY);
         assertFalse(second.readContent(KEY).lacksRows());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SADD k c d, c, true", "SREM k a b, a, true", "SADD k c d, c, false"})
+    void programWaitsForRestOfAWrite(String write, String arrived, boolean isOn) {
+        start(new RowLimits(1, 16, 100), isOn ? Safeguards.ALL : Safeguards.without(Safeguard.AWAIT_WHOLE_WRITES));
+        share("SADD k a b z");
+        first.run(write);
+        second.mergeFrom(first, KEY);
+        second.mergeFrom(first, ElementRows.keyOf(KEY, Value.of(arrived)));
+        var read = new ReplicaRequest.Execute(
+                RowLane.ROUTING, List.of(KEY), ContentPage.programFor(0, 0), OperationId.NONE, true);
+        assertEquals(isOn, second.handle(read) instanceof ReplicaReply.NeedsRows);
+        second.pull(first, KEY);
+        assertInstanceOf(ReplicaReply.Executed.class, second.handle(read));
     }
 }

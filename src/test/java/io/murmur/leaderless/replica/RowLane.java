@@ -79,7 +79,8 @@ public final class RowLane implements RowStore {
                 ROUTING,
                 TestRunners.keysOf(commands),
                 TestRunners.programOf(commands).encode(),
-                new OperationId(cluster.self().bits(), ++sequence));
+                new OperationId(cluster.self().bits(), ++sequence),
+                false);
         ReplicaReply reply = handle(request);
         for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
             reply = handle(request);
@@ -95,7 +96,8 @@ public final class RowLane implements RowStore {
     }
 
     ContentPage readContent(Key key) {
-        var query = new ReplicaRequest.Execute(ROUTING, List.of(key), ContentPage.programFor(0, 0), OperationId.NONE);
+        var query = new ReplicaRequest.Execute(
+                ROUTING, List.of(key), ContentPage.programFor(0, 0), OperationId.NONE, false);
         var executed = assertInstanceOf(ReplicaReply.Executed.class, handle(query));
         return ContentPage.of((Reply.Bulk) QueryResult.decode(executed.result()).reply());
     }

@@ -76,7 +76,7 @@ public sealed interface ReplicaReply extends Message {
     }
 
     /// The replica has created no event, because the write changes element rows. It needs a
-    /// [ReplicaRequest.ChangeRows].
+    /// [ReplicaRequest.ChangeRows]. A program gets this reply if rows of its collections are missing.
     record NeedsRows(long correlation) implements OfWrite {}
 
     /// The durable version of a large collection.

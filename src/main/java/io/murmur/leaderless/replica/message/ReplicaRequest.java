@@ -55,7 +55,9 @@ public sealed interface ReplicaRequest extends Message {
     /// coordinator on the same node sends this request.
     ///
     /// @param keys the keys that the program may use, without duplicates
-    record Execute(Routing routing, List<Key> keys, Value program, OperationId operation) implements Change {
+    /// @param needsWholeWrites whether the reply is [ReplicaReply.NeedsRows] if a write has arrived only in part
+    record Execute(Routing routing, List<Key> keys, Value program, OperationId operation, boolean needsWholeWrites)
+            implements Change {
 
         public Execute {
             keys = List.copyOf(keys);

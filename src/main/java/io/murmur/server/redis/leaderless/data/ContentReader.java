@@ -42,7 +42,7 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
 
     /// Returns a reader that gets any collection in one piece if it could be the merge of two single objects.
     public static ContentReader ofPages(Call call, DataDependencies dependencies, int readQuorum) {
-        return new ContentReader(call, dependencies, readQuorum, 2 * RowLimits.DEFAULT.wholeElements());
+        return new ContentReader(call, dependencies, readQuorum, RowLimits.COPIED_ELEMENTS_MAX);
     }
 
     /// Reads one page.

@@ -1,0 +1,64 @@
+package io.murmur.actor;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.murmur.link.LinkThread;
+import io.netty.channel.DefaultEventLoop;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
+import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
+import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+final class LoopDispatcherTest {
+
+    private static final Duration TIMEOUT = Duration.ofSeconds(60);
+
+    private final ActorTestKit kit = ActorTestKit.create();
+    private final DefaultEventLoop loop = new DefaultEventLoop();
+
+    @AfterEach
+    void shutDown() {
+        stopLoop();
+        kit.shutdownTestKit();
+    }
+
+    private void stopLoop() {
+        var _ = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS).syncUninterruptibly();
+    }
+
+    @Test
+    void runsActorOnTheLoopUntilThatHasEnded() {
+        TestProbe<Boolean> isOnLoop = kit.createTestProbe();
+        var actor = kit.spawn(
+                Behaviors.<String>receiveMessage(_ -> {
+                    isOnLoop.ref().tell(loop.inEventLoop());
+                    return Behaviors.same();
+                }),
+                LoopDispatcher.register(kit.system(), loop));
+        actor.tell("first");
+        actor.tell("second");
+        assertEquals(List.of(true, true), isOnLoop.receiveSeveralMessages(2, TIMEOUT));
+
+        stopLoop();
+        actor.tell("third");
+        assertFalse(isOnLoop.receiveMessage(TIMEOUT));
+    }
+
+    @Test
+    void wakesActorAfterTheWholePipeline() {
+        TestProbe<Integer> sizes = kit.createTestProbe();
+        Inbox<Integer> inbox = new Inbox<>(16, _ -> 0, new LinkThread(loop)::wake);
+        inbox.attach(() -> sizes.ref().tell(inbox.size()));
+        inbox.release();
+
+        loop.execute(() -> IntStream.range(0, 16).forEach(inbox::offer));
+
+        assertEquals(List.of(0, 16), sizes.receiveSeveralMessages(2, TIMEOUT));
+    }
+}
