@@ -5,6 +5,7 @@ import io.murmur.node.StartRefused;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.watch.Fatal;
 import io.murmur.node.watch.HeapGrowth;
+import io.murmur.node.watch.NativeHeap;
 import io.murmur.storage.failure.FileErrors;
 import java.io.IOException;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ public final class InProcessLauncher implements NodeLauncher {
     public RunningNode start(NodeSettings settings, boolean acceptLoss) throws RefusedStart, IOException {
         new Fatal().installUncaughtExceptionHandler();
         HeapGrowth.limit();
+        NativeHeap.limit(settings.storage().cacheBytes() + settings.resources().consensusCacheBytes());
         return new RestartingNode(settings, startNode(settings, acceptLoss));
     }
 
