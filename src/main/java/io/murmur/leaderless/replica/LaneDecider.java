@@ -203,7 +203,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
                 case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
                 case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
-                case ReplicaRequest.MaintainRows request -> collections.of(replica, request.key(), loaded.object());
+                case ReplicaRequest.MaintainRows request ->
+                    collections.of(replica, request.key(), loaded.object()).allowFreeing();
                 case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
                 case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                 case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);

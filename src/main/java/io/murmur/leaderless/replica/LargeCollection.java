@@ -69,6 +69,7 @@ final class LargeCollection implements LocalCollection.Source {
     private @Nullable StoredObject followedHead;
     private @Nullable StoredObject wholeHead;
     private ExecutedKey.@Nullable Rows result;
+    private boolean mayFree;
 
     LargeCollection(
             LargeCollections all, BatchDraft draft, ReplicaDraft replica, Key owner, ExecuteStep.Context context) {
@@ -123,7 +124,14 @@ final class LargeCollection implements LocalCollection.Source {
         }
     }
 
+    /// Lets this batch free deleted rows. A batch that only reads does not, because that would bypass the lane's
+    /// pacing.
+    void allowFreeing() {
+        mayFree = true;
+    }
+
     void onChanged(RowChange row, ReplicaEvent event) {
+        allowFreeing();
         boolean isRow = row.key().isElementRow();
         if (isRow) {
             local.onRowChanged(row.key(), row.before(), row.after(), row.staleDots());
@@ -295,7 +303,7 @@ final class LargeCollection implements LocalCollection.Source {
 
     void finish() {
         boolean isCorrect = correctHead();
-        if (prepareTree()) {
+        if (prepareTree() && mayFree) {
             try {
                 all.spendOnFreeing(rowsMax -> local.free(this, rowsMax));
             } catch (RowStore.Damaged _) {

@@ -164,7 +164,7 @@ final class ReaderActorTest {
         return ways(self, clock, new BusyCoordinators(checksBehind));
     }
 
-    private static Outbox.Routes ways(NodeId self, NodeClock clock, LocalActors coordinators) {
+    static Outbox.Routes ways(NodeId self, NodeClock clock, LocalActors coordinators) {
         return new Outbox.Routes(
                 new LocalIdentity(new Peer(self, 1, 1), clock),
                 coordinators,
