@@ -167,7 +167,12 @@ final class CollectionCluster {
 
         /// Returns the bytes that all nodes sent beyond the rate of `idle`.
         double sentBeyond(Growth idle) {
-            return (perSecond(SENT) - idle.perSecond(SENT)) * window().seconds();
+            return (sentPerSecond() - idle.sentPerSecond()) * window().seconds();
+        }
+
+        /// Leaves out heartbeats, of which one more or less would outweigh a small repair.
+        private double sentPerSecond() {
+            return perSecond(SENT) - perSecond("murmur_membership_sent_bytes_total");
         }
     }
 

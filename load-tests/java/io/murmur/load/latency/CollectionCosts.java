@@ -9,6 +9,7 @@ import io.murmur.load.target.ProcessCpu;
 import io.murmur.load.target.Quiet;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
@@ -70,10 +71,10 @@ final class CollectionCosts {
         for (NumberedCollection collection : all) {
             measureBytes(collection, idle);
         }
-        double reconnecting = afterPartition(() -> {}).sentBeyond(idle);
-        cluster.say("a heal without a missed write sends %,.0f bytes, give or take a few heartbeats", reconnecting);
+        double reconnecting =
+                medianHeal("no missed write", () -> {}, idle, rounds).sentBeyond(idle);
         for (NumberedCollection collection : all.subList(0, 2)) {
-            measureRepair(collection, idle, reconnecting);
+            measureRepair(collection, idle, reconnecting, rounds);
         }
         measureDelete(large, watchSeconds);
     }
@@ -137,10 +138,10 @@ final class CollectionCosts {
     }
 
     /// @param reconnecting the bytes that the nodes send after a partition in which nothing was written
-    private void measureRepair(NumberedCollection collection, Growth idle, double reconnecting)
+    private void measureRepair(NumberedCollection collection, Growth idle, double reconnecting, int rounds)
             throws IOException, InterruptedException {
         String title = title(collection);
-        Growth growth = afterPartition(() -> add(collection, 1));
+        Growth growth = medianHeal(title, () -> add(collection, 1), idle, rounds);
         long fetched = growth.at(cluster.isolated(), "murmur_exchange_fetched_bytes_total");
         cluster.say("%s, repair fetched objects of %,d bytes", title, fetched);
         if (fetched == 0) {
@@ -154,9 +155,29 @@ final class CollectionCosts {
                 SENT_BYTES_LIMIT);
     }
 
+    /// Returns the median of several heals. They differ, because the nodes may compare their data once or twice.
+    private Growth medianHeal(String title, SmallClients.Work missed, Growth idle, int rounds)
+            throws IOException, InterruptedException {
+        List<Growth> heals = new ArrayList<>();
+        for (int round = 0; round < rounds; round++) {
+            heals.add(afterPartition(missed));
+        }
+        heals.sort(Comparator.comparingDouble(heal -> heal.sentBeyond(idle)));
+        cluster.say(
+                "%s, bytes sent after each heal: %s",
+                title,
+                heals.stream().map(heal -> Math.round(heal.sentBeyond(idle))).toList());
+        return heals.get(rounds / 2);
+    }
+
     /// Reads no key, because a read could repair it.
     private Growth afterPartition(SmallClients.Work missed) throws IOException, InterruptedException {
-        cluster.isolate(List.of(cluster.isolated()), missed);
+        cluster.isolate(List.of(cluster.isolated()), () -> {
+            // A write that is sent before the nodes notice the partition would wait in a queue, and arrive after the
+            // heal.
+            Pause.millis(IDLE_SECONDS * 1_000L);
+            missed.run();
+        });
         Reading before = cluster.read();
         cluster.heal();
         Pause.millis(REPAIR_SECONDS * 1_000L);
@@ -174,12 +195,17 @@ final class CollectionCosts {
             cluster.say(
                     "longest wait of other keys before DEL, ms: %.1f",
                     samples.in(List.of(usual.window())).maxMillis());
+            // The first DEL of a process loads classes, whatever the size. It is reported separately.
+            long firstNanos = System.nanoTime();
+            delete(sizes.keySet().stream()
+                    .filter(collection -> !large.contains(collection))
+                    .toList());
+            Pause.millis(REPAIR_SECONDS * 1_000L);
+            cluster.say(
+                    "longest wait of other keys beside the first DEL, of the small collections, ms: %.1f",
+                    samples.in(List.of(Window.since(firstNanos))).maxMillis());
             deleting.started();
-            for (NumberedCollection collection : large) {
-                String reply = cluster.admin().ask(0, "DEL", collection.key());
-                cluster.require(reply.equals("1"), "DEL returned " + reply);
-                cluster.awaitSize(collection, 0);
-            }
+            delete(large);
             Pause.millis(watchSeconds * 1_000L);
             watchWhileBusy(usual);
             deleting.ended();
@@ -188,6 +214,14 @@ final class CollectionCosts {
                 "in the " + Math.round(deleting.seconds()) + " s from DEL of the large collections",
                 samples.in(deleting.all()),
                 WAIT_MILLIS_LIMIT);
+    }
+
+    private void delete(List<NumberedCollection> collections) throws IOException {
+        for (NumberedCollection collection : collections) {
+            String reply = cluster.admin().ask(0, "DEL", collection.key());
+            cluster.require(reply.equals("1"), "DEL returned " + reply);
+            cluster.awaitSize(collection, 0);
+        }
     }
 
     /// Extends the watch while the nodes commit much more than the other keys explain.

@@ -55,7 +55,7 @@ public final class LeaderlessCollections implements Callable<Integer> {
     @Option(names = "--warm-up", description = "Seconds of single writes before measuring (default: ${DEFAULT-VALUE}).")
     private int warmUpSeconds = 25;
 
-    @Option(names = "--rounds", description = "Turns of each size for the CPU time (default: ${DEFAULT-VALUE}).")
+    @Option(names = "--rounds", description = "Turns of each size for CPU time and repair (default: ${DEFAULT-VALUE}).")
     private int rounds = 3;
 
     @Option(

@@ -10,6 +10,7 @@ public final class FrameStatistics {
 
     private final LongAdder framesOut = new LongAdder();
     private final LongAdder bytesOut = new LongAdder();
+    private final LongAdder membershipBytesOut = new LongAdder();
     private final LongAdder messagesOut = new LongAdder();
     private final LongAdder linked = new LongAdder();
     private final LongAdder crowdedOut = new LongAdder();
@@ -30,6 +31,12 @@ public final class FrameStatistics {
     public void recordSent(int bytes) {
         framesOut.increment();
         bytesOut.add(bytes);
+    }
+
+    /// Works like [#recordSent] for a heartbeat, or a message that forms or joins a cluster.
+    public void recordSentForMembership(int bytes) {
+        recordSent(bytes);
+        membershipBytesOut.add(bytes);
     }
 
     /// Counts a frame that was sent over a direct connection instead of Pekko's remoting.
@@ -67,6 +74,10 @@ public final class FrameStatistics {
     /// Counts a request that was dropped because its sender had stopped waiting.
     public void expired() {
         expired.increment();
+    }
+
+    public long membershipBytesOut() {
+        return membershipBytesOut.sum();
     }
 
     public long framesOut() {

@@ -124,7 +124,7 @@ final class BoundMetrics {
     private static FrameStatistics exchanged() {
         FrameStatistics frames = new FrameStatistics();
         for (int i = 0; i < 21; i++) {
-            frames.recordSent(2);
+            frames.recordSentForMembership(2);
         }
         frames.recordSentMessages(41);
         frames.linked();

@@ -76,6 +76,7 @@ final class NodeMetricsTest {
         assertSample("murmur_frames_linked_total", 1);
         assertSample("murmur_messages_sent_total", 41);
         assertSample("murmur_frames_sent_bytes_total", 42);
+        assertSample("murmur_membership_sent_bytes_total", 42);
         assertSample("murmur_frames_received_total", 22);
         assertSample("murmur_messages_received_total", 66);
         assertSample("murmur_frames_received_bytes_total", 44);

@@ -142,7 +142,7 @@ public final class FrameGreeter implements AddressSender {
                     sendToLinkPort(frameLinks, hostAndPort, frame);
                 }
             }
-            statistics.recordSent(frame.length());
+            statistics.recordSentForMembership(frame.length());
         }
         statistics.recordSentMessages(messages.size());
     }
