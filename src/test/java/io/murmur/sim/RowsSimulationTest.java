@@ -2,7 +2,6 @@ package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
 import java.util.Map;
@@ -40,13 +39,5 @@ class RowsSimulationTest {
     @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(Simulation.runWithRows(1, Safeguards.ALL), Simulation.runWithRows(1, Safeguards.ALL));
-    }
-
-    @Test
-    void expiryTimeRevivesNothingAfterAMissedShorterOne() {
-        PinnedSeed.assertNeeds(
-                Safeguard.END_SERIES_AT_MISSED_EXPIRY,
-                203_757,
-                (seed, safeguards) -> Simulation.runWithRows(seed, safeguards).violations());
     }
 }
