@@ -196,6 +196,20 @@ final class ConsensusGroups implements AutoCloseable {
             open(settings, data, dependencies);
         }
         clientPlan = nextPlan;
+        // Leaderless commands use this thread too, so it is watched even without groups.
+        if (watch == null) {
+            busyLinks = dependencies.busyLinks();
+            watch = new ShardWatch(
+                    loop,
+                    this::isWaitingForDisk,
+                    settings.commands().millis() + STUCK_MARGIN_MILLIS,
+                    dependencies.busyLinks());
+        }
+    }
+
+    private boolean isWaitingForDisk() {
+        Shard openShard = shard;
+        return openShard != null && openShard.isWaitingForDisk();
     }
 
     /// Returns those of the given partitions in which this node has caught up in all groups. For the remaining
@@ -292,12 +306,7 @@ final class ConsensusGroups implements AutoCloseable {
                         || command.is(0, FlushStep.COMMAND)
                         || isWrite(table.find(command.bytesAt(0)))));
         CompletableFuture.runAsync(openShard::catchUpAfterStart, loop).join();
-        busyLinks = dependencies.busyLinks();
-        watch = new ShardWatch(
-                loop,
-                openShard::isWaitingForDisk,
-                settings.commands().millis() + STUCK_MARGIN_MILLIS,
-                dependencies.busyLinks());
+
         data.reclaimer().add(openShard::space);
         scrub = rowScrub;
         // Publish the shard only when it is fully set up. Client commands are let in last.

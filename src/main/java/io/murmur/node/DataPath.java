@@ -1,7 +1,6 @@
 package io.murmur.node;
 
 import io.murmur.actor.Inbox;
-import io.murmur.actor.LoopDispatcher;
 import io.murmur.actor.access.UserActor;
 import io.murmur.actor.background.BackgroundActor;
 import io.murmur.actor.background.LaneSurveys;
@@ -27,6 +26,7 @@ import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.link.LinkThread;
+import io.murmur.link.LoopDispatcher;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
@@ -86,12 +86,7 @@ final class DataPath {
     record Threads(Executor waker, @Nullable Props clientThread) {
 
         static Threads of(ActorSystem<?> system, LinkThread links, boolean servesClients) {
-            return new Threads(
-                    links::wake,
-                    servesClients
-                            ? LoopDispatcher.register(
-                                    system, links.eventLoopGroup().next())
-                            : null);
+            return new Threads(links::wake, servesClients ? LoopDispatcher.register(system, links) : null);
         }
     }
 

@@ -6,7 +6,6 @@ import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.LockText;
-import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -273,7 +272,7 @@ final class BatchLoad {
     private static boolean isTooLargeToCopy(DumpedKey key) {
         Content.Elements elements =
                 Payloads.elementsOf(Payloads.decodeOrNull(key.payload().bytes()));
-        return elements != null && elements.entries().size() > RowLimits.COPIED_ELEMENTS_MAX;
+        return elements != null && elements.entries().size() > DumpedKey.COPIED_ELEMENTS_MAX;
     }
 
     /// Loads a key that is too large for one command. If it replaces a complete leaderless value, it is assembled

@@ -15,6 +15,9 @@ public record DumpedKey(Key key, long expiresAt, Value payload, List<Value> sibl
     /// The expiry time of a key that does not expire.
     public static final long NEVER = Long.MAX_VALUE;
 
+    /// The size up to which a leaderless collection is copied in one piece. Two merged objects can reach it.
+    public static final int COPIED_ELEMENTS_MAX = 20_000;
+
     public DumpedKey {
         siblings = List.copyOf(siblings);
     }

@@ -9,9 +9,6 @@ package io.murmur.leaderless.rows;
 public record RowLimits(int headElements, int stepRows, int wholeElements) {
     public static final RowLimits DEFAULT = above(64);
 
-    /// The size up to which a collection is copied in one piece. A merge of two single objects can reach it.
-    public static final int COPIED_ELEMENTS_MAX = 2 * DEFAULT.wholeElements;
-
     /// The head also has a limit on its bytes, which is this much for each of [#headElements].
     static final long BYTES_PER_HEAD_ELEMENT = 64;
 

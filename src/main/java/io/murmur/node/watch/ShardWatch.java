@@ -50,7 +50,7 @@ public final class ShardWatch implements AutoCloseable {
         this.bypass = bypass;
         this.threadWatch =
                 new ThreadWatch(loop, this::cpuNanos, isWaitingForDisk, TimeUnit.MILLISECONDS.toNanos(stuckMillis));
-        this.stuckMessage = "the thread of raft and paxos namespaces has made no progress for " + stuckMillis + " ms";
+        this.stuckMessage = "the thread of links, raft and paxos has made no progress for " + stuckMillis + " ms";
         // An executor does not expose its thread, so a task records it.
         loop.execute(() -> shardThread = Thread.currentThread());
         var _ = scheduler.scheduleWithFixedDelay(

@@ -1,12 +1,12 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.EffectRecorder;
 import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -42,7 +42,7 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
 
     /// Returns a reader that gets any collection in one piece if it could be the merge of two single objects.
     public static ContentReader ofPages(Call call, DataDependencies dependencies, int readQuorum) {
-        return new ContentReader(call, dependencies, readQuorum, RowLimits.COPIED_ELEMENTS_MAX);
+        return new ContentReader(call, dependencies, readQuorum, DumpedKey.COPIED_ELEMENTS_MAX);
     }
 
     /// Reads one page.

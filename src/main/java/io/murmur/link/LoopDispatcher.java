@@ -1,4 +1,4 @@
-package io.murmur.actor;
+package io.murmur.link;
 
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
@@ -27,15 +27,15 @@ public final class LoopDispatcher extends AbstractExecutorService {
     private volatile @Nullable Runnable running;
 
     /// @param fallback runs the actors after the loop has ended, so that they can still stop
-    LoopDispatcher(EventExecutor loop, Executor fallback) {
+    private LoopDispatcher(EventExecutor loop, Executor fallback) {
         this.loop = loop;
         this.fallback = fallback;
     }
 
     /// Adds the dispatcher to an actor system, and returns the properties that select it.
-    public static Props register(ActorSystem<?> system, EventExecutor loop) {
+    public static Props register(ActorSystem<?> system, LinkThread thread) {
         Dispatchers dispatchers = system.classicSystem().dispatchers();
-        var executor = new LoopDispatcher(loop, system.executionContext());
+        var executor = new LoopDispatcher(thread.eventLoopGroup().next(), system.executionContext());
         dispatchers.registerConfigurator(
                 ID,
                 new MessageDispatcherConfigurator(dispatchers.defaultDispatcherConfig(), dispatchers.prerequisites()) {

@@ -1,9 +1,9 @@
-package io.murmur.actor;
+package io.murmur.link;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
-import io.murmur.link.LinkThread;
+import io.murmur.actor.Inbox;
 import io.netty.channel.DefaultEventLoop;
 import java.time.Duration;
 import java.util.List;
@@ -40,7 +40,7 @@ final class LoopDispatcherTest {
                     isOnLoop.ref().tell(loop.inEventLoop());
                     return Behaviors.same();
                 }),
-                LoopDispatcher.register(kit.system(), loop));
+                LoopDispatcher.register(kit.system(), new LinkThread(loop)));
         actor.tell("first");
         actor.tell("second");
         assertEquals(List.of(true, true), isOnLoop.receiveSeveralMessages(2, TIMEOUT));
