@@ -1,6 +1,5 @@
 package io.murmur.link;
 
-import io.netty.channel.EventLoop;
 import io.netty.channel.EventLoopGroup;
 import java.util.concurrent.ScheduledExecutorService;
 
@@ -12,16 +11,5 @@ public record LinkThread(EventLoopGroup eventLoopGroup) {
 
     public ScheduledExecutorService executor() {
         return eventLoopGroup.next();
-    }
-
-    /// Wakes an actor. On this thread, that waits until all input that has arrived is handled. The actor then gets
-    /// whole pipelines and frames in one batch.
-    public void wake(Runnable wakeUp) {
-        EventLoop loop = eventLoopGroup.next();
-        if (loop.inEventLoop() && !loop.isShuttingDown()) {
-            loop.execute(wakeUp);
-        } else {
-            wakeUp.run();
-        }
     }
 }

@@ -2,8 +2,9 @@ package io.murmur.link;
 
 import io.netty.util.concurrent.EventExecutor;
 import java.util.List;
+import java.util.Queue;
 import java.util.concurrent.AbstractExecutorService;
-import java.util.concurrent.Executor;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -16,26 +17,31 @@ import org.apache.pekko.dispatch.MessageDispatcherConfigurator;
 import org.jspecify.annotations.Nullable;
 import scala.concurrent.duration.Duration;
 
-/// Runs actors on an event loop that also serves sockets, so that their messages need not pass between threads. Such
-/// an actor must not block.
+/// Runs actors on the [LinkThread], so that their messages need not pass between threads. Such an actor must not block.
+///
+/// The actors move to Pekko's default dispatcher while a long command occupies the thread, so that other nodes still
+/// get replies. They also move there after the thread has ended, so that they can stop. Thread-safe.
 public final class LoopDispatcher extends AbstractExecutorService {
 
     private static final String ID = "murmur.dispatchers.links";
 
+    private final ActorSystem<?> system;
     private final EventExecutor loop;
-    private final Executor fallback;
-    private volatile @Nullable Runnable running;
 
-    /// @param fallback runs the actors after the loop has ended, so that they can still stop
-    private LoopDispatcher(EventExecutor loop, Executor fallback) {
-        this.loop = loop;
-        this.fallback = fallback;
+    /// The tasks that have not started. Whichever thread removes a task runs it.
+    private final Queue<Runnable> waiting = new ConcurrentLinkedQueue<>();
+
+    private @Nullable Runnable runningOnLoop;
+    private volatile boolean isOccupied;
+
+    public LoopDispatcher(ActorSystem<?> system, LinkThread thread) {
+        this.system = system;
+        this.loop = thread.eventLoopGroup().next();
     }
 
-    /// Adds the dispatcher to an actor system, and returns the properties that select it.
-    public static Props register(ActorSystem<?> system, LinkThread thread) {
+    /// Adds the dispatcher to the actor system, and returns the properties that select it.
+    public Props register() {
         Dispatchers dispatchers = system.classicSystem().dispatchers();
-        var executor = new LoopDispatcher(thread.eventLoopGroup().next(), system.executionContext());
         dispatchers.registerConfigurator(
                 ID,
                 new MessageDispatcherConfigurator(dispatchers.defaultDispatcherConfig(), dispatchers.prerequisites()) {
@@ -44,7 +50,7 @@ public final class LoopDispatcher extends AbstractExecutorService {
                             ID,
                             1,
                             Duration.Zero(),
-                            (_, _) -> () -> executor,
+                            (_, _) -> () -> LoopDispatcher.this,
                             Duration.create(1, TimeUnit.SECONDS));
 
                     @Override
@@ -55,29 +61,64 @@ public final class LoopDispatcher extends AbstractExecutorService {
         return DispatcherSelector.fromConfig(ID);
     }
 
-    @Override
-    public void execute(Runnable mailbox) {
-        try {
-            if (mailbox.equals(running)) {
-                // The actor has more work. Netty serves its sockets before a scheduled task, but not before a queued
-                // one.
-                loop.schedule(() -> run(mailbox), 0, TimeUnit.NANOSECONDS).addListener(task -> {
-                    if (task.isCancelled()) {
-                        fallback.execute(mailbox);
-                    }
-                });
-            } else {
-                loop.execute(() -> run(mailbox));
-            }
-        } catch (RejectedExecutionException _) {
-            fallback.execute(mailbox);
+    /// Wakes an actor of another dispatcher. The links' thread first handles all input that has arrived, so that the
+    /// actor gets whole pipelines and frames in one batch.
+    public void wake(Runnable wakeUp) {
+        if (loop.inEventLoop()) {
+            execute(wakeUp);
+        } else {
+            wakeUp.run();
         }
     }
 
-    private void run(Runnable mailbox) {
-        running = mailbox;
-        mailbox.run();
-        running = null;
+    public void setOccupied(boolean isNowOccupied) {
+        isOccupied = isNowOccupied;
+        if (isNowOccupied) {
+            waiting.forEach(this::runElsewhere);
+        }
+    }
+
+    @Override
+    public void execute(Runnable task) {
+        waiting.add(task);
+        try {
+            if (isOccupied) {
+                runElsewhere(task);
+            } else if (loop.inEventLoop() && task.equals(runningOnLoop)) {
+                // The actor has more work. Netty serves its sockets before a scheduled task, but not before a queued
+                // one.
+                var _ = loop.schedule(() -> runOnLoop(task), 0, TimeUnit.NANOSECONDS)
+                        .addListener(scheduled -> {
+                            if (scheduled.isCancelled()) {
+                                runElsewhere(task);
+                            }
+                        });
+            } else {
+                loop.execute(() -> runOnLoop(task));
+            }
+        } catch (RejectedExecutionException _) {
+            runElsewhere(task);
+        }
+    }
+
+    private void runElsewhere(Runnable task) {
+        if (waiting.remove(task)) {
+            system.executionContext().execute(task);
+        }
+    }
+
+    private void runOnLoop(Runnable task) {
+        runningOnLoop = task;
+        try {
+            if (waiting.remove(task)) {
+                task.run();
+            }
+        } catch (VirtualMachineError | LinkageError fatal) {
+            // Netty would go on with a half-changed actor. The handler stops the node.
+            Thread.currentThread().getUncaughtExceptionHandler().uncaughtException(Thread.currentThread(), fatal);
+        } finally {
+            runningOnLoop = null;
+        }
     }
 
     /// Does nothing, because the loop belongs to the links.

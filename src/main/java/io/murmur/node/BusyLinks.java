@@ -2,6 +2,7 @@ package io.murmur.node;
 
 import io.murmur.actor.Outbox;
 import io.murmur.leaderless.operation.message.ShardFrame;
+import io.murmur.link.LoopDispatcher;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.node.watch.ShardWatch;
@@ -15,7 +16,8 @@ import java.util.function.Supplier;
 ///
 /// @param outbox an outbox that only the thread of the [ShardWatch] uses
 /// @param otherNodes the members to notify that this node is busy
-record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> otherNodes) implements ShardWatch.Bypass {
+record BusyLinks(NodeActors actors, LoopDispatcher linkActors, Outbox outbox, Supplier<List<NodeId>> otherNodes)
+        implements ShardWatch.Bypass {
 
     private static final ShardFrame OCCUPIED = new ShardFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
 
@@ -26,6 +28,7 @@ record BusyLinks(NodeActors actors, Outbox outbox, Supplier<List<NodeId>> otherN
     @Override
     public void setOccupied(boolean isOccupied) {
         actors.setLinksOccupied(isOccupied);
+        linkActors.setOccupied(isOccupied);
     }
 
     @Override

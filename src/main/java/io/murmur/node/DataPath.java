@@ -25,8 +25,6 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.message.ShardFrame;
-import io.murmur.link.LinkThread;
-import io.murmur.link.LoopDispatcher;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
@@ -46,7 +44,6 @@ import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
-import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.DispatcherSelector;
 import org.apache.pekko.actor.typed.Props;
@@ -83,12 +80,7 @@ final class DataPath {
     ///
     /// @param waker wakes the actors that may wait for the disk
     /// @param clientThread selects the thread that serves all connections, or is null if several threads do
-    record Threads(Executor waker, @Nullable Props clientThread) {
-
-        static Threads of(ActorSystem<?> system, LinkThread links, boolean servesClients) {
-            return new Threads(links::wake, servesClients ? LoopDispatcher.register(system, links) : null);
-        }
-    }
+    record Threads(Executor waker, @Nullable Props clientThread) {}
 
     /// The maximum number of queued gossip messages. Further messages are dropped, and later rounds send their
     /// content again.

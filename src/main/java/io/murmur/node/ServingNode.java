@@ -29,6 +29,7 @@ import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.leaderless.outage.OutageLog;
 import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.version.HybridTime;
+import io.murmur.link.LoopDispatcher;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -214,10 +215,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.functions = new KnownFunctions(formed);
         this.consensus = new ConsensusGroups(
                 ConsensusModel.planOf(formed, agreedSettings), actors.linkThread(), tracker::isConfirmed);
+        var linkActors = new LoopDispatcher(actors.guardian(), actors.linkThread());
         var consensusDependencies = new ConsensusGroups.Dependencies(
                 new Outbox(actors.routes(), settings.frames()),
                 new BusyLinks(
                         actors,
+                        linkActors,
                         new Outbox(actors.routes(), settings.frames()),
                         () -> otherMembers(node -> tracker.isConfirmed() && tracker.isReachable(node))),
                 broker,
@@ -249,8 +252,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                         gossip,
                         () -> metrics.readsPerSecond() + metrics.writesPerSecond(),
                         () -> report.disk().freeBytes()),
-                DataPath.Threads.of(
-                        actors.guardian(), actors.linkThread(), settings.redis().threads() == 1));
+                new DataPath.Threads(linkActors::wake, settings.redis().threads() == 1 ? linkActors.register() : null));
         formed.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
         this.leaderless = new LeaderlessModel(data, cluster, dataPath, replicas);
         this.models = new ReplicationModels(

@@ -22,6 +22,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -38,8 +39,7 @@ import org.jspecify.annotations.Nullable;
 ///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
 ///
 /// For a large collection, steps 1 and 3 are a [RowSync]. Its reads and plain writes take these steps too ([LaneWork]).
-/// If the local replica has only a part of a write, step 2 waits for a pull from all reachable replicas. That wait is
-/// limited, because the rest may be on a node that has failed.
+/// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait].
 ///
 /// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
 /// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
@@ -89,10 +89,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private @Nullable Dot lastEvent;
     private @Nullable Failure localRefusal;
 
-    /// Until when the program waits for the rest of a write, or null if it has found none in part.
-    private @Nullable Long completionDeadlineNanos;
-
-    private int completingPulls;
+    private final WholeWriteWait wholeWrites = new WholeWriteWait();
     private boolean isResumed;
     private boolean isAbandoned;
 
@@ -123,7 +120,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (isDone() || inFlight > 0 || !waiting.isEmpty() || !outdated.isEmpty()) {
             return;
         }
-        if (phase == Phase.READING || (phase == Phase.POSTPONED && completingPulls == 0)) {
+        if (phase == Phase.READING || (phase == Phase.POSTPONED && !wholeWrites.isPulling())) {
             execute(now, out);
         } else if (outcome != null) {
             ticket.answer(outcome, out);
@@ -190,7 +187,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     /// @param failure null after a success
     void onRowsSynced(RowSync sync, @Nullable Failure failure, Outputs<Outcome> out) {
         if (phase != Phase.READING && sync.goal().pushed() == null) {
-            completingPulls--;
+            wholeWrites.onPulled(sync.hasTransferred());
             return;
         }
         inFlight--;
@@ -226,10 +223,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
         phase = Phase.EXECUTING;
 
-        boolean needsWholeWrites =
-                completionDeadlineNanos == null || (completingPulls > 0 && !now.hasReached(completionDeadlineNanos));
         out.send(
-                target.self(), task.work().toRequest(target.routing(0), needsWholeWrites), ticket.remainingMillis(now));
+                target.self(),
+                task.work().toRequest(target.routing(0), wholeWrites.continues(now)),
+                ticket.remainingMillis(now));
     }
 
     @Override
@@ -253,14 +250,16 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     private void completeWrites(Now now, Outputs<Outcome> out) {
         phase = Phase.POSTPONED;
-        if (completionDeadlineNanos == null) {
-            completionDeadlineNanos =
-                    now.nanosAfterMillis(Math.min(RowSync.CATCH_UP_MILLIS_MAX, ticket.remainingMillis(now) / 2));
+        if (!wholeWrites.isPulling()) {
             RowSyncs rows = task.keyRequests().rows();
             var reachable = new Quorum(target, target.voters().count(rows::isReachable));
-            for (Key key : task.work().keys()) {
-                completingPulls++;
-                rows.await(new RowSync.Goal(key, reachable, VersionVector.EMPTY, null, false), this);
+            List<Key> keys = task.work().keys().stream()
+                    .sorted(Comparator.comparing(key -> !rows.wasLarge(key)))
+                    .limit(KEYS_IN_FLIGHT_MAX)
+                    .toList();
+            if (wholeWrites.beginRound(keys.size(), ticket.remainingMillis(now), now)) {
+                keys.forEach(
+                        key -> rows.await(new RowSync.Goal(key, reachable, VersionVector.EMPTY, null, false), this));
             }
         }
         proceed(now, out);

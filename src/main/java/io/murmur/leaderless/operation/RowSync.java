@@ -105,6 +105,10 @@ final class RowSync implements RequestMachine {
         });
     }
 
+    boolean hasTransferred() {
+        return lastStep > 0;
+    }
+
     boolean isTransferringPages() {
         return !isDone && transfer != null && transfer.hasManyPages();
     }

@@ -122,6 +122,7 @@ final class WriteMachine implements EventCreator {
     private @Nullable Failure localRefusal;
     /// The events of the partition that the write's session has seen. Empty without a session.
     private VersionVector seenBySession = VersionVector.EMPTY;
+    private long requestedWallMillis;
     private long heldBytes;
     private long resendNanos;
     private long resendTimeoutMillis;
@@ -190,6 +191,7 @@ final class WriteMachine implements EventCreator {
             Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
         replication = next;
         phase = next;
+        requestedWallMillis = now.wallMillis();
         boolean isFirst = next.number() == Replication.FIRST;
         Attempt attempt = isFirst ? firstAttempt : mustRevert ? Attempt.REVERT : Attempt.SUPERSEDE;
         var routing = target.routing(next.number());
@@ -517,7 +519,7 @@ final class WriteMachine implements EventCreator {
         }
         StoredObject object = replication.object();
         CausalPast past = object.past().merge(extraState.past());
-        mustRevert = MissedExpiry.isReported(object, replication.applied(), extraState)
+        mustRevert = MissedExpiry.isReported(object, replication.applied(), extraState, requestedWallMillis)
                 && safeguards.has(Safeguard.END_SERIES_AT_MISSED_EXPIRY);
         if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
             requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), put.mutation(), past, now, out);

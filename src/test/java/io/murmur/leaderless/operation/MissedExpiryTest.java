@@ -37,13 +37,20 @@ class MissedExpiryTest {
     private static final long EXTENDED = 4_600;
 
     @ParameterizedTest
-    @CsvSource({"3050, true, 3050", "3050, false, 4600", "3201, true, 4600"})
-    void extendsOnlyWhatHadNotExpired(long shortened, boolean isOn, long expected) {
+    @CsvSource({
+        "3050, false, true, 3050",
+        "3050, false, false, 4600",
+        "3201, false, true, 4600",
+        "3050, true, true, 4600"
+    })
+    void extendsOnlyWhatHadNotExpired(long shortened, boolean arrivesTimelyExtension, boolean isOn, long expected) {
         StoredObject common = expire(OperationHarness.object(B, 1, "v"), dot(B, 2), 800, 3_700, null);
         StoredObject first = expire(common, dot(A, 1), 3_200, EXTENDED, null);
-        StoredObject atB = MERGE.merge(expire(common, dot(B, 3), 3_000, shortened, null), first);
+        StoredObject missed = expire(common, dot(B, 3), 3_000, shortened, null);
+        StoredObject atB = MERGE.merge(missed, first);
         List<Dot> applied = List.of(dot(A, 1), dot(B, 2));
         var harness = new OperationHarness();
+        harness.setWallMillis(3_200);
         harness.begin(new WriteMachine(
                 harness.target(),
                 OperationHarness.ticket(),
@@ -64,7 +71,10 @@ class MissedExpiryTest {
         var sent = (Output.Send<Outcome>)
                 harness.reply(B, new ReplicaReply.Stored(CORRELATION, UnseenBySender.of(atB, first, applied)))
                         .getFirst();
-        StoredObject second = expire(first, dot(A, 2), 3_203, EXTENDED, (ReplicaRequest.CreateEvent) sent.message());
+        StoredObject atA = arrivesTimelyExtension
+                ? MERGE.merge(first, expire(missed, dot(OperationHarness.C, 1), 3_040, 4_000, null))
+                : first;
+        StoredObject second = expire(atA, dot(A, 2), 3_203, EXTENDED, (ReplicaRequest.CreateEvent) sent.message());
 
         assertEquals(expected, MERGE.merge(atB, second).expiresAt());
     }

@@ -51,6 +51,7 @@ final class OperationHarness {
     private final Target target;
     private @Nullable RequestMachine machine;
     private long millis;
+    private long wallMillis;
 
     OperationHarness() {
         this(List.of());
@@ -138,7 +139,11 @@ final class OperationHarness {
     }
 
     Now now() {
-        return new Now(millis * 1_000_000, 0);
+        return new Now(millis * 1_000_000, wallMillis);
+    }
+
+    void setWallMillis(long time) {
+        wallMillis = time;
     }
 
     static Output<Outcome> sent(NodeId to, Message message) {

@@ -3,7 +3,6 @@ package io.murmur.leaderless.operation.write;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
-import io.murmur.leaderless.version.HybridTime;
 import java.util.List;
 import java.util.Objects;
 
@@ -17,12 +16,12 @@ public final class MissedExpiry {
     ///
     /// @param applied the new event, followed by those that it has superseded
     /// @param extraState what the other replicas hold in addition to `written`
-    public static boolean isReported(StoredObject written, List<Dot> applied, StoredObject extraState) {
+    public static boolean isReported(
+            StoredObject written, List<Dot> applied, StoredObject extraState, long writtenMillis) {
         Sibling own = applied.isEmpty() ? null : written.find(applied.getFirst());
         if (own == null || !own.isExpiry()) {
             return false;
         }
-        long writtenMillis = HybridTime.millisOf(own.hybridTime());
         List<Sibling> missed = extraState.expiries().stream()
                 .filter(event -> !written.context().covers(event.dot()))
                 .toList();

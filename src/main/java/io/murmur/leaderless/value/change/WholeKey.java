@@ -57,22 +57,22 @@ final class WholeKey {
         Expiry expiry = !expires ? null : lifetime == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(lifetime);
         if (write instanceof Mutation.Expire) {
             VersionVector appliesTo = current.context().merge(terms.past().context());
-            long issuedMillis = terms.attempt() == Attempt.REVERT
-                    ? terms.wallMillis()
-                    : issuedMillis(current, appliesTo, terms.wallMillis());
-            expiry = new Expiry(lifetime, issuedMillis, appliesTo);
+            // An expiry event that has arrived since the first round may have extended the values in time.
+            VersionVector tooLate =
+                    terms.attempt() == Attempt.REVERT ? terms.past().context() : VersionVector.EMPTY;
+            expiry = new Expiry(lifetime, issuedMillis(current, tooLate, terms.wallMillis()), appliesTo);
         }
         return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
     }
 
     /// Returns the time at which a new expiry event counts as issued. If the event follows an expiry that has not
     /// passed yet, it inherits the issue time of that expiry, because the values have not expired in between.
-    private static long issuedMillis(StoredObject current, VersionVector appliesTo, long wallMillis) {
+    private static long issuedMillis(StoredObject current, VersionVector tooLate, long wallMillis) {
         long issued = wallMillis;
         for (Sibling sibling : current.siblings()) {
             Expiry earlierExpiry = sibling.expiry();
             boolean isStillPending = earlierExpiry != null && !earlierExpiry.hasPassed(wallMillis);
-            if (sibling.isExpiry() && earlierExpiry != null && isStillPending && appliesTo.covers(sibling.dot())) {
+            if (sibling.isExpiry() && earlierExpiry != null && isStillPending && !tooLate.covers(sibling.dot())) {
                 issued = Math.min(issued, earlierExpiry.issuedMillis());
             }
         }
