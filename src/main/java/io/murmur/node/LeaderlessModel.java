@@ -81,6 +81,9 @@ final class LeaderlessModel implements ReplicationModel {
                         // Both numbers only grow, so their sum changes whenever the data on disk or the cluster
                         // changes.
                         () -> data.syncedChain() + cluster.changeCount(),
+                        () -> dataPath.replicas()
+                                .statistics()
+                                .freeing(dataPath.replicas().clock().now()),
                         rebuildRecorder.andThen(onExchange)),
                 catchesUpAll);
         return recovered;

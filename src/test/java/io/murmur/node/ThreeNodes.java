@@ -237,6 +237,7 @@ final class ThreeNodes {
                             () -> 0,
                             () -> node.dataDirectory().syncedChain()
                                     + node.cluster().changeCount(),
+                            Set::of,
                             _ -> {}),
                     () -> false));
             recovered.get(SECONDS_MAX, TimeUnit.SECONDS);

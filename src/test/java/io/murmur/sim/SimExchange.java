@@ -51,6 +51,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /// Runs anti-entropy (exchanges) for one simulated node. It sends and handles requests as the real actor does.
@@ -232,7 +233,7 @@ final class SimExchange implements Holdings {
         handOff(new HandoffInput.Ticked(shell.isSource()));
         pull(new PullInput.Ticked());
         int clients = ticks / CROWDED_TICKS % 2 == 0 ? 0 : CLIENTS;
-        step(new ExchangeInput.Ticked(shell.sourcesNeeded(), clients, shell.changes()));
+        step(new ExchangeInput.Ticked(shell.sourcesNeeded(), clients, shell.changes(), Set.of()));
         purge(new PurgeInput.Ticked(shell.isSource() && shell.now().nanos() < Simulation.LAST_PURGE_NANOS));
         fill(new FillMachine.Input.Ticked(clients, shell.catchesUpAll()));
     }

@@ -7,9 +7,11 @@ import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
+import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,7 +28,11 @@ public final class Exchanges {
     /// @param changes returns a number that changes whenever this node's replicas or the set of reachable nodes
     ///     change
     /// @param listener called on the actor's thread with every notice; must not throw
-    public record Callbacks(IntSupplier sourcesNeeded, LongSupplier changes, Consumer<ExchangeNotice> listener) {}
+    public record Callbacks(
+            IntSupplier sourcesNeeded,
+            LongSupplier changes,
+            Supplier<Set<Integer>> freeing,
+            Consumer<ExchangeNotice> listener) {}
 
     private final ExchangeMachine machine;
     private final ExchangeStatistics statistics;
@@ -77,7 +83,8 @@ public final class Exchanges {
         protocol.on(new ExchangeInput.Ticked(
                 callbacks.sourcesNeeded().getAsInt(),
                 Math.max(localOperations, peerOperations),
-                callbacks.changes().getAsLong()));
+                callbacks.changes().getAsLong(),
+                callbacks.freeing().get()));
     }
 
     private void onNotice(ExchangeNotice notice) {

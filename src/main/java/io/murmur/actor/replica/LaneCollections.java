@@ -1,6 +1,8 @@
 package io.murmur.actor.replica;
 
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.event.Recorded;
+import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.PendingCollections;
@@ -28,6 +30,9 @@ final class LaneCollections {
 
     /// For how long after another request the lane counts as serving clients.
     private static final long SERVING_MILLIS = 1_000;
+
+    /// For how long after its last step a partition counts as freeing rows. The other replicas may be behind.
+    private static final long FREEING_MILLIS = 5_000;
 
     private final ReplicaDependencies dependencies;
     private final RowStore store;
@@ -61,7 +66,18 @@ final class LaneCollections {
     }
 
     void onBatchDurable(LaneBatch batch) {
-        batch.recorded().forEach(recorded -> pending.onStored(recorded.localRows()));
+        for (Recorded recorded : batch.recorded()) {
+            pending.onStored(recorded.localRows());
+            RowChange row = stepBeganNanos == null ? null : recorded.row();
+            if (row != null
+                    && row.key().isElementRow()
+                    && row.after().siblings().isEmpty()) {
+                dependencies
+                        .statistics()
+                        .freeingUntil(
+                                row.partition(), dependencies.clock().now().nanosAfterMillis(FREEING_MILLIS));
+            }
+        }
     }
 
     boolean hasWork() {

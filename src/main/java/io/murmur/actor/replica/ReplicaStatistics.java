@@ -2,7 +2,9 @@ package io.murmur.actor.replica;
 
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Now;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -14,6 +16,7 @@ public final class ReplicaStatistics {
     private final AtomicReferenceArray<KeyCounts> livingKeys;
     private final AtomicReferenceArray<VersionVector> applied;
     private final Map<Integer, Long> tombstonesByLane = new ConcurrentHashMap<>();
+    private final Map<Integer, Long> freeingUntilNanos = new ConcurrentHashMap<>();
     private final AtomicLong newest = new AtomicLong();
     private final LongAdder batches = new LongAdder();
     private final LongAdder changes = new LongAdder();
@@ -57,6 +60,16 @@ public final class ReplicaStatistics {
 
     void eventCreated() {
         eventCreated.increment();
+    }
+
+    void freeingUntil(int partition, long nanos) {
+        freeingUntilNanos.put(partition, nanos);
+    }
+
+    /// Returns the partitions that have just freed rows of deleted collections in the background.
+    public Set<Integer> freeing(Now now) {
+        freeingUntilNanos.values().removeIf(now::hasReached);
+        return Set.copyOf(freeingUntilNanos.keySet());
     }
 
     void recordRead() {

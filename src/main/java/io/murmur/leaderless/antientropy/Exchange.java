@@ -155,7 +155,10 @@ final class Exchange {
             out.publish(new ExchangeNotice.CaughtUp(context.peer(), clocks.caughtUp()));
         }
         for (Integer partition : clocks.differentDespiteClocks()) {
-            addSuspect(partition, clocks);
+            if (!context.agreements().isFreeing(partition)
+                    || context.agreements().isOverdue(context.peer(), partition, now)) {
+                addSuspect(partition, clocks);
+            }
         }
         // Under constant writes the clocks always differ and could hide damage, so compare the keys from time to
         // time.

@@ -4,6 +4,7 @@ import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
+import java.util.Set;
 
 /// The inputs of [ExchangeMachine].
 public sealed interface ExchangeInput {
@@ -24,5 +25,6 @@ public sealed interface ExchangeInput {
     /// @param clients the number of client operations in flight on this node or on the peer that it fetches from,
     ///     whichever is higher
     /// @param changes a number that changes whenever this node's replicas or the set of reachable nodes change
-    record Ticked(int sourcesNeeded, int clients, long changes) implements ExchangeInput {}
+    /// @param freeing the partitions in which this node is freeing the rows of a deleted collection
+    record Ticked(int sourcesNeeded, int clients, long changes, Set<Integer> freeing) implements ExchangeInput {}
 }

@@ -14,6 +14,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.TreeMap;
@@ -86,7 +87,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
                     exchange.onStored(reply, now, out);
                 }
             }
-            case ExchangeInput.Ticked(var needed, var clients, var changes) -> {
+            case ExchangeInput.Ticked(var needed, var clients, var changes, var freeing) -> {
+                agreements.setFreeing(needed == 0 ? freeing : Collections.emptySet());
                 sourcesNeeded = needed;
                 budget.tick(clients);
                 if (needed == 0) {

@@ -3,21 +3,37 @@ package io.murmur.leaderless.antientropy;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 
 /// Records when this node and each peer last held the same data in each partition. It also selects the partitions to
 /// compare if there are too many for one exchange. Mutable, owned by one [ExchangeMachine].
 final class SyncTimes {
 
+    /// How much longer than others a partition may go uncompared while it frees rows.
+    private static final int FREEING_FACTOR = 60;
+
     private final long overdueMillis;
+    private Set<Integer> freeing = Collections.emptySet();
     private final TreeMap<NodeId, TreeMap<Integer, Long>> lastAgreedNanos = new TreeMap<>();
 
     private final TreeMap<NodeId, Integer> nextPartitionByPeer = new TreeMap<>();
 
     SyncTimes(long overdueMillis) {
         this.overdueMillis = overdueMillis;
+    }
+
+    void setFreeing(Set<Integer> partitions) {
+        freeing = partitions;
+    }
+
+    /// Returns whether this node is freeing deleted rows. Each replica does that at its own pace, so their trees differ
+    /// meanwhile. Comparing them would list millions of rows again and again.
+    boolean isFreeing(int partition) {
+        return freeing.contains(partition);
     }
 
     void recordAgreement(NodeId peer, Iterable<Integer> partitions, Now now) {
@@ -44,6 +60,6 @@ final class SyncTimes {
         long lastAgreed = lastAgreedNanos
                 .computeIfAbsent(peer, _ -> new TreeMap<>())
                 .computeIfAbsent(partition, _ -> now.nanos());
-        return now.nanos() - lastAgreed >= overdueMillis * 1_000_000;
+        return now.nanos() - lastAgreed >= overdueMillis * 1_000_000 * (isFreeing(partition) ? FREEING_FACTOR : 1);
     }
 }

@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -302,5 +303,15 @@ class ExchangeTest {
         b.writeSet(WRITER, key(1), 3_000);
         assertTrue(become(MINUTES));
         assertEquals(1, dialogue.objects());
+    }
+
+    @Test
+    void postponesTreesForALimitedTimeWhileRowsAreFreed() {
+        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 1_000, 64, 256, Safeguards.ALL));
+        writeBoth(0, 100);
+        b.lose(key(3));
+        b.setFreeing(IntStream.range(0, 16).boxed().collect(Collectors.toSet()));
+        assertFalse(become(50_000));
+        assertTrue(become(50_000));
     }
 }

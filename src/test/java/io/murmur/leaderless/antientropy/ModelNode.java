@@ -86,6 +86,7 @@ public final class ModelNode implements Holdings {
     private final Set<Key> unreadable = new TreeSet<>();
     private final List<ExchangeNotice> notices = new ArrayList<>();
     private int sourcesNeeded;
+    private Set<Integer> freeing = Set.of();
     private long operations;
     private long changes;
 
@@ -162,7 +163,11 @@ public final class ModelNode implements Holdings {
     }
 
     List<Output<ExchangeNotice>> tick(Now now) {
-        return step(new ExchangeInput.Ticked(sourcesNeeded, 0, changes), now);
+        return step(new ExchangeInput.Ticked(sourcesNeeded, 0, changes, freeing), now);
+    }
+
+    void setFreeing(Set<Integer> partitions) {
+        freeing = partitions;
     }
 
     private List<Output<ExchangeNotice>> step(ExchangeInput input, Now now) {
