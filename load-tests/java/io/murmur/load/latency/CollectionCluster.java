@@ -170,7 +170,7 @@ final class CollectionCluster {
             return (sentPerSecond() - idle.sentPerSecond()) * window().seconds();
         }
 
-        /// Leaves out heartbeats, of which one more or less would outweigh a small repair.
+        /// Leaves out heartbeats and gossip, whose variation would outweigh a small repair.
         private double sentPerSecond() {
             return perSecond(SENT) - perSecond("murmur_membership_sent_bytes_total");
         }

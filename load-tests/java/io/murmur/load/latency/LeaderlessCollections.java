@@ -116,7 +116,7 @@ public final class LeaderlessCollections implements Callable<Integer> {
             throw new IllegalArgumentException("--elements and --changes must be at least " + CollectionCosts.SMALL
                     + ", and --rounds and --watch at least 1");
         }
-        return "Three nodes. Bytes sent are the frames of all nodes, without TCP headers and"
+        return "Three nodes. Bytes sent are the frames of all nodes, without TCP headers, gossip and"
                 + " idle traffic. CPU time is that of all nodes without their JIT compilers, after "
                 + warmUpSeconds + " s of warm-up.";
     }

@@ -33,7 +33,7 @@ public final class FrameStatistics {
         bytesOut.add(bytes);
     }
 
-    /// Works like [#recordSent] for a heartbeat, or a message that forms or joins a cluster.
+    /// Works like [#recordSent] for heartbeats, gossip, and messages that form or join a cluster.
     public void recordSentForMembership(int bytes) {
         recordSent(bytes);
         membershipBytesOut.add(bytes);

@@ -1,5 +1,6 @@
 package io.murmur.actor;
 
+import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Outputs;
@@ -142,9 +143,14 @@ public final class Outbox {
             framed.add(new FramedMessage(queued.message(), timing(queued, departureNanos)));
         }
         EncodedBatch encoded = encoder.encode(routes.localIdentity().header(entry.peer()), framed);
+        boolean isGossip = framed.getFirst().message() instanceof GossipMessage;
         for (Frame frame : encoded.frames()) {
             entry.frameSender().accept(frame);
-            routes.statistics().recordSent(frame.length());
+            if (isGossip) {
+                routes.statistics().recordSentForMembership(frame.length());
+            } else {
+                routes.statistics().recordSent(frame.length());
+            }
         }
         routes.statistics().recordSentMessages(framed.size());
         for (FramedMessage large : encoded.oversized()) {

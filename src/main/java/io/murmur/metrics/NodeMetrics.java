@@ -432,7 +432,7 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.counter("murmur.messages.sent", "Messages in frames sent to other nodes", frames::messagesOut);
         bindings.counter("murmur.frames.sent.bytes", "Bytes of frames sent to other nodes", frames::bytesOut);
         bindings.counter(
-                "murmur.membership.sent.bytes", "Bytes of heartbeats and greetings sent", frames::membershipBytesOut);
+                "murmur.membership.sent.bytes", "Bytes of heartbeats and gossip sent", frames::membershipBytesOut);
         bindings.counter(
                 "murmur.frames.linked", "Frames sent over direct links instead of Pekko remoting", frames::linkedOut);
         bindings.counter("murmur.frames.received", "Frames accepted from other nodes", frames::framesIn);
