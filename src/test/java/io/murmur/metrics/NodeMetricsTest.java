@@ -197,6 +197,7 @@ final class NodeMetricsTest {
         }
         int series = seriesOf(name ->
                 !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_|size_|tombstones).*")
+                        && !name.startsWith("murmur_membership_")
                         && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
@@ -245,6 +246,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfLocalReads() {
         assertEquals(6, seriesOf(name -> name.startsWith("murmur_local_")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfMembership() {
+        assertEquals(1, seriesOf(name -> name.startsWith("murmur_membership_")));
     }
 
     @Test
