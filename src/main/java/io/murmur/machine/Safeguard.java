@@ -661,6 +661,8 @@ public enum Safeguard {
     REPEAT_CHANGE_ON_ROWS,
     /// A command first fetches the rows of writes that have arrived in part. Protects: a write is seen whole.
     AWAIT_WHOLE_WRITES,
+    /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
+    FETCH_DELETED_SUMS,
     /// An expiry time that finds a missed one which has passed begins a new series. Protects: expired values stay gone.
     END_SERIES_AT_MISSED_EXPIRY
 }

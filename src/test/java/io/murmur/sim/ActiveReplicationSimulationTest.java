@@ -302,6 +302,7 @@ class ActiveReplicationSimulationTest {
                     END_ONLY_COMPLETE_COLLECTION,
                     REPEAT_CHANGE_ON_ROWS,
                     AWAIT_WHOLE_WRITES,
+                    FETCH_DELETED_SUMS,
                     END_SERIES_AT_MISSED_EXPIRY,
                     DROP_PURGED_WITH_QUORUM,
                     AGREE_AFTER_DROPPING_PURGED,

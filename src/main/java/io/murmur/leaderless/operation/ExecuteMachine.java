@@ -39,7 +39,8 @@ import org.jspecify.annotations.Nullable;
 ///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
 ///
 /// For a large collection, steps 1 and 3 are a [RowSync]. Its reads and plain writes take these steps too ([LaneWork]).
-/// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait].
+/// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait]. If it lacks the deleted sums
+/// of some counts, step 1 is tried once for their rows.
 ///
 /// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
 /// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
@@ -162,7 +163,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         unstored.remove(key);
         if (keyOutcome instanceof Outcome.Read(var object) && read != null) {
             onRead(key, object, read.replies());
-        } else if (keyOutcome instanceof Outcome.Failed(var failure)) {
+        } else if (keyOutcome instanceof Outcome.Failed(var failure) && !key.isElementRow()) {
             if (phase == Phase.REPLICATING) {
                 failReplication(out);
             } else if (read != null) {
@@ -236,8 +237,8 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
         if (reply instanceof ReplicaReply.Executed executed) {
             replicate(executed, now, out);
-        } else if (reply instanceof ReplicaReply.NeedsRows) {
-            completeWrites(now, out);
+        } else if (reply instanceof ReplicaReply.NeedsRows(_, var lackingSums)) {
+            completeWrites(lackingSums, now, out);
         } else if (reply instanceof ReplicaReply.Postponed || reply instanceof ReplicaReply.StaleEpoch) {
             phase = Phase.POSTPONED;
         } else if (reply instanceof ReplicaReply.Refused(_, var reason)) {
@@ -248,9 +249,18 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
     }
 
-    private void completeWrites(Now now, Outputs<Outcome> out) {
+    private void completeWrites(List<Key> lackingSums, Now now, Outputs<Outcome> out) {
         phase = Phase.POSTPONED;
-        if (!wholeWrites.isPulling()) {
+        if (wholeWrites.isPulling()) {
+            return;
+        }
+        if (!lackingSums.isEmpty()) {
+            wholeWrites.end();
+            if (quorums.read() != null) {
+                phase = Phase.READING;
+                waiting.addAll(lackingSums);
+            }
+        } else {
             RowSyncs rows = task.keyRequests().rows();
             var reachable = new Quorum(target, target.voters().count(rows::isReachable));
             List<Key> keys = task.work().keys().stream()

@@ -41,7 +41,7 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable List<Value> foundBefo
                 new ReplicaRequest.Execute(routing, query.keys(), query.program(), OperationId.NONE, needsWholeWrites);
             case ClientOperation.Put put ->
                 new ReplicaRequest.ChangeRows(
-                        routing, put.key(), put.mutation(), put.past(), put.operation(), foundBefore);
+                        routing, put.key(), put.mutation(), put.past(), put.operation(), foundBefore, needsWholeWrites);
             case ClientOperation.Get _, ClientOperation.InSession _ ->
                 throw new InvariantViolation("a lane does not execute " + operation);
         };

@@ -36,6 +36,10 @@ final class WholeWriteWait {
         return true;
     }
 
+    void end() {
+        rounds = ROUNDS_MAX;
+    }
+
     void onPulled(boolean hasTransferred) {
         runningPulls--;
         hasProgressed |= hasTransferred;

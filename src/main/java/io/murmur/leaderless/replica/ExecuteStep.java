@@ -6,6 +6,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.ReadOnlyTree;
@@ -26,6 +27,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -38,6 +40,9 @@ import org.jspecify.annotations.Nullable;
 /// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ChangeRows]. The [CommandRunner] executes a program on a
 /// [WriteDraft], and applies each effect to it like an ordinary write.
 final class ExecuteStep {
+    /// The most rows of a collection that one program waits to have read from a quorum.
+    private static final int LACKING_SUMS_MAX = 256;
+
     private final BatchDraft draft;
     private final LargeCollections collections;
     private final ReplicaDraft replica;
@@ -88,6 +93,7 @@ final class ExecuteStep {
 
     /// Returns why the program must wait for one of its large collections, or null if it can run.
     private @Nullable ReplicaReply prepareCollections(ReplicaRequest.Execute request, WriteDraft write) {
+        List<Key> lackingSums = new ArrayList<>(0);
         for (Key key : objects.keySet()) {
             if (write.current(key).hasRows()) {
                 LargeCollection collection = write.collectionOf(key);
@@ -95,10 +101,16 @@ final class ExecuteStep {
                     return new ReplicaReply.Postponed(correlation);
                 } else if (request.needsWholeWrites() && collection.awaitsRows()) {
                     return new ReplicaReply.NeedsRows(correlation);
+                } else if (request.needsWholeWrites() && fetchesSums()) {
+                    lackingSums.addAll(collection.local().rowsLackingSums(LACKING_SUMS_MAX));
                 }
             }
         }
-        return null;
+        return lackingSums.isEmpty() ? null : new ReplicaReply.NeedsRows(correlation, lackingSums);
+    }
+
+    private boolean fetchesSums() {
+        return context.rules().safeguards().has(Safeguard.FETCH_DELETED_SUMS);
     }
 
     void changeRows(ReplicaRequest.ChangeRows request) {
@@ -114,6 +126,13 @@ final class ExecuteStep {
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
         RowEdit rows = write.editOf(request.key());
         Mutation mutation = request.mutation();
+        if (mutation instanceof AddToElement increment && request.needsWholeWrites() && fetchesSums()) {
+            Key row = ElementRows.keyOf(request.key(), increment.name());
+            if (ElementRows.lacksDeletedSum(write.current(request.key()), write.current(row))) {
+                draft.replyNow(loaded.from(), new ReplicaReply.NeedsRows(correlation, List.of(row)));
+                return;
+            }
+        }
         Set<Value> existing = new TreeSet<>(Objects.requireNonNullElse(foundBefore, List.of()));
         if (mutation instanceof ElementRule change
                 && !mutation.isIncrement()

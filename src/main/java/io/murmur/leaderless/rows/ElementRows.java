@@ -99,4 +99,22 @@ public final class ElementRows {
         }
         return false;
     }
+
+    /// Returns whether a count began before a delete and went on beside it, and the row lacks its deleted sum. A pull
+    /// does not bring that sum, because the replica that has it has stored it without an event.
+    public static boolean lacksDeletedSum(StoredObject head, StoredObject row) {
+        for (Sibling count : row.siblings()) {
+            if (count.part() instanceof RunningTotal total) {
+                long deleted = RowSpan.deletedUpTo(head, count.dot().actor());
+                if (total.since() <= deleted
+                        && deleted < count.dot().counter()
+                        && row.superseded().entries().stream().noneMatch(sum -> count.includes(sum.dot()))
+                        && row.superseded().ofElements().entries().stream()
+                                .noneMatch(sum -> count.includes(sum.event()))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
 }

@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
@@ -31,6 +32,12 @@ import org.jspecify.annotations.Nullable;
 final class ElementTree implements StoredKeys {
     private static final int CHANGES_MAX = 256;
 
+    /// The marks of counts that lack a deleted sum are stored like changes at this time, which sorts after all others.
+    private static final long LACKING_SUM = -2;
+
+    private static final int FLAG_ROOT = 1;
+    private static final int FLAG_MAY_LACK_SUMS = 2;
+
     private final LocalRows rows;
     private final Key owner;
 
@@ -38,6 +45,7 @@ final class ElementTree implements StoredKeys {
     private @Nullable Item root;
     private long bytes;
     private long count;
+    private boolean mayLackSums;
 
     /// The earliest time at which a field changes its value, because one of its concurrent values expires.
     private long nextChange = Expiry.NEVER;
@@ -157,6 +165,34 @@ final class ElementTree implements StoredKeys {
         return names;
     }
 
+    /// Records whether an element [lacks a deleted sum][ElementRows#lacksDeletedSum].
+    void markLackingSum(Value name, boolean isLacking) {
+        mayLackSums |= isLacking;
+        if (mayLackSums) {
+            byte[] key = changeKeyOf(LACKING_SUM)
+                    .raw(ElementRows.keyOf(owner, name).elementId())
+                    .toByteArray();
+            if (isLacking) {
+                rows.put(key, new byte[1]);
+            } else {
+                rows.delete(key);
+            }
+        }
+    }
+
+    List<Key> rowsLackingSums(int rowsMax) {
+        if (!mayLackSums) {
+            return List.of();
+        }
+        byte[] prefix = changeKeyOf(LACKING_SUM).toByteArray();
+        Set<Value> marks = rows.scan(prefix, changeKeyOf(LACKING_SUM + 1).toByteArray(), rowsMax)
+                .keySet();
+        mayLackSums = !marks.isEmpty();
+        return marks.stream()
+                .map(mark -> owner.elementRow(Arrays.copyOfRange(mark.bytes(), prefix.length, mark.length())))
+                .toList();
+    }
+
     private void store(Workspace workspace) {
         List<Key> garbage = new ArrayList<>(0);
         workspace.changes().forEach((key, item) -> {
@@ -186,6 +222,7 @@ final class ElementTree implements StoredKeys {
         generation = Math.max(generation + 1, wallMillis);
         firstOldPage = hasOldPages() ? firstOldPage : startOf(0).toByteArray();
         root = null;
+        mayLackSums = false;
         bytes = 0;
         count = 0;
         nextChange = Expiry.NEVER;
@@ -219,7 +256,7 @@ final class ElementTree implements StoredKeys {
                 .varint(count)
                 .i64(nextChange)
                 .bytes(firstOldPage)
-                .u8(root == null ? 0 : 1);
+                .u8((root == null ? 0 : FLAG_ROOT) | (mayLackSums ? FLAG_MAY_LACK_SUMS : 0));
         if (root != null) {
             root.writeTo(out);
         }
@@ -231,6 +268,8 @@ final class ElementTree implements StoredKeys {
         count = in.varint();
         nextChange = in.i64();
         firstOldPage = in.bytes();
-        root = in.u8() == 0 ? null : Item.readFrom(in);
+        int flags = in.u8();
+        mayLackSums = (flags & FLAG_MAY_LACK_SUMS) != 0;
+        root = (flags & FLAG_ROOT) == 0 ? null : Item.readFrom(in);
     }
 }

@@ -203,12 +203,11 @@ public final class LocalCollection {
     public void updateTree(Source source, long wallMillis) {
         KeyType type = filter.type();
         if (type != null && !changedNames.isEmpty()) {
+            StoredObject head = source.objectOf(owner);
             List<ElementState> states = ElementState.of(
-                    type,
-                    changedNames,
-                    source.objectOf(owner),
-                    name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
+                    type, changedNames, head, name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
             tree.update(type, states, wallMillis);
+            states.forEach(state -> tree.markLackingSum(state.name(), ElementRows.lacksDeletedSum(head, state.row())));
         }
         changedNames.clear();
         addedBytes = 0;
@@ -277,6 +276,11 @@ public final class LocalCollection {
     /// Returns the type of the tree, or null if readers see no rows.
     public @Nullable KeyType type() {
         return filter.type();
+    }
+
+    /// Returns the first rows that [lack a deleted sum][ElementRows#lacksDeletedSum].
+    public List<Key> rowsLackingSums(int rowsMax) {
+        return tree.rowsLackingSums(rowsMax);
     }
 
     public boolean isRebuilding() {

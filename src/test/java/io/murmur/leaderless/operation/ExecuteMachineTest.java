@@ -21,6 +21,7 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -150,6 +151,19 @@ class ExecuteMachineTest {
         assertTrue(((ReplicaRequest.Execute) pending.getLast().message()).needsWholeWrites());
         answerProgram(ReplicaReply.NeedsRows::new);
         tick(RowSync.CATCH_UP_MILLIS_MAX);
+        assertFalse(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
+    }
+
+    @Test
+    void readsRowWithoutItsDeletedSumFromTheQuorumOnce() {
+        beginExecuting();
+        Key row = ElementRows.keyOf(KEY, Value.of("n"));
+        answerProgram(correlation -> new ReplicaReply.NeedsRows(correlation, List.of(row)));
+        answerReads(StoredObject.ABSENT, OLD);
+        answer(ReplicaRequest.Read.class, C, correlation -> new ReplicaReply.Held(correlation, OLD));
+        assertEquals(row, ((ReplicaRequest.Merge) pending.getLast().message()).key());
+        assertEquals(1, executions);
+        stored(A);
         assertFalse(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
     }
 

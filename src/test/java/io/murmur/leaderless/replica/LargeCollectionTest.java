@@ -17,6 +17,7 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.RemoveElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -303,7 +304,8 @@ class LargeCollectionTest {
                         new RemoveElements(KeyType.HASH, names),
                         null,
                         new OperationId(9, 1),
-                        null)));
+                        null,
+                        true)));
         Map<Key, StoredObject> removals = new TreeMap<>();
         names.forEach(name -> removals.putAll(first.write("HDEL k " + name).rows()));
         var missed = new RowDelta(first.object(0, KEY), removals);
@@ -336,5 +338,35 @@ class LargeCollectionTest {
         assertEquals(isOn, second.handle(read) instanceof ReplicaReply.NeedsRows);
         second.pull(first, KEY);
         assertInstanceOf(ReplicaReply.Executed.class, second.handle(read));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void commandsAskForTheDeletedSumOfAContinuedCount(boolean isOn) {
+        start(Safeguard.FETCH_DELETED_SUMS, isOn);
+        first.run("HSET k a 1 b 2");
+        share("HINCRBY k n 10");
+        second.run("DEL k");
+        first.run("HINCRBY k n 1");
+        first.pull(second, KEY);
+        Key row = ElementRows.keyOf(KEY, Value.of("n"));
+        var read = new ReplicaRequest.Execute(
+                RowLane.ROUTING, List.of(KEY), ContentPage.programFor(0, 0), OperationId.NONE, true);
+        if (first.handle(read) instanceof ReplicaReply.NeedsRows needed) {
+            assertEquals(List.of(row), needed.lackingSums());
+            assertEquals(
+                    needed,
+                    first.handle(new ReplicaRequest.ChangeRows(
+                            RowLane.ROUTING,
+                            KEY,
+                            new AddToElement(KeyType.HASH, Value.of("n"), 1),
+                            null,
+                            new OperationId(7, 1),
+                            null,
+                            true)));
+            first.mergeFrom(second, row);
+        }
+        assertInstanceOf(ReplicaReply.Executed.class, first.handle(read));
+        assertEquals(Reply.bulk(isOn ? "1" : "11"), first.run("HGET k n"));
     }
 }

@@ -7,6 +7,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 import java.util.List;
@@ -77,7 +78,18 @@ public sealed interface ReplicaReply extends Message {
 
     /// The replica has created no event, because the write changes element rows. It needs a
     /// [ReplicaRequest.ChangeRows]. A program gets this reply if rows of its collections are missing.
-    record NeedsRows(long correlation) implements OfWrite {}
+    ///
+    /// @param lackingSums if only the deleted sums of some counts are missing, the keys of their rows
+    record NeedsRows(long correlation, List<Key> lackingSums) implements OfWrite {
+
+        public NeedsRows {
+            lackingSums = List.copyOf(lackingSums);
+        }
+
+        public NeedsRows(long correlation) {
+            this(correlation, List.of());
+        }
+    }
 
     /// The durable version of a large collection.
     ///

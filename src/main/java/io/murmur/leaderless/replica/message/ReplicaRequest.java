@@ -79,7 +79,8 @@ public sealed interface ReplicaRequest extends Message {
             Mutation mutation,
             @Nullable CausalPast past,
             OperationId operation,
-            @Nullable List<Value> foundBefore)
+            @Nullable List<Value> foundBefore,
+            boolean needsWholeWrites)
             implements KeyChange {}
 
     /// Asks for the version of a large collection. The reply is a [ReplicaReply.RowsHeld].
