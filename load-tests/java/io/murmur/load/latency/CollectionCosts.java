@@ -195,15 +195,16 @@ final class CollectionCosts {
             cluster.say(
                     "longest wait of other keys before DEL, ms: %.1f",
                     samples.in(List.of(usual.window())).maxMillis());
-            // The first DEL of a process loads classes, whatever the size. It is reported separately.
+            // The first DEL of a process loads classes, whatever the size. It is judged separately.
             long firstNanos = System.nanoTime();
             delete(sizes.keySet().stream()
                     .filter(collection -> !large.contains(collection))
                     .toList());
             Pause.millis(REPAIR_SECONDS * 1_000L);
-            cluster.say(
-                    "longest wait of other keys beside the first DEL, of the small collections, ms: %.1f",
-                    samples.in(List.of(Window.since(firstNanos))).maxMillis());
+            cluster.judgeWaits(
+                    "beside the first DEL, of the small collections",
+                    samples.in(List.of(Window.since(firstNanos))),
+                    WAIT_MILLIS_LIMIT);
             deleting.started();
             delete(large);
             Pause.millis(watchSeconds * 1_000L);
