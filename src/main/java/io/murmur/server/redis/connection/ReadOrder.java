@@ -61,7 +61,7 @@ final class ReadOrder {
     }
 
     /// @param retry sends the read again. The replies for a large collection cannot be merged, so a read that has seen
-    /// less     than an earlier one is repeated after it
+    ///     less than an earlier one is repeated after it
     Read begin(Key key, @Nullable Runnable retry) {
         Read read = new Read(key);
         read.retry = retry;
