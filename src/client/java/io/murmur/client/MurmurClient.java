@@ -231,6 +231,17 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return subscriptions.subscribe(pattern, true, Objects.requireNonNull(subscriber, "subscriber"));
     }
 
+    /// Reports changes of the cluster's membership, beginning with a `JOINED` event for each current member.
+    ///
+    /// The events show the view of the nodes, which this client asks in turn every two seconds. A shorter change
+    /// can be missed, and there are no events while no node replies. The listener runs on a thread of its own, and
+    /// may use this client. The watch ends when it or the client is closed.
+    public MemberWatch watchMembers(Consumer<MemberEvent> listener) {
+        EventLoopClient loop = caller.loop();
+        return new MemberWatch(
+                () -> loop.topology().nodes(), Objects.requireNonNull(listener, "listener"), loop::isClosed);
+    }
+
     /// Returns typed access to keys in a namespace that does not keep concurrent values.
     ///
     /// @param prefix the common prefix of the keys, such as `users:`
