@@ -153,6 +153,9 @@ public final class Outbox {
             }
         }
         routes.statistics().recordSentMessages(framed.size());
+        if (FramedMessage.hasTraffic(framed)) {
+            routes.peers().onTrafficSent(batch.to());
+        }
         for (FramedMessage large : encoded.oversized()) {
             routes.largeMessages().send(batch.to(), large);
         }

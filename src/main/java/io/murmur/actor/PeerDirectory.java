@@ -23,6 +23,17 @@ public final class PeerDirectory {
 
     private volatile Map<NodeId, Entry> entries = Collections.emptyMap();
 
+    private volatile Consumer<NodeId> trafficListener = _ -> {};
+
+    /// Calls `listener` whenever requests or replies are sent to a node. It must be cheap, and must not block.
+    public void whenTrafficSent(Consumer<NodeId> listener) {
+        trafficListener = listener;
+    }
+
+    void onTrafficSent(NodeId node) {
+        trafficListener.accept(node);
+    }
+
     public void replace(Map<NodeId, Entry> newEntries) {
         entries = Collections.unmodifiableMap(new TreeMap<>(newEntries));
     }

@@ -26,6 +26,12 @@ final class SizeExchange {
     static final long LIMITED_INTERVAL_MILLIS = 250;
     /// Unchanged sizes are sent again after this number of intervals.
     private static final int REPEAT_INTERVALS = 8;
+
+    /// The first repeat goes to all nodes. Later ones go to this many in turn, so that the idle cost stays level.
+    private static final int LATER_REPEAT_RECIPIENTS = 4;
+
+    /// Sizes with this sequence number ask for the receiver's. It may not have noticed that the sender had lost it.
+    private static final long REQUEST_SEQUENCE = 0;
     /// With a limit, a change by this fraction of the size is sent at the next tick.
     private static final double LARGE_CHANGE = 0.01;
 
@@ -42,6 +48,7 @@ final class SizeExchange {
     private boolean hasNews;
     private long examinedMillis;
     private long sentMillis;
+    private long repeats;
 
     SizeExchange(String name, long boot, NamespaceAccounts namespace, long nowMillis) {
         this.name = name;
@@ -55,6 +62,7 @@ final class SizeExchange {
     }
 
     void receive(NodeId from, Sizes sizes) {
+        mustResend |= sizes.sequence() == REQUEST_SEQUENCE;
         PeerSizes known = peers.get(from);
         if (known == null || known.message().boot() != sizes.boot()) {
             // A node that has just started, or has just learned of the namespace, lacks this node's sizes.
@@ -82,8 +90,7 @@ final class SizeExchange {
         boolean isDue =
                 mustResend || nowMillis - examinedMillis >= intervalMillis || (isLimited && hasChanged(LARGE_CHANGE));
         if (isDue) {
-            mustResend |= nowMillis - sentMillis >= REPEAT_INTERVALS * intervalMillis;
-            sendSizes(send, nowMillis);
+            sendSizes(nowMillis - sentMillis >= REPEAT_INTERVALS * intervalMillis, send, nowMillis);
         }
         if (isDue || (isLimited && hasNews)) {
             hasNews = false;
@@ -104,7 +111,7 @@ final class SizeExchange {
         return false;
     }
 
-    private void sendSizes(BiConsumer<NodeId, CapacityMessage> send, long nowMillis) {
+    private void sendSizes(boolean isRepeatDue, BiConsumer<NodeId, CapacityMessage> send, long nowMillis) {
         examinedMillis = nowMillis;
         List<Integer> partitions = IntStream.range(0, namespace.partitionCount())
                 .filter(namespace::holds)
@@ -121,8 +128,19 @@ final class SizeExchange {
         }
         // The time keeps the sequence rising when a change of the protocol replaces this object.
         Sizes sizes = new Sizes(name, boot, Math.max(sent.sequence() + 1, nowMillis), partitions, databases);
-        if (mustResend || !hasSameContent(sizes, sent)) {
-            recipients.forEach(node -> send.accept(node, sizes));
+        boolean isNews = mustResend || !hasSameContent(sizes, sent);
+        if (isNews || isRepeatDue) {
+            repeats = isNews ? 0 : repeats + 1;
+            int count = repeats <= 1 ? recipients.size() : Math.min(recipients.size(), LATER_REPEAT_RECIPIENTS);
+            for (int i = 0; i < count; i++) {
+                send.accept(recipients.get(Math.floorMod(repeats * count + i, recipients.size())), sizes);
+            }
+            if (recipients.size() > LATER_REPEAT_RECIPIENTS) {
+                Sizes request = new Sizes(name, boot, REQUEST_SEQUENCE, partitions, databases);
+                recipients.stream()
+                        .filter(node -> !peers.containsKey(node))
+                        .forEach(node -> send.accept(node, request));
+            }
             sent = sizes;
             sentMillis = nowMillis;
             mustResend = false;

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
 ///
 /// The link starts to connect when the node announces its port. An open link closes when either side closes it, or
 /// when heartbeats get no reply ([LinkHeartbeat]). The link does not retry by itself, because a reachable node
-/// announces its port several times a second.
+/// announces its port with each heartbeat.
 final class Link {
 
     private static final Logger LOG = LoggerFactory.getLogger(Link.class);
@@ -37,6 +37,7 @@ final class Link {
     private final boolean isTrial;
     private final long unverifiedMillisMax;
     private volatile @Nullable Channel channel;
+    private volatile @Nullable LinkHeartbeat heartbeat;
     private volatile boolean isPaused;
     private volatile long pausedUntilNanos;
     private long boot;
@@ -65,6 +66,10 @@ final class Link {
             return false;
         }
         var _ = open.writeAndFlush(frame, open.voidPromise());
+        LinkHeartbeat current = heartbeat;
+        if (current != null) {
+            current.onFrameSent();
+        }
         return true;
     }
 
@@ -72,11 +77,10 @@ final class Link {
     void pause(long millis) {
         pausedUntilNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         isPaused = true;
-        Channel open = channel;
-        LinkHeartbeat heartbeat = open == null ? null : open.pipeline().get(LinkHeartbeat.class);
+        LinkHeartbeat current = heartbeat;
         // The busy node cannot reply to heartbeats, and that must not close the connection.
-        if (heartbeat != null) {
-            heartbeat.markAlive();
+        if (current != null) {
+            current.markAlive();
         }
     }
 
@@ -208,6 +212,7 @@ final class Link {
 
     private void onConnected(Channel newChannel, Attempt attempt) {
         synchronized (this) {
+            heartbeat = newChannel.pipeline().get(LinkHeartbeat.class);
             channel = newChannel;
             boot = attempt.boot();
             connecting = false;

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Sends a heartbeat every second from the sending end of a link, and closes the connection if the replies stop.
+/// Sends heartbeats from the sending end of a link, and closes the connection if the replies stop. A link in use gets
+/// one every second.
 /// After a network partition, or if a firewall drops packets to this port, frames would otherwise be lost for minutes
 /// until TCP notices.
 final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
@@ -25,6 +26,14 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     /// without making operations wait too long.
     private static final int MISSED_REPLIES_MAX = 3;
 
+    /// The intervals between the heartbeats of an idle link. The other end closes it after twice as long.
+    private static final int IDLE_INTERVALS = 5;
+
+    /// The number of frames in an interval from which a link is in use. A watched member gets at least as many.
+    private static final int BUSY_FRAMES = 4;
+
+    private final AtomicInteger frames = new AtomicInteger();
+    private int quietIntervals;
     private final AtomicInteger missedReplies = new AtomicInteger();
     private @Nullable ScheduledFuture<?> pingTask;
 
@@ -35,6 +44,10 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
     }
 
     private void ping(ChannelHandlerContext context) {
+        if (frames.getAndSet(0) < BUSY_FRAMES && missedReplies.get() == 0 && ++quietIntervals < IDLE_INTERVALS) {
+            return;
+        }
+        quietIntervals = 0;
         if (missedReplies.getAndIncrement() >= MISSED_REPLIES_MAX) {
             LOG.info(
                     "Closing the link to {}: heartbeats get no reply",
@@ -42,6 +55,13 @@ final class LinkHeartbeat extends SimpleChannelInboundHandler<ByteBuf> {
             var _ = context.close();
         } else {
             var _ = context.writeAndFlush(PING);
+        }
+    }
+
+    /// Counts a frame that was sent. May be called from any thread.
+    void onFrameSent() {
+        if (frames.get() < BUSY_FRAMES) {
+            frames.incrementAndGet();
         }
     }
 

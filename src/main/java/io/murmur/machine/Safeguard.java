@@ -87,6 +87,9 @@ public enum Safeguard {
     /// After its start, a node's replicas serve only when another member has confirmed that no other process runs
     /// as the same node. Protects: identity.
     CONFIRM_START,
+    /// A member's silence counts only while this node sends it heartbeats. Protects: identity, because a copy would
+    /// pass for the restart of a member that is merely not watched.
+    SILENCE_NEEDS_PROBES,
     /// A frame that is addressed to another node or incarnation is dropped. Protects: identity.
     CHECK_TARGET,
     /// A replica recognises the operation id of a retry before it creates a dot. Protects: at most once.

@@ -10,8 +10,10 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.cluster.gossip.message.Delay;
 import io.murmur.cluster.gossip.message.NodeCondition;
+import io.murmur.cluster.membership.MemberStage;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
+import io.murmur.cluster.membership.WatchReport;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
@@ -22,6 +24,7 @@ import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.transport.PekkoTransport;
 import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.ClusterSnapshot;
@@ -69,6 +72,7 @@ final class ClusterTracker implements ClusterView {
     private volatile @Nullable MembershipView members;
     private volatile SlotOrder.Phase snapshotPhase = SlotOrder.Phase.BEFORE;
     private volatile ClusterSnapshot snapshot;
+    private volatile WatchReport watchReport = WatchReport.NONE;
     private volatile Consumer<ClusterSnapshot> snapshotListener = _ -> {};
     private volatile Consumer<MembershipView> viewListener = _ -> {};
 
@@ -133,6 +137,30 @@ final class ClusterTracker implements ClusterView {
         rebuildSnapshot();
     }
 
+    void update(WatchReport report) {
+        watchReport = report;
+    }
+
+    /// Returns the state of the failure detector, or null before the first view.
+    @Nullable
+    FailureDetection describeDetection() {
+        MembershipView view = members;
+        return view == null ? null : DetectionReport.of(view, watchReport);
+    }
+
+    /// Returns whether this node has a suspicion that is neither refuted nor final.
+    boolean hasOpenSuspicion() {
+        return watchReport.suspicions().stream()
+                .anyMatch(
+                        seen -> seen.observer().equals(self) && seen.suspicion().isOpen());
+    }
+
+    boolean mayReceiveLeaders(NodeId node) {
+        MembershipView view = members;
+        MemberView member = view == null ? null : view.member(node);
+        return member != null && member.mayReceiveLeaders();
+    }
+
     /// Registers `action` to receive each later view. The action runs when messages can already be sent to the
     /// members of that view.
     void whenUpdated(Consumer<MembershipView> action) {
@@ -175,6 +203,8 @@ final class ClusterTracker implements ClusterView {
     private void logReachability(MemberView member, boolean reachable, boolean wasKnown) {
         if (reachable && !member.node().equals(self)) {
             LOG.info("{} is reachable", member.name());
+        } else if (!reachable && member.stage() == MemberStage.LEAVING) {
+            LOG.info("{} has stopped as planned", member.name());
         } else if (!reachable && wasKnown) {
             LOG.warn(
                     "{} is unreachable: its heartbeats do not arrive, or it does not receive this node's",

@@ -171,6 +171,7 @@ final class ConsensusGroups implements AutoCloseable {
             Capacities capacities,
             Supplier<Catalog.Versioned> functions,
             Predicate<NodeId> isReachable,
+            Predicate<NodeId> mayReceiveLeaders,
             ToLongFunction<NodeId> roundTripNanos,
             BooleanSupplier hasDatabases,
             BooleanSupplier mayTurnTimeBack,
@@ -377,6 +378,11 @@ final class ConsensusGroups implements AutoCloseable {
             @Override
             public boolean isReachable(NodeId node) {
                 return isConfirmed.getAsBoolean() && dependencies.isReachable().test(node);
+            }
+
+            @Override
+            public boolean mayReceiveLeaders(NodeId node) {
+                return dependencies.mayReceiveLeaders().test(node);
             }
 
             @Override

@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import com.typesafe.config.Config;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.membership.BootstrapFile;
@@ -21,6 +22,7 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.settings.OpenFiles;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.transport.PekkoTls;
+import io.murmur.node.transport.PekkoTransport;
 import io.murmur.node.transport.WaitingReport;
 import io.murmur.node.watch.CertificateWatch;
 import io.murmur.node.watch.Fatal;
@@ -50,7 +52,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
@@ -79,7 +80,7 @@ public final class MurmurNode implements AutoCloseable {
     private static final Duration JOIN_INTERVAL = Duration.ofMillis(500);
     private static final Duration PORT_CHECK_INTERVAL = Duration.ofSeconds(5);
     private static final Duration DUPLICATE_CHECK_INTERVAL = Duration.ofSeconds(5);
-    private static final long TERMINATE_TIMEOUT_SECONDS = 4;
+
     private static final long HTTP_DRAIN_MILLIS = 200;
 
     private final NodeSettings settings;
@@ -124,18 +125,18 @@ public final class MurmurNode implements AutoCloseable {
         this.tls = ServerTls.forClients(settings.tls(), certificates);
         NodeTls nodeTls = NodeTls.of(settings.tls().nodes(), settings.cluster().hosts(), certificates);
         metrics.bindNodeTls(nodeTls == null ? Map.of() : nodeTls.refusalCounters());
+        // The random number identifies this start of the process. Setting the lowest bit keeps it from being 0.
+        long boot = new SecureRandom().nextLong() | 1;
+        Config pekko = OrderlyStop.withTimeouts(PekkoTransport.withRole(settings.pekko(), boot), settings.shutdown());
         this.system = ActorSystem.create(
-                NodeGuardian.create(this::haltOnFailure),
-                PekkoSettings.SYSTEM_NAME,
-                PekkoTls.setup(settings.pekko(), nodeTls));
+                NodeGuardian.create(this::haltOnFailure), PekkoSettings.SYSTEM_NAME, PekkoTls.setup(pekko, nodeTls));
         CertificateWatch certificateWatch =
                 CertificateWatch.start(certificates, settings.tls().expiryWarning(), system, metrics);
         StorageExtension.of(system.classicSystem())
                 .setDataDirectory(openDirectory.dataDirectory())
                 .registerDecoder(LaneBatch.TAG, LaneBatch::decode);
         Identity identity = openDirectory.dataDirectory().identity();
-        // The random number identifies this start of the process. Setting the lowest bit keeps it from being 0.
-        Peer self = new Peer(identity.node(), identity.incarnation(), new SecureRandom().nextLong() | 1);
+        Peer self = new Peer(identity.node(), identity.incarnation(), boot);
         LocalIdentity localIdentity = new LocalIdentity(self, NodeClock.SYSTEM);
         this.recoveries = new RecoveryState(
                 openDirectory.dataDirectory(),
@@ -482,19 +483,15 @@ public final class MurmurNode implements AutoCloseable {
         lifecycle.transitionTo(NodeView.State.STOPPING, "finishing the requests in progress");
         ServingNode node = servingNode;
         try {
-            if (node != null) {
-                // A node that restarts by itself has no valid replicas to serve from.
-                if (!isRestarting) {
-                    serveGracePeriod();
-                }
-                node.drain(settings.shutdown().drainMillis());
+            actors.announceStop();
+            // A node that restarts by itself has no valid replicas to serve from.
+            Runnable gracePeriod = node == null || isRestarting ? () -> {} : this::serveGracePeriod;
+            OrderlyStop stop = new OrderlyStop(system, settings.shutdown(), gracePeriod, () -> stopServers(node));
+            if (node != null && node.mayLeavePekkoCluster() && !isRestarting) {
+                stop.leaveAndStop();
+            } else {
+                stop.stop();
             }
-            startupExecutor.shutdownNow();
-            HttpServer server = httpServer;
-            if (server != null) {
-                server.stop(HTTP_DRAIN_MILLIS);
-            }
-            terminateActorSystem();
             if (node != null) {
                 // This runs on the thread of the links. It must precede actors.close(), which ends that thread.
                 node.close();
@@ -519,14 +516,14 @@ public final class MurmurNode implements AutoCloseable {
         }
     }
 
-    private void terminateActorSystem() {
-        system.terminate();
-        try {
-            system.getWhenTerminated().toCompletableFuture().get(TERMINATE_TIMEOUT_SECONDS, TimeUnit.SECONDS);
-        } catch (InterruptedException interrupted) {
-            Thread.currentThread().interrupt();
-        } catch (ExecutionException | TimeoutException failure) {
-            LOG.warn("The actors did not end within {} s", TERMINATE_TIMEOUT_SECONDS);
+    private void stopServers(@Nullable ServingNode node) {
+        if (node != null) {
+            node.drain(settings.shutdown().drainMillis());
+        }
+        startupExecutor.shutdownNow();
+        HttpServer server = httpServer;
+        if (server != null) {
+            server.stop(HTTP_DRAIN_MILLIS);
         }
     }
 }

@@ -27,8 +27,8 @@ import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.membership.LinkMeter;
-import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
@@ -73,6 +73,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -121,7 +122,7 @@ final class NodeActors {
     private volatile @Nullable FormedCluster currentEpoch;
     private volatile Distances distances = Distances.NEAR;
     private @Nullable ActorRef<BootstrapActor.Command> bootstrapActor;
-    private @Nullable ActorRef<MembershipActor.Command> membershipActor;
+    private volatile @Nullable ActorRef<MembershipActor.Command> membershipActor;
     private @Nullable HeartbeatDispatcher heartbeats;
     private volatile @Nullable DuplicateNodes duplicates;
     private @Nullable FrameLinks links;
@@ -233,6 +234,7 @@ final class NodeActors {
         HeartbeatDispatcher heartbeatDispatcher =
                 new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
         heartbeats = heartbeatDispatcher;
+        peers.whenTrafficSent(heartbeatDispatcher::onTrafficSent);
         listen(() -> new FrameIntake(
                 new FrameIntake.Routes(localIdentity, exchange, heartbeatDispatcher, statistics),
                 newOutbox(),
@@ -369,14 +371,7 @@ final class NodeActors {
                         "this node does not know the last progress of the other nodes' data directories"));
         MembershipSettings membershipSettings = settings.membership();
         var plan = new MembershipActor.Parameters(
-                self,
-                formed,
-                endpoints,
-                peerProgressFile.read(),
-                new MembershipLimits(
-                        membershipSettings.heartbeatMillis(),
-                        membershipSettings.unreachableMillis(),
-                        membershipSettings.clockGuardMillis()));
+                self, formed, endpoints, peerProgressFile.read(), membershipSettings.limits());
         greeter.attachFeatureLevel(features);
         DuplicateNodes duplicateNodes = watchForDuplicates(known, plainPorts);
         var stuck = new StuckConnections(system);
@@ -387,7 +382,13 @@ final class NodeActors {
                     greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
                     probes.update(view);
+                    features.update(view);
+                    epochs.update(view);
                     stuck.setUnreachablePorts(portsOfUnreachable(view));
+                },
+                report -> {
+                    probes.setWatched(report.watched());
+                    tracker.update(report);
                 },
                 this::onTransportNotice,
                 refused -> LOG.warn("Ignoring a peer: {}", refused.message()),
@@ -403,6 +404,8 @@ final class NodeActors {
                                 listeners,
                                 () -> progressOf(models),
                                 () -> membershipSettings.startAlone() || isOnlySurvivor(),
+                                () -> announcements(plainPorts, features),
+                                transport::subscribe,
                                 NodeClock.SYSTEM::now)),
                 "membership",
                 MEMBERSHIP_DISPATCHER);
@@ -425,7 +428,21 @@ final class NodeActors {
                 membership.tell(new MembershipActor.Command.LinksMeasured(times));
             }
         });
-        transport.watchMembership(joined -> membership.tell(new MembershipActor.Command.TransportChanged(joined)));
+    }
+
+    private MembershipActor.Announcements announcements(PlainPorts plainPorts, FeatureTracker features) {
+        List<Message> messages = new ArrayList<>(plainPorts.ownAnnouncements());
+        messages.add(features.own());
+        Optional.ofNullable(recoveries.known()).ifPresent(messages::add);
+        return new MembershipActor.Announcements(messages, features.has(Feature.SCALABLE_MEMBERSHIP));
+    }
+
+    /// Tells the other members that this node has begun an orderly shutdown.
+    void announceStop() {
+        ActorRef<MembershipActor.Command> membership = membershipActor;
+        if (membership != null) {
+            membership.tell(new MembershipActor.Command.Stopping());
+        }
     }
 
     /// Returns whether an operator has declared the data directories of all other members lost. No member is then

@@ -31,6 +31,7 @@ import io.murmur.node.watch.CertificateWatch;
 import io.murmur.node.watch.NodeLifecycle;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -520,6 +521,12 @@ final class NodeReport implements NodeView {
     public NodeStatus.@Nullable ConsensusPartitions consensusPartitions() {
         Membership current = membership;
         return current == null ? null : current.models().status().groups();
+    }
+
+    @Override
+    public @Nullable FailureDetection failureDetection() {
+        Membership current = membership;
+        return current == null ? null : current.tracker().describeDetection();
     }
 
     @Override

@@ -157,4 +157,9 @@ final class NodeTopology implements TopologyView {
         List<NodeId> voters = Objects.requireNonNull(plan.replicas().get(group)).voters();
         return Stream.concat(Stream.ofNullable(leader), voters.stream()).toList();
     }
+
+    @Override
+    public boolean isInDoubt() {
+        return tracker.hasOpenSuspicion();
+    }
 }

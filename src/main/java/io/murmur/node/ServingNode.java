@@ -15,6 +15,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.features.RaiseGate;
 import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.cluster.load.LoadExchange;
 import io.murmur.cluster.namespace.SizeSummary;
@@ -181,7 +182,8 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 actors.self().node(),
                 formed,
                 new StateFile<>(data.file(FeatureTracker.FILE), FeatureTracker.FORM),
-                data);
+                data,
+                new RaiseGate(settings.membership().pekkoWaitMillis()));
         boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
         this.agreedSettings =
                 AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
@@ -230,6 +232,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 capacities,
                 functions::get,
                 tracker::isReachable,
+                tracker::mayReceiveLeaders,
                 node -> tracker.linkTimes().roundTripNanos(actors.self().node(), node),
                 tracker::hasDatabases,
                 this::mayTurnTimeBack,
@@ -825,6 +828,12 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 fatal.accept(duplicate);
             }
         }
+    }
+
+    /// Returns whether this node leaves the Pekko cluster when it stops. A member of an earlier release could not
+    /// contact the next process at this address afterwards.
+    boolean mayLeavePekkoCluster() {
+        return features.has(Feature.SCALABLE_MEMBERSHIP) && settings.shutdown().pekkoMillis() > 0;
     }
 
     int redisPort() {

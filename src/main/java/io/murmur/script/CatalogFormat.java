@@ -14,8 +14,8 @@ import java.util.List;
 import java.util.zip.DeflaterInputStream;
 import java.util.zip.InflaterInputStream;
 
-/// Encodes and decodes a [Catalog] (`src/docs/formats.md`, "Epochs"). The functions are stored beside the code, so that
-/// a node runs a library only when one of its functions is called.
+/// Encodes and decodes a [Catalog] (`src/main/java/io/murmur/cluster/FORMATS.md`, "Epochs"). The functions are stored
+/// beside the code, so that a node runs a library only when one of its functions is called.
 final class CatalogFormat {
 
     private CatalogFormat() {}

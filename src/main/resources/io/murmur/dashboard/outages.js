@@ -67,7 +67,7 @@ function content({ node, at, cuts: all }) {
   const cuts = all.filter((cut) => !cut.sinceStart || !cut.until || cut.objects > 0 || cut.conflictingDecisions > 0);
   if (cuts.length === 0) return card("Outages", null, empty(`${node} remembers no outage.`));
   const rows = cuts.map((cut) => [
-    cut.peer,
+    [cut.peer, cut.planned && muted(" (planned stop)")],
     [time(cut.from), cut.sinceStart && muted(" (start of this node)")],
     duration(cut.seconds),
     count(cut.writes),

@@ -20,7 +20,8 @@ function nodesOf({ status, cluster }) {
   return status.members.map((member) => {
     const figures = cluster?.nodes.find((node) => node.name === member.name) ?? {};
     const gossiped = member.heard && !isStale(member) ? member.heard.operationsPerSecond : undefined;
-    return { ...member, ...figures, perSecond: figures.perSecond ?? gossiped };
+    const isStopping = status.failureDetection?.stopping.includes(member.name);
+    return { ...member, ...figures, isStopping, perSecond: figures.perSecond ?? gossiped };
   });
 }
 
@@ -73,6 +74,11 @@ function selfRepair({ state, message, last }) {
 
 function stateOf(member, node) {
   if (member.self && node.state !== "ready") return badge("warning", node.state);
+  if (member.isStopping) {
+    return member.reachable
+      ? badge("warning", "stopping")
+      : [badge("warning", "stopped"), html("small", {}, `as planned, ${age(member.forSeconds)} ago`)];
+  }
   if (!member.reachable) return [badge("failing", "unreachable"), html("small", {}, `for ${age(member.forSeconds)}`)];
   return member.answers ? badge("healthy", member.self ? "ready" : "reachable") : badge("warning", "rebuilding");
 }
@@ -111,6 +117,21 @@ function nodeTable(nodes, { node, selfRepair: repair }) {
   return card("Nodes", null, element, repair && selfRepair(repair));
 }
 
+function suspicions({ failureDetection }) {
+  if (!failureDetection?.suspicions.length) return null;
+  const rows = failureDetection.suspicions.map(({ observer, suspect, phi, unreachable, refuted }) => [
+    observer,
+    suspect,
+    [
+      unreachable ? badge("failing", "unreachable") : badge("warning", "late"),
+      refuted && html("small", {}, "but it replies to other nodes"),
+    ],
+    count(phi),
+  ]);
+  const note = "Missing heartbeats. Phi rises from 0 to 99 as the silence becomes unusual for that link.";
+  return card("Suspicions", note, table(["node", "suspects", "verdict", "phi#"], rows));
+}
+
 function link(from, to) {
   if (from === to) return muted("–");
   if (from.self && !to.reachable) return html("span", { class: "cell failing" }, "no contact");
@@ -138,7 +159,7 @@ function links(members) {
 
 export function overviewView() {
   const figures = html("div", { class: "tiles" });
-  const members = html("div");
+  const members = html("div", { class: "stack" });
   const charts = historyCharts();
   const matrix = html("div");
   let latest = null;
@@ -152,7 +173,7 @@ export function overviewView() {
         latest = { history: cluster.history, node: status.node.name, receivedAt, drawnAt: performance.now() };
       }
       show(figures, tiles(overview, nodes));
-      show(members, nodeTable(nodes, status));
+      show(members, [nodeTable(nodes, status), suspicions(status)]);
       charts.update(latest);
       show(matrix, links(status.members));
     },

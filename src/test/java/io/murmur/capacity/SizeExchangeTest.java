@@ -211,4 +211,19 @@ class SizeExchangeTest {
         assertEquals(0, nodes.of(3, "cache").excessShare(0));
         assertEquals(Room.FREE, nodes.of(3, "cache").room(0));
     }
+
+    @Test
+    void largeIdleClusterRepeatsToFewNodesButAnswersOneThatHasLostTheSizes() {
+        TestNodes large = new TestNodes(30, TestNodes.cacheOf(100 * MIB));
+        large.of(17, "cache").report(PARTITION, 0, new Usage(1, MIB));
+        large.run(20_000);
+        long sent = large.sentMessages;
+        large.run(8_000);
+        // The namespace with a limit repeats four times, and the two others once.
+        assertEquals(30 * 6 * 4, large.sentMessages - sent);
+
+        large.node(0).capacities.tick(List.of(), (_, _) -> {});
+        large.run(1_000);
+        assertEquals(MIB, large.node(0).capacities.figures().getFirst().usage().bytes());
+    }
 }

@@ -135,8 +135,9 @@ public final class OperatedNodes implements AutoCloseable {
                 .limit(named)
                 .map(this::entry)
                 .collect(Collectors.joining(","));
-        // By default, each stop waits up to a second for nodes that have stopped earlier.
-        String quickStop = Tier.choose("pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms\n", "");
+        // By default, each stop waits up to a second for nodes that have stopped earlier, and for Pekko Cluster.
+        String quickStop = Tier.choose(
+                "pekko.remote.artery.advanced.shutdown-flush-timeout = 50 ms\nmurmur.shutdown.pekko-leave = 0 s\n", "");
         configurations.put(
                 node,
                 quickStop

@@ -151,6 +151,7 @@ class ActiveReplicationSimulationTest {
             case COUNTER_LEASE, FORWARD_REFUSED_WRITE, SUBTRACT_SUPERSEDED_INCREMENTS -> 400;
             // Other tests switch these safeguards off.
             case CONFIRM_START,
+                    SILENCE_NEEDS_PROBES,
                     FOLLOW_OWN_WRITES,
                     KEEP_RECORDS_OF_DIRTY_ROWS,
                     SETTLE_BEFORE_DIRECT_WRITE,

@@ -8,14 +8,17 @@ import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
+import io.murmur.cluster.bootstrap.heartbeat.LinkReply;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
+import io.murmur.cluster.bootstrap.heartbeat.Suspicion;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.message.Introduction;
@@ -78,6 +81,11 @@ final class GoldenGreetings {
                 new Recovery(CLUSTER, 1, 0x61, new TreeMap<>(Map.of(A, 0xA2L)), new TreeMap<>(Map.of(B, 0xB2L))));
         named.put("sighting", new ObservedAddress(A, 0xA3, "ant.example:7355", 1_700_000_000_000L, STARTS, 0xA4));
         named.put("sentinel-port", new SentinelPortAnnouncement(26379));
+        named.put(
+                "heartbeat-extension",
+                new HeartbeatExtension(
+                        0x71, 0x72, 200, true, false, List.of(new Suspicion(A, 12, true, false)), List.of(B)));
+        named.put("link-reply", new LinkReply(new LinkProbe(0x73, new LinkProbe.Echo(0xA3, 0x74, 50), List.of())));
         return named;
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.actor.background;
 
+import io.murmur.cluster.membership.MemberStage;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
@@ -70,6 +71,8 @@ public final class OutageWatch {
     private void update(MemberView member) {
         if (member.reachable()) {
             log.recordReachable(member.node(), wallMillis.getAsLong(), writeCount.getAsLong());
+        } else if (member.stage() == MemberStage.LEAVING) {
+            log.recordPlannedStop(member.node(), wallMillis.getAsLong(), writeCount.getAsLong());
         } else {
             log.recordUnreachable(member.node(), wallMillis.getAsLong(), writeCount.getAsLong());
         }

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.membership.HeartbeatRefused;
+import io.murmur.cluster.membership.MemberStage;
 import io.murmur.cluster.membership.MembershipInput;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.membership.MembershipMachine;
@@ -14,6 +15,7 @@ import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.OldCopyRestored;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
+import io.murmur.cluster.membership.WatchReport;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
@@ -26,15 +28,18 @@ import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// Tracks the other members of the cluster by heartbeats. It has no persistent state; a new actor learns everything
-/// again within a few heartbeats.
+/// Tracks the other members of the cluster by heartbeats, and by the events of Pekko Cluster. It has no persistent
+/// state; a new actor learns everything again within a few heartbeats.
 public final class MembershipActor extends AbstractMatchingBehavior<MembershipActor.Command> {
 
     /// Messages from the node.
@@ -62,8 +67,11 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
         /// The measured times of the links have changed.
         record LinksMeasured(LinkTimes times) implements Command {}
 
-        /// This node has joined or left the Pekko cluster.
-        record TransportChanged(boolean joined) implements Command {}
+        /// This node has sent a request or a reply to a member.
+        record TrafficSent(NodeId node) implements Command {}
+
+        /// This node has begun an orderly shutdown.
+        record Stopping() implements Command {}
     }
 
     /// Parameters of the membership protocol.
@@ -80,46 +88,63 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             MembershipLimits limits) {
 
         MembershipMachine machine() {
-            return new MembershipMachine(self, formed, endpoints, peerProgress, limits, Safeguards.ALL);
+            return new MembershipMachine(
+                    self, formed, endpoints, peerProgress, limits, PekkoDetector.factory(limits), Safeguards.ALL);
         }
     }
 
     /// Callbacks of the membership actor. They run on its thread, and must neither block nor throw.
     ///
     /// @param views receives each membership view, including the first
+    /// @param reports receives the watched members and the suspicions
     /// @param transport receives instructions for joining the Pekko cluster
     /// @param refusals receives rejected heartbeats, to be logged
     /// @param peerProgress receives the progress of the other nodes' data directories, to be stored
     /// @param oldCopy receives the reason why this node must stop: its data directory is an old copy
     public record Listeners(
             Consumer<MembershipView> views,
+            Consumer<WatchReport> reports,
             Consumer<TransportNotice> transport,
             Consumer<HeartbeatRefused> refusals,
             Consumer<PeerProgressTable> peerProgress,
             Consumer<OldCopyRestored> oldCopy) {}
+
+    /// What this node tells the other members along with its heartbeats.
+    ///
+    /// @param messages the messages whose changes all members must learn promptly
+    /// @param mayWatchFew whether all members can do without regular heartbeats from this node
+    public record Announcements(List<Message> messages, boolean mayWatchFew) {}
 
     /// The dependencies of the actor.
     ///
     /// @param addresses the addresses of the members. A member without an address gets no heartbeats
     /// @param dataDirectory returns the current state of this node's data directory
     /// @param mayBeAlone returns whether an operator has allowed this node to decide without any other member
+    /// @param subscribe subscribes an actor to the events of Pekko Cluster
     public record Dependencies(
             Addresses addresses,
             AddressSender addressSender,
             Listeners listeners,
             Supplier<OwnProgress> dataDirectory,
             BooleanSupplier mayBeAlone,
+            Supplier<Announcements> announcements,
+            Consumer<ActorRef<ClusterEvent.ClusterDomainEvent>> subscribe,
             Supplier<Now> clock) {}
 
     private static final Logger LOG = LoggerFactory.getLogger(MembershipActor.class);
 
     private record TickDue() implements Command {}
 
+    private record ClusterEventArrived(ClusterEvent.ClusterDomainEvent event) implements Command {}
+
     /// Sends the first heartbeats at once.
     public static Behavior<Command> create(Parameters parameters, Dependencies dependencies) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
             timers.startTimerWithFixedDelay(
                     new TickDue(), Duration.ofMillis(parameters.limits().heartbeatMillis()));
+            dependencies
+                    .subscribe()
+                    .accept(context.messageAdapter(ClusterEvent.ClusterDomainEvent.class, ClusterEventArrived::new));
             return new MembershipActor(context, parameters, dependencies)
                     .runMachine(new MembershipInput.Started(
                             dependencies.dataDirectory().get()));
@@ -127,17 +152,20 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     }
 
     private final Dependencies dependencies;
-    private final NodeId self;
+    private final Introduction self;
+    private final PekkoEvents pekkoEvents;
     private final MembershipMachine machine;
     private Outputs<Void> outputs;
     private boolean hasLeft;
+    private @Nullable Announcements announced;
 
     private MembershipActor(ActorContext<Command> context, Parameters parameters, Dependencies dependencies) {
         super(context);
         this.dependencies = dependencies;
         this.outputs = new ActorOutputs(parameters.formed(), dependencies);
         this.machine = parameters.machine();
-        this.self = parameters.self().node();
+        this.self = parameters.self();
+        this.pekkoEvents = new PekkoEvents(self.boot());
     }
 
     @Override
@@ -148,13 +176,27 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             case Command.FramesReceived(var senders) -> runMachine(new MembershipInput.FramesHeard(senders));
             case Command.ProcessEnded(var node, var boot) -> runMachine(new MembershipInput.ProcessEnded(node, boot));
             case Command.EpochChanged(var formed) -> onEpochChanged(formed);
-            case Command.TransportChanged(var joined) -> runMachine(new MembershipInput.TransportChanged(joined));
+            case Command.TrafficSent(var node) -> runMachine(new MembershipInput.TrafficSent(node));
+            case Command.Stopping() -> runMachine(new MembershipInput.StageChanged(self.boot(), MemberStage.LEAVING));
+            case ClusterEventArrived(var event) -> onClusterEvent(event);
             case Command.LinksMeasured(var times) -> runMachine(new MembershipInput.LinksMeasured(times));
-            case TickDue() ->
-                runMachine(new MembershipInput.Ticked(
-                        dependencies.dataDirectory().get(),
-                        dependencies.mayBeAlone().getAsBoolean()));
+            case TickDue() -> tick();
         };
+    }
+
+    private Behavior<Command> tick() {
+        Announcements current = dependencies.announcements().get();
+        if (!current.equals(announced)) {
+            announced = current;
+            runMachine(new MembershipInput.AnnouncementsChanged(current.mayWatchFew()));
+        }
+        return runMachine(new MembershipInput.Ticked(
+                dependencies.dataDirectory().get(), dependencies.mayBeAlone().getAsBoolean()));
+    }
+
+    private Behavior<Command> onClusterEvent(ClusterEvent.ClusterDomainEvent event) {
+        pekkoEvents.translate(event).forEach(this::runMachine);
+        return this;
     }
 
     private Behavior<Command> onHeartbeat(Heartbeat heartbeat, long senderWallMillis) {
@@ -163,7 +205,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
     }
 
     private Behavior<Command> onEpochChanged(FormedCluster formed) {
-        hasLeft |= formed.nameOf(self) == null;
+        hasLeft |= formed.nameOf(self.node()) == null;
         outputs = new ActorOutputs(formed, dependencies);
         return runMachine(new MembershipInput.EpochChanged(formed));
     }
@@ -198,6 +240,7 @@ public final class MembershipActor extends AbstractMatchingBehavior<MembershipAc
             Listeners listeners = dependencies.listeners();
             switch (notice) {
                 case MembershipView view -> listeners.views().accept(view);
+                case WatchReport report -> listeners.reports().accept(report);
                 case TransportNotice transport -> listeners.transport().accept(transport);
                 case HeartbeatRefused refused -> listeners.refusals().accept(refused);
                 case PeerProgressTable peerProgress -> listeners.peerProgress().accept(peerProgress);

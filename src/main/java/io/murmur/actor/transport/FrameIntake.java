@@ -5,6 +5,8 @@ import io.murmur.actor.LocalActors;
 import io.murmur.actor.LocalIdentity;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.Overload;
+import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.EnvelopeCheck;
@@ -78,7 +80,10 @@ public final class FrameIntake {
         // A greeting is a frame for whichever node listens at this address, such as a heartbeat. Its sender is not
         // verified yet, so only other frames prove that a member is alive.
         if (!decoded.header().isGreeting()) {
-            routes.membership().onFrameAccepted(sender);
+            // The sender of a background message does not watch this node, so it would not report a one-way failure.
+            if (FramedMessage.hasTraffic(decoded.messages())) {
+                routes.membership().onFrameAccepted(sender);
+            }
         } else if (decoded.messages().size() > 1
                 && decoded.messages().getLast().message() instanceof LevelAnnouncement level) {
             // The sender's feature level is the last message of the frame. Deliver it first, because it decides
@@ -87,7 +92,7 @@ public final class FrameIntake {
         }
         for (FramedMessage framed : decoded.messages()) {
             if (MessageKind.of(framed.message()).audience() == Audience.ANYONE) {
-                routes.membership().onGreeting(decoded.header(), framed.message());
+                routes.membership().onGreeting(decoded.header(), extended(framed.message(), decoded));
             } else if (framed.timing().remainingMillis() == 0) {
                 routes.statistics().expired();
             } else {
@@ -95,6 +100,18 @@ public final class FrameIntake {
             }
         }
         outbox.flush();
+    }
+
+    /// Returns a heartbeat with the extension in its frame, and any other message unchanged.
+    private static Message extended(Message message, FrameDecoder.Decoded decoded) {
+        if (message instanceof Heartbeat heartbeat) {
+            for (FramedMessage framed : decoded.messages()) {
+                if (framed.message() instanceof HeartbeatExtension extension) {
+                    return heartbeat.with(extension);
+                }
+            }
+        }
+        return message;
     }
 
     private void deliver(NodeId sender, FramedMessage framed) {

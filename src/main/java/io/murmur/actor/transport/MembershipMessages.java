@@ -11,7 +11,7 @@ public interface MembershipMessages {
     /// Receives a message that is addressed to whichever node listens at this address.
     void onGreeting(FrameHeader header, Message message);
 
-    /// Reports that a frame from another member was accepted.
+    /// Reports that a frame with requests or replies from another member was accepted.
     void onFrameAccepted(NodeId sender);
 
     /// Reports that a frame was dropped.

@@ -59,7 +59,7 @@ final class SharedOutageText {
         Double convergenceSeconds = peerOutage.agreedSeconds();
         return List.of(
                 "  " + observation.node(),
-                peerOutage.peer(),
+                peerOutage.peer() + (peerOutage.planned() ? " (planned stop)" : ""),
                 // "start" marks a gap that began with the node's start rather than with a lost connection.
                 (peerOutage.sinceStart() ? "start " : "") + TIME_FORMAT.format(Instant.parse(peerOutage.from())),
                 peerOutage.until() == null ? "now" : TIME_FORMAT.format(observation.until()),

@@ -125,6 +125,11 @@ record ClusterOverview(List<Row> rows) {
                 && !status.node().id().equals(member.id());
     }
 
+    /// Returns whether a node does not respond because it was shut down in an orderly way.
+    boolean hasStoppedAsPlanned(Row row) {
+        return !row.isThere() && statuses().stream().anyMatch(status -> status.knowsPlannedStopOf(row.name()));
+    }
+
     /// Returns whether any server responded, even with an error.
     boolean hasAnyResponse() {
         return rows.stream().anyMatch(Row::isThere);

@@ -5,17 +5,21 @@ import io.murmur.cli.command.LoginOptions;
 import io.murmur.cli.command.TimeoutConverter;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
+import io.murmur.tool.Json;
 import java.io.PrintWriter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Spec;
 
 /// Implements `murmur status`, which shows the state of all nodes.
@@ -38,6 +42,7 @@ public final class StatusCommand implements Callable<Integer> {
     private static final Duration FIRST_ROUND_TIMEOUT = Duration.ofSeconds(10);
 
     private static final Duration LATER_ROUND_TIMEOUT = Duration.ofSeconds(2);
+    private static final Duration CHECK_INTERVAL = Duration.ofMillis(500);
 
     @Spec
     private @Nullable CommandSpec spec;
@@ -62,6 +67,24 @@ public final class StatusCommand implements Callable<Integer> {
                     + " first, 2s for the others.")
     private @Nullable Duration timeout;
 
+    @Option(
+            names = "--can-restart",
+            description = "Only check whether one node may be restarted now, and exit with 0 if so. All nodes must be"
+                    + " ready, reach each other, have caught up, and be up in Pekko Cluster.")
+    private boolean checksRestart;
+
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            converter = TimeoutConverter.class,
+            description = "With --can-restart: repeat the check until it passes, for at most this time.")
+    private @Nullable Duration wait;
+
+    @Option(
+            names = "--ignore-pekko",
+            description = "With --can-restart: skip the view of Pekko Cluster, and no other check.")
+    private boolean ignoresPekko;
+
     @Mixin
     private final LoginOptions login;
 
@@ -72,6 +95,10 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
+        if (!checksRestart && (ignoresPekko || wait != null)) {
+            throw new ParameterException(
+                    Objects.requireNonNull(spec).commandLine(), "--wait and --ignore-pekko need --can-restart");
+        }
         boolean usesDefaults = addresses.isEmpty();
         LoginOptions.Target target = login.resolveTarget(addresses);
         ClusterOverview overview;
@@ -79,9 +106,9 @@ public final class StatusCommand implements Callable<Integer> {
                 target.http(),
                 Objects.requireNonNullElse(timeout, FIRST_ROUND_TIMEOUT),
                 Objects.requireNonNullElse(timeout, LATER_ROUND_TIMEOUT))) {
-            overview = usesDefaults
+            overview = queryUntilDone(() -> usesDefaults
                     ? query.queryFirstRespondingGroup(target.addressGroups())
-                    : ClusterOverview.of(query.queryAll(addresses), List.of());
+                    : ClusterOverview.of(query.queryAll(addresses), List.of()));
         }
         if (usesDefaults && !overview.hasAnyResponse()) {
             PrintWriter err = Objects.requireNonNull(spec).commandLine().getErr();
@@ -89,8 +116,26 @@ public final class StatusCommand implements Callable<Integer> {
             err.flush();
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
+        if (checksRestart) {
+            RestartCheck check = RestartCheck.of(overview, ignoresPekko);
+            out.print(isJson ? Json.format(check) : check.text());
+            out.flush();
+            return check.canRestart() ? 0 : 1;
+        }
         out.print(isJson ? StatusDocument.text(overview) : StatusText.text(overview));
         out.flush();
         return overview.isHealthy() ? 0 : 1;
+    }
+
+    private ClusterOverview queryUntilDone(Supplier<ClusterOverview> query) {
+        long startNanos = System.nanoTime();
+        ClusterOverview overview = query.get();
+        while (wait != null
+                && System.nanoTime() - startNanos < wait.toNanos()
+                && !RestartCheck.of(overview, ignoresPekko).canRestart()) {
+            LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
+            overview = query.get();
+        }
+        return overview;
     }
 }

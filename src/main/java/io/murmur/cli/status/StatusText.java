@@ -39,6 +39,7 @@ final class StatusText {
                 .append(SizeTables.text(overview))
                 .append('\n')
                 .append(reachabilityTable(overview))
+                .append(SuspicionTable.text(overview))
                 .append(gossipTable(overview))
                 .toString();
     }
@@ -97,7 +98,7 @@ final class StatusText {
     private static String nodes(ClusterOverview overview) {
         TextTable table = new TextTable();
         table.row(List.of("node", "state", "id", "epoch", "keys", "reads/s", "writes/s", "disk free"));
-        overview.rows().forEach(row -> table.row(node(row)));
+        overview.rows().forEach(row -> table.row(node(row, overview)));
         double reads = 0;
         double writes = 0;
         long keys = 0;
@@ -118,10 +119,18 @@ final class StatusText {
         return table.text();
     }
 
-    private static List<String> node(ClusterOverview.Row row) {
+    private static List<String> node(ClusterOverview.Row row, ClusterOverview overview) {
         NodeStatus status = row.status();
         if (status == null) {
-            return List.of(row.name(), "no answer", UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN, UNKNOWN);
+            return List.of(
+                    row.name(),
+                    overview.hasStoppedAsPlanned(row) ? "stopped" : "no answer",
+                    UNKNOWN,
+                    UNKNOWN,
+                    UNKNOWN,
+                    UNKNOWN,
+                    UNKNOWN,
+                    UNKNOWN);
         }
         NodeStatus.Cluster cluster = status.cluster();
         return List.of(

@@ -59,7 +59,7 @@ final class Warnings {
                 String where =
                         row.address().isEmpty() || row.address().equals(row.name()) ? "" : " at " + row.address();
                 messages.add(row.name() + (row.isThere() ? " returned no status" : " does not answer") + where + ": "
-                        + row.silence());
+                        + row.silence() + (overview.hasStoppedAsPlanned(row) ? "; it stopped as planned" : ""));
             } else if (!row.isReady() && !unreplaceable.contains(row.status())) {
                 NodeStatus.Self node = row.status().node();
                 messages.add(row.name() + " is not ready, it is " + node.state() + ": " + node.detail());

@@ -110,10 +110,13 @@ public enum Feature {
 
     /// The first replica of a leaderless key executes commands, transactions and scripts. A namespace can allow
     /// conditions. Leaderless keys can be lists, and large collections have a row for each element.
-    LEADERLESS_COMMANDS(16);
+    LEADERLESS_COMMANDS(16),
+
+    /// An idle node sends regular heartbeats only to a few members, and a node that stops leaves the Pekko cluster.
+    SCALABLE_MEMBERSHIP(17);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 16;
+    static final int OWN_LEVEL = 17;
 
     private final int level;
 

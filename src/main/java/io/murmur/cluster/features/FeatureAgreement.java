@@ -152,4 +152,10 @@ public final class FeatureAgreement {
     public boolean has(Feature feature) {
         return feature.isAvailableAt(commonLevel);
     }
+
+    /// Returns whether a rise of this node's data directory could still be postponed. It cannot once the cluster uses
+    /// the level, and a single node has no member to wait for.
+    public boolean mayPostponeRaise() {
+        return !others.isEmpty() && commonLevel <= directoryLevel;
+    }
 }

@@ -10,6 +10,9 @@
 /// - Intervals are placed by their age on monotonic clocks, so a wrong wall clock does not move them.
 /// - Nodes exchange histograms, and percentiles are computed only from their sum.
 ///
+/// Intervals are read from the histograms of the metrics, so commands do no extra work. They are fetched even while no
+/// dashboard is open, because the history of a node that is down matters most. Gossip would keep only the newest one.
+///
 /// No guarantee of Murmur depends on these figures.
 @NullMarked
 package io.murmur.cluster.load;

@@ -10,7 +10,7 @@ import java.util.List;
 /// Detects whether this node's wall clock is wrong, by comparing it with the clocks of the other members.
 ///
 /// The clock is *skewed* if it is far ahead of a majority of all members, or far behind a majority. "Far" means more
-/// than `guardMillis`. This node itself, and any member without a recent heartbeat, counts as neither ahead nor
+/// than `guardMillis`. This node itself, and any silent member, counts as neither ahead nor
 /// behind.
 final class ClockGuard {
 
@@ -37,8 +37,8 @@ final class ClockGuard {
         int majority = Quorums.majorityOf(peers.size() + 1);
         List<Long> leads = new ArrayList<>();
         for (PeerState peer : peers) {
-            if (peer.clock().isKnown(now)) {
-                leads.add(peer.clock().leadMillis(now));
+            if (peer.clock().isKnown(peer.isHeard(now), now)) {
+                leads.add(peer.clock().provenLeadMillis(now));
             }
         }
         Collections.sort(leads);

@@ -20,10 +20,15 @@ final class LinkEstimate {
     static final int PERIOD = 240;
 
     private static final long NANOS_PER_MICRO = 1_000;
+    private static final int NOISE_MICROS = 3_000;
+    private static final int NOISE_DIVISOR = 8;
 
     private final int[] recentMicros = new int[WINDOW];
     private final long[] recentInboundNanos = new long[WINDOW];
     private long sampleCount;
+    /// The number of consecutive samples well above the estimate. More than a window of them are jitter.
+    private long slowSamples;
+
     private int micros = Integer.MAX_VALUE;
     private int periodMinimum = Integer.MAX_VALUE;
 
@@ -41,6 +46,7 @@ final class LinkEstimate {
         // A negative sum shows that the offset between the clocks has changed.
         int bestMicros = fastestTrips < 0 ? sampleMicros : (int) fastestTrips;
         micros = Math.min(micros, bestMicros);
+        slowSamples = sampleMicros - micros > Math.max(NOISE_MICROS, micros / NOISE_DIVISOR) ? slowSamples + 1 : 0;
         periodMinimum = Math.min(periodMinimum, bestMicros);
         if (sampleCount % PERIOD == 0) {
             micros = periodMinimum;
@@ -70,6 +76,11 @@ final class LinkEstimate {
             // The earlier samples of this period belong to the faster link.
             periodMinimum = minimum;
         }
+    }
+
+    /// Returns whether the estimate is new, or the last sample suggests that the link has become slower.
+    boolean needsSamples() {
+        return sampleCount < WINDOW || (slowSamples > 0 && slowSamples <= WINDOW);
     }
 
     boolean isKnown() {

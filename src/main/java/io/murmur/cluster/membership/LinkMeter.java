@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Measures the links of this node, and collects the measurements of the other members. Not thread-safe.
 ///
-/// Members send each other a [LinkProbe] every [#INTERVAL_MILLIS]. A probe echoes the timestamp of the last probe in
+/// Members send each other a [LinkProbe] when [LinkSchedule] says so. A probe echoes the timestamp of the last probe in
 /// the other direction, and says how long it has held it. A sample is the time since that timestamp minus the holding
 /// time, so clocks need not agree. [LinkEstimate] turns the samples into a time.
 ///
@@ -20,21 +20,20 @@ import org.jspecify.annotations.Nullable;
 /// the same result. A time is kept until its node leaves the cluster, but an outdated one yields to a current one.
 public final class LinkMeter {
 
-    /// The time between two probes to the same member.
+    /// The time between two rounds of probes.
     public static final long INTERVAL_MILLIS = 250;
 
     private static final long NANOS_PER_MICRO = 1_000;
     /// A probe that was held for longer is not echoed, because the two clocks may run at slightly different rates.
     private static final long HELD_NANOS_MAX = 1_000_000_000;
-    /// The age at which a time is outdated.
-    private static final long OUTDATED_NANOS = 10_000_000_000L;
+    /// The age at which a time is outdated in a small cluster.
+    private static final long OUTDATED_NANOS_MIN = 10_000_000_000L;
+
+    /// Twice the time between two probes of idle links.
+    private static final long OUTDATED_NANOS_PER_PROBE = 2_000_000_000L;
 
     /// A time that one end of a link has measured, and when this node learnt it.
-    private record Measurement(int micros, long learntNanos) {
-        boolean isOutdated(long nowNanos) {
-            return nowNanos - learntNanos > OUTDATED_NANOS;
-        }
-    }
+    private record Measurement(int micros, long learntNanos) {}
 
     /// A probe that has not been echoed yet.
     private record Received(long boot, long sentNanos, long arrivedNanos) {}
@@ -142,7 +141,7 @@ public final class LinkMeter {
         Measurement previous = member.measurements.put(to, measurement);
         if (previous == null
                 || previous.micros() != measurement.micros()
-                || (built != null && previous.isOutdated(built.builtNanos()))) {
+                || (built != null && isOutdated(previous, built.builtNanos()))) {
             built = null;
         }
     }
@@ -150,7 +149,7 @@ public final class LinkMeter {
     /// Returns the times of all links that either end has measured. The result is reused until a measurement changes
     /// or may have become outdated.
     public LinkTimes times(long nowNanos) {
-        if (built == null || nowNanos - built.oldestNanos() > OUTDATED_NANOS) {
+        if (built == null || nowNanos - built.oldestNanos() > outdatedNanos()) {
             built = new Built(buildTimes(nowNanos), nowNanos, nowNanos - greatestCurrentAge(nowNanos));
         }
         return built.times();
@@ -159,7 +158,7 @@ public final class LinkMeter {
     private long greatestCurrentAge(long nowNanos) {
         return members.values().stream()
                 .flatMap(member -> member.measurements.values().stream())
-                .filter(measurement -> !measurement.isOutdated(nowNanos))
+                .filter(measurement -> !isOutdated(measurement, nowNanos))
                 .mapToLong(measurement -> nowNanos - measurement.learntNanos())
                 .reduce(0, Math::max);
     }
@@ -174,10 +173,27 @@ public final class LinkMeter {
         return builder.build();
     }
 
-    private static int combine(Measurement one, Measurement other, long nowNanos) {
-        if (one.isOutdated(nowNanos) == other.isOutdated(nowNanos)) {
+    private boolean isOutdated(Measurement measurement, long nowNanos) {
+        return nowNanos - measurement.learntNanos() > outdatedNanos();
+    }
+
+    /// Idle links take turns, and so do the times that a probe carries.
+    private long outdatedNanos() {
+        return Math.max(
+                OUTDATED_NANOS_MIN,
+                OUTDATED_NANOS_PER_PROBE * members.size() * Math.ceilDiv(members.size(), LinkProbe.TIMES_MAX));
+    }
+
+    private int combine(Measurement one, Measurement other, long nowNanos) {
+        if (isOutdated(one, nowNanos) == isOutdated(other, nowNanos)) {
             return Math.min(one.micros(), other.micros());
         }
-        return one.isOutdated(nowNanos) ? other.micros() : one.micros();
+        return isOutdated(one, nowNanos) ? other.micros() : one.micros();
+    }
+
+    /// Returns whether the link to a member should be probed even if it is idle.
+    boolean needsSamples(NodeId node) {
+        Member member = members.get(node);
+        return member != null && member.estimate.needsSamples();
     }
 }

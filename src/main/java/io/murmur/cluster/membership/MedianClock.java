@@ -46,17 +46,29 @@ final class MedianClock {
         }
     }
 
-    void compareClocks(Collection<PeerState> peers, Now now) {
+    /// Updates the time for a member that is about to count as reachable, because expiry depends on its clock.
+    void include(PeerState peer, Collection<PeerState> peers, Now now) {
+        boolean agrees =
+                zeroIfSmall(peer.clock().leadMillisMax(now)) == 0 && !time.differsFrom(TimeOfDay.ofLocalClock(now));
+        if (!agrees) {
+            compareClocks(peers, now);
+        }
+    }
+
+    private void compareClocks(Collection<PeerState> peers, Now now) {
         // A lead is how far this node's clock is ahead of a member's clock. The 0 stands for this node itself.
         List<Long> leads = new ArrayList<>(List.of(0L));
+        List<Long> provenLeads = new ArrayList<>(leads);
         for (PeerState peer : peers) {
             if (peer.clock().hasEverSampled()) {
-                leads.add(peer.clock().lastLeadMillis(now));
+                leads.add(peer.clock().leadMillisMax(now));
+                provenLeads.add(peer.clock().provenLeadMillis(now));
             }
         }
         Collections.sort(leads);
+        Collections.sort(provenLeads);
         // The smaller of the two middle leads belongs to the later of the two middle clocks.
-        long latestLead = leads.get((leads.size() - 1) / 2);
+        long latestLead = provenLeads.get((leads.size() - 1) / 2);
         boolean isNetworkDelay = latestLead > 0 && latestLead <= limits.guardMillis();
         TimeOfDay newTime = new TimeOfDay(
                 TimeOfDay.baseMillis(now),

@@ -21,7 +21,7 @@ public sealed interface MembershipInput {
     ///     which other clocks could have advanced. That would hide that this node's clock is ahead
     record HeartbeatHeard(Heartbeat heartbeat, long senderWallMillis) implements MembershipInput {}
 
-    /// Frames from these nodes were accepted. Sent once for each batch of frames.
+    /// Requests or replies from these nodes were accepted. Sent once for each batch of frames.
     record FramesHeard(List<NodeId> senders) implements MembershipInput {
         public FramesHeard {
             senders = List.copyOf(senders);
@@ -42,6 +42,17 @@ public sealed interface MembershipInput {
 
     /// This node has joined or left the Pekko cluster.
     record TransportChanged(boolean joined) implements MembershipInput {}
+
+    /// Pekko Cluster reports a new stage for the process with this boot number, which may be this process.
+    record StageChanged(long boot, MemberStage stage) implements MembershipInput {}
+
+    /// This node has sent a request or a reply to a member. Repeated once a second while that continues.
+    record TrafficSent(NodeId node) implements MembershipInput {}
+
+    /// The messages that accompany this node's heartbeats have changed, so all members need a heartbeat.
+    ///
+    /// @param mayWatchFew whether all members can do without regular heartbeats from this node
+    record AnnouncementsChanged(boolean mayWatchFew) implements MembershipInput {}
 
     /// A timer tick. Ticks must arrive several times within [MembershipLimits#heartbeatMillis].
     ///

@@ -4,14 +4,23 @@ import io.murmur.machine.Invariant;
 
 /// The intervals and limits of failure detection and clock comparison.
 ///
-/// @param heartbeatMillis the time between two heartbeats to the same member
-/// @param unreachableMillis the silence after which a member counts as unreachable. It spans several heartbeats,
-///     because single ones may be lost
+/// @param heartbeatMillis the time between two heartbeats to a watched member
+/// @param unreachableMillis the silence after which a member on a steady link counts as unreachable. It spans several
+///     heartbeats, because single ones may be lost
 /// @param guardMillis how far this node's clock may differ from the others. It must be much more than the network
 ///     delay, which looks like a clock difference
-public record MembershipLimits(long heartbeatMillis, long unreachableMillis, long guardMillis) {
+/// @param neighbours the number of members that an idle node watches
+/// @param pekkoWaitMillis how long a step waits for Pekko Cluster to accept a member
+public record MembershipLimits(
+        long heartbeatMillis,
+        long unreachableMillis,
+        long guardMillis,
+        int neighbours,
+        long pekkoWaitMillis,
+        DetectorSettings detector) {
 
-    public static final MembershipLimits DEFAULT = new MembershipLimits(250, 1_500, 500);
+    public static final MembershipLimits DEFAULT =
+            new MembershipLimits(250, 1_500, 500, 2, 10_000, DetectorSettings.DEFAULT);
 
     public static final int HEARTBEATS_PER_SILENCE_MIN = 3;
     private static final int HEARTBEATS_PER_WINDOW = 8;
@@ -47,5 +56,10 @@ public record MembershipLimits(long heartbeatMillis, long unreachableMillis, lon
     /// Returns the time without any input, even ticks, after which this process assumes that it was paused itself.
     long stallMillis() {
         return HEARTBEATS_PER_STALL * heartbeatMillis;
+    }
+
+    /// Returns the silence after which a watched member counts as unreachable, whatever its link or this node do.
+    long timeoutMillisMax() {
+        return detector.timeoutFactorMax() * unreachableMillis;
     }
 }

@@ -43,11 +43,4 @@ public record MembershipView(long version, List<MemberView> members, Clock clock
         }
         return null;
     }
-
-    boolean hasSameContentAs(MembershipView other) {
-        return members.equals(other.members)
-                && isConfirmed == other.isConfirmed
-                && clock.equals(other.clock)
-                && time.equals(other.time);
-    }
 }

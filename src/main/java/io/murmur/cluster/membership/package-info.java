@@ -1,7 +1,7 @@
 /// Failure detection and clock comparison between the members of a cluster.
 ///
-/// Every member sends a heartbeat to every other member at a fixed interval. All-to-all heartbeats are affordable
-/// because clusters are small. A member checks each heartbeat that it receives
+/// An idle member exchanges heartbeats with a few others ([Watchlist]), and learns by gossip which other members to
+/// check ([SuspicionGossip]). It checks each heartbeat that it receives
 /// ([io.murmur.cluster.bootstrap.heartbeat.HeartbeatCheck]), and publishes a [MembershipView] whenever its knowledge
 /// changes. The view has four uses:
 ///
@@ -15,7 +15,9 @@
 /// Invariants:
 ///
 /// - A peer becomes known only through an accepted heartbeat.
-/// - A process is never replaced by another one on the same data directory while it still sends heartbeats.
+/// - A process is never replaced by another one on the same data directory while it still replies to heartbeats.
+/// - A member is unreachable only by this node's own observation, and gets a heartbeat in each interval meanwhile.
+///   Self-repair relies on that.
 ///
 /// Reachability and clocks are hints, and no safety argument uses them. A wrong view can only make requests slower or
 /// get them rejected. Safety does depend on [StartConfirmation], which keeps the copy of a running node from

@@ -15,7 +15,7 @@ import java.util.stream.Stream;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes and decodes a [PartitionMap] (`src/docs/formats.md`, "Partition map").
+/// Encodes and decodes a [PartitionMap] (`src/main/java/io/murmur/cluster/FORMATS.md`, "Partition map").
 final class MapFormat {
 
     /// The format of a map without moves, whose replica lists all have the same length. Every version can read it.

@@ -160,7 +160,7 @@ public record PartitionMap(long epoch, Partitions partitions, List<ReplicaSet> r
         return replicaSets.stream().anyMatch(replicaSet -> replicaSet.involves(node));
     }
 
-    /// Returns the binary form (`src/docs/formats.md`, "Partition map").
+    /// Returns the binary form (`src/main/java/io/murmur/cluster/FORMATS.md`, "Partition map").
     public byte[] encode() {
         return MapFormat.encode(this);
     }

@@ -698,7 +698,10 @@ public final class RaftReplica {
     /// two nodes that cannot reach each other would depose one another forever.
     private void handOver(Leader leaderState, RaftStep step) {
         Leader.Progress successor = successor(leaderState, step);
-        if (successor != null && leaderState.handover.mayBegin(step.now()) && step.mayHandOver()) {
+        if (successor != null
+                && (step.mayReceiveLeaders(successor.node) || !replicas.voters().contains(self))
+                && leaderState.handover.mayBegin(step.now())
+                && step.mayHandOver()) {
             leaderState.handover.begin(successor.node, settings, step);
             askToTakeOver(leaderState, successor, step);
         }

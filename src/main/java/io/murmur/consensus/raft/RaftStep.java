@@ -45,4 +45,10 @@ public interface RaftStep {
     default boolean mayHandOver() {
         return true;
     }
+
+    /// Returns whether leaders may move back to `node`. They wait while it joins or leaves the Pekko cluster. Elections
+    /// never depend on this.
+    default boolean mayReceiveLeaders(NodeId node) {
+        return true;
+    }
 }

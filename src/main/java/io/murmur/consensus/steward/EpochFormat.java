@@ -14,7 +14,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 
 /// Encodes and decodes messages about epochs, and the stored promise of a steward. See "Epochs" in
-/// `src/docs/formats.md`.
+/// `src/main/java/io/murmur/cluster/FORMATS.md`.
 public final class EpochFormat {
 
     private static final int PROMISE_FORMAT = 1;

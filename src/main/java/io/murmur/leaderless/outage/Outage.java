@@ -21,6 +21,7 @@ import java.util.List;
 /// @param conflicts the first of these keys
 /// @param decidedKeyCount the number of keys on which both sides made a decision, so that two clients may have won
 /// @param decidedKeys the first of these keys
+/// @param isPlanned whether the peer had announced an orderly shutdown
 public record Outage(
         NodeId peer,
         boolean sinceStart,
@@ -33,7 +34,8 @@ public record Outage(
         long conflictCount,
         List<ConflictingKey> conflicts,
         long decidedKeyCount,
-        List<ConflictingKey> decidedKeys) {
+        List<ConflictingKey> decidedKeys,
+        boolean isPlanned) {
 
     /// The value of a timestamp whose event has not happened yet.
     public static final long NOT_YET = 0;
@@ -43,7 +45,7 @@ public record Outage(
         decidedKeys = List.copyOf(decidedKeys);
     }
 
-    /// Creates an outage without conflicting decisions.
+    /// Creates an unplanned outage without conflicting decisions.
     public Outage(
             NodeId peer,
             boolean sinceStart,
@@ -67,7 +69,8 @@ public record Outage(
                 conflictCount,
                 conflicts,
                 0,
-                List.of());
+                List.of(),
+                false);
     }
 
     /// Returns whether the outage is over and both nodes hold the same data again.

@@ -20,6 +20,10 @@ public record OutageHistory(List<Outage> newestFirst) {
     private static final int FORMAT_WITH_DECISIONS = 2;
 
     private static final int ESTIMATED_OUTAGE_BYTES = 256;
+    private static final int SINCE_START = 1;
+
+    /// Earlier releases read this cause like 0, a failure.
+    private static final int PLANNED = 2;
 
     public OutageHistory {
         newestFirst = List.copyOf(newestFirst);
@@ -35,7 +39,7 @@ public record OutageHistory(List<Outage> newestFirst) {
 
     private static void write(Outage outage, boolean hasDecisions, BytesWriter out) {
         out.i64(outage.peer().bits())
-                .u8(outage.sinceStart() ? 1 : 0)
+                .u8(outage.sinceStart() ? SINCE_START : outage.isPlanned() ? PLANNED : 0)
                 .i64(outage.fromMillis())
                 .i64(outage.untilMillis())
                 .varint(outage.writes())
@@ -75,7 +79,7 @@ public record OutageHistory(List<Outage> newestFirst) {
 
     private static Outage read(BytesReader in, boolean hasDecisions) {
         NodeId peer = new NodeId(in.i64());
-        boolean sinceStart = in.u8() == 1;
+        int cause = in.u8();
         long fromMillis = in.i64();
         long untilMillis = in.i64();
         long writes = in.varint();
@@ -88,7 +92,7 @@ public record OutageHistory(List<Outage> newestFirst) {
         List<ConflictingKey> decidedKeys = hasDecisions ? readKeys(in) : List.of();
         return new Outage(
                 peer,
-                sinceStart,
+                cause == SINCE_START,
                 fromMillis,
                 untilMillis,
                 writes,
@@ -98,7 +102,8 @@ public record OutageHistory(List<Outage> newestFirst) {
                 conflictCount,
                 conflicts,
                 decidedKeyCount,
-                decidedKeys);
+                decidedKeys,
+                cause == PLANNED);
     }
 
     private static List<ConflictingKey> readKeys(BytesReader in) {

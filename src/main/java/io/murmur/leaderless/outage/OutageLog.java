@@ -22,7 +22,8 @@ import java.util.TreeSet;
 /// ([#recordAgreement]).
 ///
 /// If a peer becomes unreachable while healing, the same outage continues, because the network may be unstable for a
-/// moment. The exception is an outage that began with the start of the process: it ends, and a new outage begins.
+/// moment. The exception is an outage that was planned or began with the start of the process: it ends, and a new
+/// outage begins.
 public final class OutageLog {
 
     /// Maximum number of past outages.
@@ -44,6 +45,7 @@ public final class OutageLog {
         private final KeyTally conflicts = new KeyTally();
         private final KeyTally decisions = new KeyTally();
         private long untilMillis = Outage.NOT_YET;
+        private boolean isPlanned;
         private long writes;
         private long objects;
         private long bytes;
@@ -71,7 +73,8 @@ public final class OutageLog {
                     conflicts.count(),
                     conflicts.listed(),
                     decisions.count(),
-                    decisions.listed());
+                    decisions.listed(),
+                    isPlanned);
         }
     }
 
@@ -122,7 +125,7 @@ public final class OutageLog {
         if (ongoing != null && ongoing.untilMillis == Outage.NOT_YET) {
             return;
         }
-        if (ongoing != null && !ongoing.sinceStart) {
+        if (ongoing != null && !ongoing.sinceStart && !ongoing.isPlanned) {
             // The peer was lost again while healing, so the same outage continues.
             ongoing.untilMillis = Outage.NOT_YET;
             ongoing.unsyncedPartitions.addAll(unsyncedPartitions(peer));
@@ -132,6 +135,15 @@ public final class OutageLog {
             end(ongoing);
         }
         ongoingOutages.put(peer, new OngoingOutage(peer, false, nowMillis, writes, unsyncedPartitions(peer)));
+    }
+
+    /// Works like [#recordUnreachable] for a peer that has announced an orderly shutdown. An outage that began as a
+    /// failure remains one.
+    public void recordPlannedStop(NodeId peer, long nowMillis, long writes) {
+        OngoingOutage earlier = ongoingOutages.get(peer);
+        recordUnreachable(peer, nowMillis, writes);
+        OngoingOutage ongoing = Objects.requireNonNull(ongoingOutages.get(peer));
+        ongoing.isPlanned |= !ongoing.equals(earlier);
     }
 
     /// Records that `peer` is reachable. Does nothing if it already was.

@@ -6,6 +6,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.membership.MemberView;
+import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
@@ -47,6 +49,7 @@ public final class EpochMessenger {
     private final Map<NodeId, Long> heartbeatCounts = new ConcurrentHashMap<>();
     private volatile Consumer<FormedCluster> admissionListener = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
+    private volatile @Nullable MembershipView members;
 
     /// The time of the last join request under the name of each member.
     private final Map<String, Long> joinRequestNanos = new ConcurrentHashMap<>();
@@ -171,7 +174,9 @@ public final class EpochMessenger {
                 heartbeatCounts.merge(from.node(), 1L, Long::sum);
                 // Forget the report if it came from an earlier process of the sender.
                 namingOnlyThemselves.computeIfPresent(from.node(), (_, boot) -> boot == from.boot() ? boot : null);
-                addresses.recordReportedAddress(from.node(), known.address(), System.nanoTime());
+                if (!isSecondProcess(from)) {
+                    addresses.recordReportedAddress(from.node(), known.address(), System.nanoTime());
+                }
             } else if (message instanceof EpochMessage.Join join
                     && addresses.current().addressOf(join.name()).isPresent()) {
                 joinRequestNanos.put(join.name(), System.nanoTime());
@@ -187,6 +192,22 @@ public final class EpochMessenger {
                         new EpochActor.Command.MessageReceived(header.sender().node(), message));
             }
         }
+    }
+
+    /// Applies a new view of the members.
+    public void update(MembershipView view) {
+        members = view;
+    }
+
+    /// Returns whether another process of the same node is reachable. That one may send heartbeats only rarely, and
+    /// must still keep its address.
+    private boolean isSecondProcess(Peer sender) {
+        MembershipView view = members;
+        MemberView member = view == null ? null : view.member(sender.node());
+        return member != null
+                && member.reachable()
+                && member.peer() != null
+                && member.peer().boot() != sender.boot();
     }
 
     private boolean isFromOtherCluster(FrameHeader header, EpochMessage.Known known) {

@@ -2,6 +2,8 @@ package io.murmur.node.settings;
 
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.bootstrap.durable.ClusterTerms;
+import io.murmur.cluster.membership.DetectorSettings;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.plan.PlacementSettings;
 import io.murmur.cluster.selfrepair.SelfRepairSettings;
@@ -118,10 +120,18 @@ final class LimitReader {
                     "at least " + MembershipLimits.HEARTBEATS_PER_SILENCE_MIN
                             + " times murmur.membership.heartbeat-interval");
         }
+        ConfigReader detector = membership.at("detector");
         return new MembershipSettings(
                 heartbeatMillis,
                 unreachableMillis,
                 membership.millis("clock-guard", 1, HOUR),
+                membership.integer("watched-nodes", 2, ClusterTerms.NODES_MAX),
+                membership.millis("pekko-wait", 0, HOUR),
+                new DetectorSettings(
+                        detector.integer("threshold", 1, 30),
+                        detector.millis("deviation-min", 1, MINUTE),
+                        detector.integer("samples", 10, 10_000),
+                        detector.integer("timeout-factor-max", 1, 100)),
                 membership.choice("start-alone", NamespaceReader.SWITCHES),
                 murmurConfig.at("gossip").millis("interval", 10, HOUR));
     }
@@ -251,7 +261,9 @@ final class LimitReader {
             shutdown.reject(
                     "limit", "more than murmur.shutdown.leave and murmur.shutdown.drain, which are parts of it");
         }
-        return new ShutdownSettings(leaveMillis, drainMillis, limitMillis);
+        long pekkoMillis =
+                Math.min(shutdown.millis("pekko-leave", 0, MINUTE), (limitMillis - leaveMillis - drainMillis) / 2);
+        return new ShutdownSettings(leaveMillis, drainMillis, pekkoMillis, limitMillis);
     }
 
     private static Map<String, LogSettings.Format> formats() {

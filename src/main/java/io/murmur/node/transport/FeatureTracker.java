@@ -1,5 +1,6 @@
 package io.murmur.node.transport;
 
+import io.murmur.actor.NodeClock;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -10,6 +11,9 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.features.FeatureAgreement;
 import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.features.LevelSupported;
+import io.murmur.cluster.features.RaiseGate;
+import io.murmur.cluster.membership.MemberStage;
+import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 import io.murmur.storage.DirectoryLevel;
@@ -48,12 +52,15 @@ public final class FeatureTracker implements CommonFeatures {
     private final ClusterId cluster;
     private final StateFile<StoredState> file;
     private final DirectoryLevel directory;
+    private final RaiseGate gate;
     private final ProblemLogLimiter failureLogLimiter = new ProblemLogLimiter();
     private final FeatureAgreement agreement;
     private final boolean formedWithDatabases;
     private volatile StoredState stored;
 
-    public FeatureTracker(NodeId self, FormedCluster formed, StateFile<StoredState> file, DirectoryLevel directory) {
+    public FeatureTracker(
+            NodeId self, FormedCluster formed, StateFile<StoredState> file, DirectoryLevel directory, RaiseGate gate) {
+        this.gate = gate;
         this.directory = directory;
         this.cluster = formed.cluster();
         this.file = file;
@@ -82,6 +89,11 @@ public final class FeatureTracker implements CommonFeatures {
         return has(Feature.SLOTS_IN_RUNS) && !has(Feature.PROTOCOL_CHANGES);
     }
 
+    /// Applies a new view of the members. It takes effect with the next heartbeat.
+    public synchronized void update(MembershipView view) {
+        gate.setAllUp(view.members().stream().allMatch(member -> member.stage() == MemberStage.UP));
+    }
+
     /// Replaces the list of the other members.
     public synchronized void updateMembers(List<NodeId> otherMembers) {
         agreement.updateMembers(otherMembers);
@@ -94,7 +106,7 @@ public final class FeatureTracker implements CommonFeatures {
     }
 
     /// Returns the level that this node reports with each heartbeat.
-    synchronized LevelAnnouncement own() {
+    public synchronized LevelAnnouncement own() {
         return agreement.announcement();
     }
 
@@ -164,7 +176,8 @@ public final class FeatureTracker implements CommonFeatures {
     private void raiseDirectoryLevel() {
         int level = agreement.supportedByAll();
         // Nothing to do unless the level is above the one that this node already announces for its directory.
-        if (level <= agreement.announcement().own()) {
+        boolean isPossible = level > agreement.announcement().own();
+        if (!(agreement.mayPostponeRaise() ? gate.allows(isPossible, NodeClock.SYSTEM.now()) : isPossible)) {
             return;
         }
         try {

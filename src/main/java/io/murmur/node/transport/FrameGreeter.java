@@ -23,7 +23,6 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
-import org.apache.pekko.actor.ActorSelection;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorRefResolver;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -117,6 +116,9 @@ public final class FrameGreeter implements AddressSender {
             heartbeatPrefix.get().forEach(prefixMessage -> messages.add(new FramedMessage(prefixMessage, Timing.NONE)));
         }
         messages.add(new FramedMessage(message, Timing.NONE));
+        if (message instanceof Heartbeat heartbeat && heartbeat.extension() != null) {
+            messages.add(new FramedMessage(heartbeat.extension(), Timing.NONE));
+        }
         FrameLinks frameLinks = links;
         if (message instanceof Heartbeat && frameLinks != null && mayAnnouncePort()) {
             if (address != null) {
@@ -136,8 +138,13 @@ public final class FrameGreeter implements AddressSender {
                 .encode(localIdentity.header(null), messages)
                 .frames()) {
             if (!sendOrDropOnLink(hostAndPort, frame)) {
-                peers.addressesForGreeting(hostAndPort)
-                        .forEach(address -> remoteAt(address).actor.tell(frame));
+                peers.addressesForGreeting(hostAndPort).forEach(address -> {
+                    if (message instanceof Heartbeat) {
+                        sendDespiteQuarantine(address, frame);
+                    } else {
+                        remoteAt(address).actor.tell(frame);
+                    }
+                });
                 if (message instanceof Heartbeat && frameLinks != null) {
                     sendToLinkPort(frameLinks, hostAndPort, frame);
                 }
@@ -147,12 +154,17 @@ public final class FrameGreeter implements AddressSender {
         statistics.recordSentMessages(messages.size());
     }
 
-    /// Sends a message to the address of a former member. Pekko remoting has quarantined that address, and only an
-    /// actor selection can reach a new process there.
+    /// Sends a message to the address of a former member.
     public void sendToFormerMember(String hostAndPort, Message message) {
-        ActorSelection receiver =
-                classicSystem.actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH);
-        framesOf(message).forEach(frame -> receiver.tell(frame, classicSystem.deadLetters()));
+        framesOf(message).forEach(frame -> sendDespiteQuarantine(hostAndPort, frame));
+    }
+
+    /// Pekko remoting quarantines the address of a process that has left the Pekko cluster. Only an actor selection
+    /// can reach a new process there, such as a founder with an empty disk, which contacts no other node.
+    private void sendDespiteQuarantine(String hostAndPort, Frame frame) {
+        classicSystem
+                .actorSelection("pekko://" + system + "@" + hostAndPort + FrameActor.PATH)
+                .tell(frame, classicSystem.deadLetters());
     }
 
     /// Also tries to send a heartbeat directly to the link port of the other node. Pekko remoting delivers nothing

@@ -4,9 +4,11 @@ import io.murmur.actor.membership.BootstrapActor;
 import io.murmur.actor.membership.MembershipActor;
 import io.murmur.actor.transport.MembershipMessages;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
+import io.murmur.cluster.bootstrap.heartbeat.LinkReply;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
@@ -39,6 +41,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
 
     private static final Logger LOG = LoggerFactory.getLogger(HeartbeatDispatcher.class);
     private static final long REPORT_INTERVAL_NANOS = 100_000_000;
+    private static final long SENT_INTERVAL_NANOS = 1_000_000_000;
     private static final long LOG_INTERVAL_NANOS = 10_000_000_000L;
 
     /// Opens links to other nodes.
@@ -56,6 +59,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private final RecoveryState recoveries;
     private final BiConsumer<FrameHeader, EpochFrame> epochReceiver;
     private final Map<NodeId, Long> lastReportNanos = new ConcurrentHashMap<>();
+    private final Map<NodeId, Long> lastSentNanos = new ConcurrentHashMap<>();
     private final Map<String, Long> loggedNanos = new TreeMap<>();
     private volatile @Nullable ActorRef<MembershipActor.Command> membership;
     private volatile @Nullable DuplicateNodes duplicates;
@@ -106,6 +110,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
         LinkProbes probes = linkProbes;
         switch (message) {
             case LinkProbe probe when probes != null -> probes.receive(header.sender(), probe);
+            case LinkReply(var probe) when probes != null -> probes.record(header.sender(), probe);
+            case HeartbeatExtension _ -> {}
             case BootstrapMessage.Request request -> {
                 peers.addressReported(request.from().name(), request.replyTo());
                 bootstrap.tell(new BootstrapActor.Command.RequestReceived(request));
@@ -171,13 +177,28 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     /// the actor does not need to know about each of thousands of frames.
     @Override
     public void onFrameAccepted(NodeId sender) {
-        long nowNanos = System.nanoTime();
-        Long reported = lastReportNanos.get(sender);
         ActorRef<MembershipActor.Command> membershipActor = membership;
-        if (membershipActor != null && (reported == null || nowNanos - reported > REPORT_INTERVAL_NANOS)) {
-            lastReportNanos.put(sender, nowNanos);
+        if (membershipActor != null && isDue(lastReportNanos, sender, REPORT_INTERVAL_NANOS)) {
             membershipActor.tell(new MembershipActor.Command.FramesReceived(List.of(sender)));
         }
+    }
+
+    /// Reports to the membership actor, at a limited rate, that requests or replies are being sent to `receiver`.
+    public void onTrafficSent(NodeId receiver) {
+        ActorRef<MembershipActor.Command> membershipActor = membership;
+        if (membershipActor != null && isDue(lastSentNanos, receiver, SENT_INTERVAL_NANOS)) {
+            membershipActor.tell(new MembershipActor.Command.TrafficSent(receiver));
+        }
+    }
+
+    private static boolean isDue(Map<NodeId, Long> lastNanos, NodeId node, long intervalNanos) {
+        long nowNanos = System.nanoTime();
+        Long reported = lastNanos.get(node);
+        boolean isDue = reported == null || nowNanos - reported > intervalNanos;
+        if (isDue) {
+            lastNanos.put(node, nowNanos);
+        }
+        return isDue;
     }
 
     /// Logs a dropped frame, at a limited rate. Logs nothing while this node belongs to no cluster. Such a node drops

@@ -1,26 +1,28 @@
 package io.murmur.node.transport;
 
-import java.time.Duration;
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigValueFactory;
+import io.murmur.actor.membership.PekkoEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Consumer;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
+import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
+import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
-import org.apache.pekko.cluster.MemberStatus;
 import org.apache.pekko.cluster.typed.Cluster;
 import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
+import org.apache.pekko.cluster.typed.Subscribe;
 
-/// Manages this node's membership in the Pekko cluster. That cluster's view is only reported: no part of Murmur
-/// waits for it, and Murmur's own heartbeats detect failures. Thread-safe.
+/// Manages this node's membership in the Pekko cluster. Only steps that can wait depend on it, because a restarted node
+/// cannot join while another one is down. Thread-safe.
 public final class PekkoTransport {
 
-    private static final Duration POLL_INTERVAL = Duration.ofSeconds(1);
+    private static final String ROLES = "pekko.cluster.roles";
 
     private final ActorSystem<?> system;
     private final Cluster cluster;
@@ -52,25 +54,16 @@ public final class PekkoTransport {
         cluster.manager().tell(Join.create(cluster.selfMember().address()));
     }
 
-    /// Calls `listener` whenever this node has joined or left the Pekko cluster. No guarantee depends on this.
-    public void watchMembership(Consumer<Boolean> listener) {
-        AtomicBoolean wasJoined = new AtomicBoolean();
-        var _ = system.scheduler()
-                .scheduleWithFixedDelay(
-                        POLL_INTERVAL,
-                        POLL_INTERVAL,
-                        () -> {
-                            boolean joined = isJoined();
-                            if (wasJoined.getAndSet(joined) != joined) {
-                                listener.accept(joined);
-                            }
-                        },
-                        system.executionContext());
+    /// Subscribes an actor to the events of the Pekko cluster, beginning with its current state.
+    public void subscribe(ActorRef<ClusterEvent.ClusterDomainEvent> subscriber) {
+        cluster.subscriptions().tell(Subscribe.create(subscriber, ClusterEvent.ClusterDomainEvent.class));
     }
 
-    private boolean isJoined() {
-        MemberStatus status = cluster.selfMember().status();
-        return status.equals(MemberStatus.up()) || status.equals(MemberStatus.weaklyUp());
+    /// Returns the configuration with the role by which other nodes recognize this process.
+    public static Config withRole(Config pekko, long boot) {
+        List<String> roles = new ArrayList<>(pekko.getStringList(ROLES));
+        roles.add(PekkoEvents.roleOf(boot));
+        return pekko.withValue(ROLES, ConfigValueFactory.fromIterable(roles));
     }
 
     /// Returns the state of the member at `target` in the Pekko cluster, in lower case. Returns "none" if there is no

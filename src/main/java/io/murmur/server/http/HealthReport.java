@@ -134,7 +134,14 @@ final class HealthReport {
         return memberNames(member -> member.reachable() && (!member.answers() || (member.self() && isFetching())));
     }
 
+    private boolean areAllStopsPlanned() {
+        return !unreachableNodes().isEmpty() && unreachableNodes().stream().allMatch(status::knowsPlannedStopOf);
+    }
+
     private String describeCause() {
+        if (areAllStopsPlanned()) {
+            return Texts.joinWithAnd(unreachableNodes()) + " stopped as planned";
+        }
         if (!unreachableNodes().isEmpty()) {
             return nodeName() + " cannot reach " + Texts.joinWithAnd(unreachableNodes());
         }
@@ -144,6 +151,9 @@ final class HealthReport {
     }
 
     private String advice() {
+        if (areAllStopsPlanned()) {
+            return "Start " + Texts.joinWithAnd(unreachableNodes()) + " again before you stop another node.";
+        }
         if (!unreachableNodes().isEmpty()) {
             return "Check whether " + Texts.joinWithAnd(unreachableNodes())
                     + (unreachableNodes().size() == 1 ? " is" : " are") + " running, and the network from " + nodeName()

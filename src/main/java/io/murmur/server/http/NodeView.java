@@ -16,6 +16,7 @@ import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -267,6 +268,10 @@ public interface NodeView {
     NodeStatus.Storage storage();
 
     NodeStatus.Clock clock();
+
+    /// Returns the state of the failure detector, or null while the node is not in a cluster.
+    @Nullable
+    FailureDetection failureDetection();
 
     /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();

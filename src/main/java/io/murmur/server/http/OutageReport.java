@@ -68,6 +68,7 @@ final class OutageReport {
                 outage.conflictCount(),
                 keys,
                 outage.decidedKeyCount(),
-                decidedKeys);
+                decidedKeys,
+                outage.isPlanned());
     }
 }

@@ -66,7 +66,8 @@ final class StatusReport {
                 blockedTransactions(),
                 view.sizes(),
                 view.selfRepair(),
-                view.setAside());
+                view.setAside(),
+                view.failureDetection());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

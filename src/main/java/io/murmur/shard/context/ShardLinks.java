@@ -17,4 +17,10 @@ public interface ShardLinks {
     default long roundTripNanos(NodeId node) {
         return 0;
     }
+
+    /// Returns whether leaders may move back to `node`. They wait while it joins or leaves the Pekko cluster. Elections
+    /// never depend on this.
+    default boolean mayReceiveLeaders(NodeId node) {
+        return true;
+    }
 }

@@ -45,4 +45,7 @@ public interface ShardView {
 
     /// See [ShardLinks#roundTripNanos].
     long roundTripNanos(NodeId node);
+
+    /// See [ShardLinks#mayReceiveLeaders].
+    boolean mayReceiveLeaders(NodeId node);
 }

@@ -110,6 +110,11 @@ public final class Peers implements ShardView {
     }
 
     @Override
+    public boolean mayReceiveLeaders(NodeId node) {
+        return links.mayReceiveLeaders(node);
+    }
+
+    @Override
     public long roundTripNanos(NodeId node) {
         return links.roundTripNanos(node);
     }

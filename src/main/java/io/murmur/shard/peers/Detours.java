@@ -77,6 +77,11 @@ public final class Detours implements ShardLinks {
     }
 
     @Override
+    public boolean mayReceiveLeaders(NodeId node) {
+        return direct.mayReceiveLeaders(node);
+    }
+
+    @Override
     public long roundTripNanos(NodeId node) {
         return direct.roundTripNanos(node);
     }

@@ -405,6 +405,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean mayReceiveLeaders(NodeId node) {
+        return view.mayReceiveLeaders(node);
+    }
+
+    @Override
     public long roundTripNanos(NodeId node) {
         return view.roundTripNanos(node);
     }

@@ -8,9 +8,11 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.capacity.CapacityFrame;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.bootstrap.heartbeat.LinkProbe;
+import io.murmur.cluster.bootstrap.heartbeat.LinkReply;
 import io.murmur.cluster.bootstrap.heartbeat.ObservedAddress;
 import io.murmur.cluster.bootstrap.heartbeat.PlainPortAnnouncement;
 import io.murmur.cluster.bootstrap.heartbeat.SentinelPortAnnouncement;
@@ -195,6 +197,9 @@ public enum MessageKind {
             SentinelPortAnnouncement.class,
             SentinelPortAnnouncement::writeTo,
             SentinelPortAnnouncement::readFrom),
+    HEARTBEAT_EXTENSION(
+            78, ANYONE, HeartbeatExtension.class, HeartbeatExtension::writeTo, HeartbeatExtension::readFrom),
+    LINK_REPLY(79, ANYONE, LinkReply.class, LinkReply::writeTo, LinkReply::readFrom),
 
     CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom),
 
@@ -269,10 +274,28 @@ public enum MessageKind {
                     SIGHTING,
                     LINK_AT,
                     LINK_PROBE,
+                    LINK_REPLY,
+                    HEARTBEAT_EXTENSION,
                     PLAIN_PORT,
                     SENTINEL_PORT,
                     EPOCH -> false;
             default -> true;
+        };
+    }
+
+    /// Returns whether idle members exchange messages of this kind, for which no client and no repair waits.
+    public boolean isBackground() {
+        return switch (this) {
+            case GOSSIP_SUMMARY,
+                    GOSSIP_DIGEST,
+                    GOSSIP_DELTA,
+                    USERS_COMPARED,
+                    USERS_TOLD,
+                    ANNOUNCED,
+                    CAPACITY,
+                    LOAD_REQUEST,
+                    LOAD_REPLY -> true;
+            default -> false;
         };
     }
 

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.machine.Message;
 import io.murmur.machine.Now;
 import io.murmur.wire.message.Audience;
@@ -55,7 +56,8 @@ final class InMemoryNetwork {
         kind.write(message, out);
         Consumer<Message> receiver = receivers.get(address);
         if (receiver != null && isDelivered.test(message)) {
-            receiver.accept(kind.read(new BytesReader(out.toByteArray())));
+            Message decoded = kind.read(new BytesReader(out.toByteArray()));
+            receiver.accept(message instanceof Heartbeat sent ? ((Heartbeat) decoded).with(sent.extension()) : decoded);
         }
     }
 }

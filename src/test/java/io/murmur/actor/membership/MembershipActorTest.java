@@ -13,7 +13,9 @@ import io.murmur.cluster.bootstrap.heartbeat.HeartbeatVerdict;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.membership.DetectorSettings;
 import io.murmur.cluster.membership.HeartbeatRefused;
+import io.murmur.cluster.membership.MemberStage;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipLimits;
 import io.murmur.cluster.membership.MembershipView;
@@ -28,18 +30,26 @@ import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
+import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.testkit.typed.javadsl.ActorTestKit;
 import org.apache.pekko.actor.testkit.typed.javadsl.TestProbe;
 import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.cluster.ClusterEvent;
+import org.apache.pekko.cluster.Member;
+import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.UniqueAddress;
+import org.apache.pekko.util.Version;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import scala.jdk.javaapi.CollectionConverters;
 
 /// Three nodes with actors find each other, and notice when one stops.
 class MembershipActorTest {
 
     private static final Duration PATIENCE = Duration.ofSeconds(60);
     private static final Duration INTERVAL = Duration.ofMillis(20);
-    private static final MembershipLimits LIMITS = new MembershipLimits(50, 1_000, 5_000);
+    private static final MembershipLimits LIMITS =
+            new MembershipLimits(50, 1_000, 5_000, 2, 0, DetectorSettings.DEFAULT);
     private static final FormedCluster FORMED = FormedCluster.firstEpoch(
             new ClusterId(0, 0x77),
             new ClusterTerms(InMemoryNetwork.NAMES, List.of(), 2, 4, ""),
@@ -54,6 +64,7 @@ class MembershipActorTest {
     private final Map<String, List<TransportNotice>> transport = new ConcurrentHashMap<>();
     private static final OwnProgress DATA_DIRECTORY = new OwnProgress(DataDirectoryStarts.NONE, 0, true);
 
+    private final Map<String, ActorRef<ClusterEvent.ClusterDomainEvent>> subscribers = new ConcurrentHashMap<>();
     private final List<HeartbeatRefused> refusals = new CopyOnWriteArrayList<>();
 
     @AfterEach
@@ -70,7 +81,7 @@ class MembershipActorTest {
         List<TransportNotice> notices = transport.computeIfAbsent(name, _ -> new CopyOnWriteArrayList<>());
         notices.clear();
         MembershipActor.Listeners listeners = new MembershipActor.Listeners(
-                view -> views.put(name, view), notices::add, refusals::add, _ -> {}, _ -> {});
+                view -> views.put(name, view), _ -> {}, notices::add, refusals::add, _ -> {}, _ -> {});
         ActorRef<MembershipActor.Command> actor = kit.spawn(MembershipActor.create(
                 new MembershipActor.Parameters(
                         self,
@@ -84,6 +95,8 @@ class MembershipActorTest {
                         listeners,
                         () -> DATA_DIRECTORY,
                         () -> false,
+                        () -> new MembershipActor.Announcements(List.of(), true),
+                        subscriber -> subscribers.put(name, subscriber),
                         InMemoryNetwork::now)));
         network.connect(InMemoryNetwork.addressOf(name), message -> actor.tell(commandFor(message)));
         return actor;
@@ -146,7 +159,7 @@ class MembershipActorTest {
 
     @Test
     void onlyTheLowestNodeMayFormThePekkoCluster() {
-        ActorRef<MembershipActor.Command> ant = start("ant", 10);
+        start("ant", 10);
         start("bee", 20);
         start("cat", 30);
         probe.awaitAssert(PATIENCE, INTERVAL, () -> {
@@ -159,7 +172,7 @@ class MembershipActorTest {
         });
         assertEquals(List.of(new TransportNotice.JoinTransport(List.of("ant", "cat"))), transport.get("bee"));
 
-        ant.tell(new MembershipActor.Command.TransportChanged(true));
+        subscribers.get("ant").tell(new ClusterEvent.MemberUp(pekkoMember(10, MemberStatus.up())));
         await("cat", "ant", MemberView::joined, true);
     }
 
@@ -192,5 +205,48 @@ class MembershipActorTest {
                     HeartbeatVerdict.Reason.NOT_A_MEMBER, refusals.getFirst().reason());
             return true;
         });
+    }
+
+    @Test
+    void followsTheEventsOfPekkoClusterForTheCurrentProcess() {
+        start("ant", 10);
+        start("bee", 20);
+        start("cat", 30);
+        awaitAllReachable();
+        var events = subscribers.get("ant");
+        Member bee = pekkoMember(20, MemberStatus.up());
+
+        events.tell(new ClusterEvent.MemberLeft(pekkoMember(19, MemberStatus.leaving())));
+        events.tell(new ClusterEvent.MemberUp(bee));
+        await("ant", "bee", MemberView::stage, MemberStage.UP);
+        events.tell(new ClusterEvent.UnreachableMember(bee));
+        await("ant", "bee", MemberView::stage, MemberStage.OUTSIDE);
+        await("ant", "bee", MemberView::reachable, true);
+        events.tell(new ClusterEvent.ReachableMember(bee));
+        await("ant", "bee", MemberView::stage, MemberStage.UP);
+
+        events.tell(new ClusterEvent.MemberLeft(pekkoMember(20, MemberStatus.leaving())));
+        events.tell(new ClusterEvent.MemberRemoved(pekkoMember(20, MemberStatus.removed()), MemberStatus.exiting()));
+        events.tell(new ClusterEvent.MemberUp(pekkoMember(30, MemberStatus.up())));
+        await("ant", "cat", MemberView::stage, MemberStage.UP);
+        await("ant", "bee", MemberView::stage, MemberStage.LEAVING);
+    }
+
+    @Test
+    void announcesAPlannedStopOutsideThePekkoCluster() {
+        start("ant", 10);
+        start("bee", 20).tell(new MembershipActor.Command.Stopping());
+
+        await("ant", "bee", MemberView::stage, MemberStage.LEAVING);
+    }
+
+    private static Member pekkoMember(long boot, MemberStatus status) {
+        var roles = CollectionConverters.asScala(List.of("dc-default", "boot-camp", PekkoEvents.roleOf(boot)));
+        return new Member(
+                new UniqueAddress(new Address("pekko", "murmur", "host", 1), boot),
+                1,
+                status,
+                roles.toSet(),
+                Version.Zero());
     }
 }

@@ -113,7 +113,19 @@ final class OutagesCommandTest {
         List<ConflictingKey> listed =
                 Stream.of(keys).map(key -> new ConflictingKey(3, Key.of(key))).toList();
         return new OutageHistory(List.of(new Outage(
-                FakeNodeView.id(peer), true, NOON, NOON + 1_000, 0, 0, 0, NOON + 2_000, 0, List.of(), count, listed)));
+                FakeNodeView.id(peer),
+                true,
+                NOON,
+                NOON + 1_000,
+                0,
+                0,
+                0,
+                NOON + 2_000,
+                0,
+                List.of(),
+                count,
+                listed,
+                false)));
     }
 
     @Test

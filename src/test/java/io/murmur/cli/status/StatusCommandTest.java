@@ -10,6 +10,7 @@ import io.murmur.load.target.Ports;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.ServerFixture;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.Address;
 import io.murmur.tool.NodeHttp;
@@ -26,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -224,5 +226,43 @@ final class StatusCommandTest {
 
     private JsonNode json() throws IOException {
         return new JsonMapper().readTree(output);
+    }
+
+    private int checkRestart(String... options) {
+        return run(Stream.concat(
+                        Stream.of(PATIENCE, "--address", "127.0.0.1:" + ports.getFirst(), "--can-restart"),
+                        Stream.of(options))
+                .toArray(String[]::new));
+    }
+
+    @Test
+    void restartCheckSkipsOnlyPekkoOnRequest() {
+        assertEquals(0, checkRestart(), output);
+
+        views.get(1).see(2, true, 5_000, "joining", "127.0.0.1:" + ports.get(2));
+        assertEquals(1, checkRestart("--wait", "1ms"), output);
+        assertTrue(output.contains("c is not up in Pekko Cluster: b sees it as joining"), output);
+        assertEquals(0, checkRestart("--ignore-pekko"), output);
+
+        views.get(2).fetch(1);
+        views.get(0).see(1, false, 5_000, "up", "127.0.0.1:" + ports.get(1));
+        assertEquals(1, checkRestart("--ignore-pekko", "--json"), output);
+        assertTrue(
+                output.contains("the replicas on c are catching up") && output.contains("a does not reach b"), output);
+    }
+
+    @Test
+    void showsEachSuspicionOnceAndASlowNode() {
+        List<FailureDetection.Suspicion> known = List.of(new FailureDetection.Suspicion("a", "b", 5, false, true));
+        views.get(0).setFailureDetection(new FailureDetection(List.of(), List.of(), known, 0));
+        views.get(2).setFailureDetection(new FailureDetection(List.of(), List.of(), known, 1.2));
+
+        assertEquals(0, run(PATIENCE, "--address", "127.0.0.1:" + ports.getFirst()), output);
+        assertTrue(output.contains("""
+            node  suspects  phi  verdict
+            a     b         5    late, but it replies to other nodes
+            c was slow itself, and waits 1.2 s longer for other nodes
+            """), output);
+        assertEquals(1, checkRestart(), output);
     }
 }

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.machine.InvariantViolation;
@@ -42,7 +43,8 @@ class HeartbeatSendingTest {
                 1,
                 Member.serversOf("a"),
                 new OwnProgress(DataDirectoryStarts.NONE, 0, false),
-                new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING));
+                new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING),
+                new HeartbeatExtension(a.now().nanos() + 1, 0, 0, true, false, List.of(), List.of()));
         assertEquals(
                 List.of(new Member.Sent(Member.idOf("b"), first), new Member.Sent(Member.idOf("c"), first)), a.sent());
     }
@@ -52,8 +54,9 @@ class HeartbeatSendingTest {
         Member a = new Member("a", 2);
         a.tell(new MembershipInput.Started(Member.DATA_DIRECTORY));
 
-        MemberView b = new MemberView(Member.idOf("b"), "b", null, false, null, false, false);
-        MemberView self = new MemberView(Member.idOf("a"), "a", a.self(), true, Member.serversOf("a"), false, false);
+        MemberView b = new MemberView(Member.idOf("b"), "b", null, false, null, false, false, MemberStage.OUTSIDE);
+        MemberView self = new MemberView(
+                Member.idOf("a"), "a", a.self(), true, Member.serversOf("a"), false, false, MemberStage.OUTSIDE);
         assertEquals(
                 new MembershipView(
                         1,

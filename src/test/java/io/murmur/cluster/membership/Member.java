@@ -1,5 +1,6 @@
 package io.murmur.cluster.membership;
 
+import io.murmur.actor.membership.PekkoDetector;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
@@ -55,7 +56,13 @@ final class Member {
         formed = FormedCluster.firstEpoch(CLUSTER, new ClusterTerms(names, List.of(), 1, 4, ""), table);
         self = new Introduction(name, idOf(name), 7, BOOT);
         machine = new MembershipMachine(
-                self, formed, serversOf(name), PeerProgressTable.NONE, MembershipLimits.DEFAULT, safeguards);
+                self,
+                formed,
+                serversOf(name),
+                PeerProgressTable.NONE,
+                MembershipLimits.DEFAULT,
+                PekkoDetector.factory(MembershipLimits.DEFAULT),
+                safeguards);
     }
 
     /// Returns a member that has started. Its first outputs are dropped.

@@ -30,7 +30,15 @@ class ReachabilityTest {
         a.hear(Member.heartbeat(Member.peer("b", 20), new Contact(false, true, Member.BOOT, PeerProgress.NOTHING)));
 
         assertEquals(
-                new MemberView(Member.idOf("b"), "b", Member.peer("b", 20), true, Member.serversOf("b"), true, true),
+                new MemberView(
+                        Member.idOf("b"),
+                        "b",
+                        Member.peer("b", 20),
+                        true,
+                        Member.serversOf("b"),
+                        true,
+                        true,
+                        MemberStage.OUTSIDE),
                 a.viewOf("b"));
         assertFalse(a.sees("c"));
     }

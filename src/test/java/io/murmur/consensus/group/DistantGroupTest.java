@@ -142,4 +142,22 @@ final class DistantGroupTest {
         pass(1_000);
         assertTrue(nodes.get(0).replica.isLeader());
     }
+
+    @Test
+    void handoverWaitsForTheLifeCycleButAnElectionDoesNot() {
+        List<DistantNode> nodes = elected(CONTINENT, 2, 0, 1);
+        nodes.forEach(node -> node.delaysHandovers = true);
+        nodes.forEach(node -> node.prefer(1, 0, 2));
+        pass(3_000);
+        assertTrue(nodes.get(2).replica.isLeader());
+
+        nodes.get(2).delaysHandovers = false;
+        pass(1_000);
+        assertTrue(nodes.get(1).replica.isLeader());
+
+        keepWriting(nodes.get(0), _ -> {});
+        nodes.get(1).isCutOff = true;
+        pass(3_000);
+        assertTrue(nodes.get(0).replica.isLeader());
+    }
 }

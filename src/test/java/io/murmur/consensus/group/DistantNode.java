@@ -58,6 +58,7 @@ final class DistantNode implements GroupStep, CallerStep {
     final GroupReplica replica;
     /// Whether the node is cut off from all others.
     boolean isCutOff;
+    boolean delaysHandovers;
     /// The number of commands that got no reply.
     int failures;
 
@@ -225,4 +226,9 @@ final class DistantNode implements GroupStep, CallerStep {
 
     @Override
     public void deliver(Notice notice) {}
+
+    @Override
+    public boolean mayReceiveLeaders(NodeId other) {
+        return !delaysHandovers;
+    }
 }

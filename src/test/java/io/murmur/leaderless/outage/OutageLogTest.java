@@ -309,4 +309,21 @@ final class OutageLogTest {
         log.checkForConflicts(change(object(field, ownLifetime), object(field, ownLifetime, otherField)));
         assertEquals(1, newest().conflictCount());
     }
+
+    @Test
+    void storesAPlannedStopApartFromAFailureThatFollowsIt() {
+        settle();
+        log.recordPlannedStop(PEER, 2_000, 0);
+        log.recordReachable(PEER, 3_000, 0);
+        log.recordUnreachable(PEER, 4_000, 0);
+        log.recordPlannedStop(PEER, 5_000, 0);
+
+        List<Outage> stored = OutageHistory.decode(log.history(0).encode()).newestFirst();
+        assertEquals(
+                List.of(false, true),
+                stored.stream()
+                        .filter(outage -> !outage.sinceStart())
+                        .map(Outage::isPlanned)
+                        .toList());
+    }
 }

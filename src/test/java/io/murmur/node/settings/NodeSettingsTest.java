@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.BootstrapLimits;
+import io.murmur.cluster.membership.DetectorSettings;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.ReadRepair;
@@ -69,8 +70,10 @@ final class NodeSettingsTest {
         assertEquals(new CoordinatorSettings(ReplicationLimits.DEFAULT, Safeguards.ALL), settings.coordinator());
         assertEquals(FrameLimits.DEFAULT, settings.frames());
         assertEquals(new BootstrapLimits(200, 5_000, 5_000), settings.bootstrap());
-        assertEquals(new MembershipSettings(250, 1_500, 500, false, 1_000), settings.membership());
-        assertEquals(new ShutdownSettings(0, 5_000, 9_000), settings.shutdown());
+        assertEquals(
+                new MembershipSettings(250, 1_500, 500, 2, 10_000, DetectorSettings.DEFAULT, false, 1_000),
+                settings.membership());
+        assertEquals(new ShutdownSettings(0, 5_000, 2_000, 9_000), settings.shutdown());
         assertEquals(
                 new LogSettings(LogSettings.Format.TEXT, LogSettings.Level.INFO, LogSettings.Level.WARN),
                 settings.log());
@@ -212,7 +215,7 @@ final class NodeSettingsTest {
         assertEquals(8 << 20, settings.storage().memtableBytes());
         assertEquals(6_000, settings.membership().unreachableMillis());
         assertEquals(new BootstrapLimits(6_000, 6_000, 5_000), settings.bootstrap());
-        assertEquals(new ShutdownSettings(5_000, 10_000, 19_000), settings.shutdown());
+        assertEquals(new ShutdownSettings(5_000, 10_000, 2_000, 19_000), settings.shutdown());
     }
 
     @Test

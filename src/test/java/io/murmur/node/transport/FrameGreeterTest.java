@@ -16,6 +16,7 @@ import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.features.RaiseGate;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.link.FrameLinks;
@@ -119,7 +120,8 @@ final class FrameGreeterTest {
                         new FormedCluster.Member("here", new NodeId(1)),
                         new FormedCluster.Member("there", new NodeId(2))));
         try (var directory = new DataDirectories().opened(folder)) {
-            return new FeatureTracker(new NodeId(1), formed, new StateFile<>(file, FeatureTracker.FORM), directory);
+            return new FeatureTracker(
+                    new NodeId(1), formed, new StateFile<>(file, FeatureTracker.FORM), directory, new RaiseGate(0));
         }
     }
 

@@ -21,6 +21,7 @@ import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.SelfRepair;
@@ -312,7 +313,8 @@ final class DashboardTest {
                         1,
                         keys,
                         1,
-                        List.of(new ConflictingKey(3, Key.of("lock:7")))))),
+                        List.of(new ConflictingKey(3, Key.of("lock:7"))),
+                        false))),
                 ConflictOutcome.SEVERAL_VALUES_STAND);
         open("#outages");
 
@@ -323,5 +325,20 @@ final class DashboardTest {
                         "several values stand",
                         "Two clients may both have won",
                         "lock:7\tc");
+    }
+
+    @Test
+    void showsSuspicionsAndAPlannedStop() throws Exception {
+        view.see(2, false, 5_000, "none", "");
+        view.setFailureDetection(new FailureDetection(
+                List.of("b"), List.of("c"), List.of(new FailureDetection.Suspicion("a", "b", 5, false, true)), 0));
+        open("");
+
+        browser()
+                .awaitText(
+                        "Degraded: c stopped as planned",
+                        "as planned, ",
+                        "Suspicions",
+                        "but it replies to other nodes");
     }
 }

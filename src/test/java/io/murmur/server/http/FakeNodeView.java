@@ -23,6 +23,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
+import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -485,6 +486,17 @@ public final class FakeNodeView implements NodeView {
     @Override
     public NodeStatus.Storage storage() {
         return new NodeStatus.Storage(10, 40, 4_096, 9, 0.25);
+    }
+
+    private volatile @Nullable FailureDetection detection;
+
+    public void setFailureDetection(FailureDetection state) {
+        detection = state;
+    }
+
+    @Override
+    public @Nullable FailureDetection failureDetection() {
+        return detection;
     }
 
     @Override

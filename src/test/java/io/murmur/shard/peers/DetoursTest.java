@@ -4,8 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.machine.Value;
 import io.murmur.shard.context.ShardLinks;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,6 +20,7 @@ class DetoursTest {
 
     private final List<Detours> nodes = new ArrayList<>(List.of(started(0, 1), started(1, 1), started(2, 1)));
     private final List<String> arrived = new ArrayList<>();
+    private final List<Boolean> areProbes = new ArrayList<>();
     private Now now = new Now(0, 0);
     private int deaf = -1;
     private int unaware = -1;
@@ -26,6 +29,7 @@ class DetoursTest {
         Detours detours = new Detours(IDS.get(place), new TreeSet<>(IDS), new ShardLinks() {
             @Override
             public void send(NodeId to, byte[] frame) {
+                areProbes.add(new ShardFrame(Value.ofOwned(frame)).isRelayProbe());
                 if (Math.abs(to.bits() - place) < 2 && to.bits() != deaf) {
                     nodes.get((int) to.bits())
                             .receive(
@@ -79,5 +83,14 @@ class DetoursTest {
         pass(100);
         nodes.get(0).send(IDS.get(2), new byte[] {8});
         assertEquals(List.of("8 from 0"), arrived);
+    }
+
+    @Test
+    void probesOfADeadNodeDoNotCountAsTraffic() {
+        deaf = 1;
+        pass(100);
+        nodes.get(0).send(IDS.get(1), new byte[] {0, 1, 0});
+
+        assertEquals(List.of(true, true, false), areProbes);
     }
 }

@@ -3,6 +3,7 @@ package io.murmur.sim.membership;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
+import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.sim.World;
 import java.util.Arrays;
 import java.util.SplittableRandom;
@@ -40,6 +41,10 @@ final class HeartbeatNetwork {
         BytesWriter out = new BytesWriter(256);
         heartbeat.writeTo(out);
         Heartbeat arriving = Heartbeat.readFrom(new BytesReader(out.toByteArray()));
+        if (heartbeat.extension() != null && !options.earlierRelease()) {
+            heartbeat.extension().writeTo(out.reset());
+            arriving = arriving.with(HeartbeatExtension.readFrom(new BytesReader(out.toByteArray())));
+        }
         deliver(from, to, arriving, wallMillis);
         if (hasFaults && chance(options.duplicatePercent())) {
             deliver(from, to, arriving, wallMillis);

@@ -9,6 +9,7 @@ import java.util.SplittableRandom;
 /// @param otherEpoch whether one node knows a later epoch than the others until the faults end
 /// @param copiedDataDirectory whether a second process runs with a copy of one node's data directory until the faults
 ///     end
+/// @param earlierRelease whether all nodes watch all others, with heartbeats that have no extension
 record MembershipOptions(
         int nodes,
         long delayMillisMax,
@@ -21,15 +22,17 @@ record MembershipOptions(
         int clockJumps,
         int dead,
         boolean otherEpoch,
-        boolean copiedDataDirectory) {
+        boolean copiedDataDirectory,
+        int requests,
+        boolean earlierRelease) {
 
     /// Returns options for several nodes without any faults.
     static MembershipOptions calm(SplittableRandom random) {
-        return new MembershipOptions(2 + random.nextInt(4), 100, 0, 0, 0, 0, 0, 0, 0, 0, false, false);
+        return new MembershipOptions(2 + random.nextInt(8), 100, 0, 0, 0, 0, 0, 0, 0, 0, false, false, 0, false);
     }
 
     static MembershipOptions draw(SplittableRandom random) {
-        int nodes = 1 + random.nextInt(5);
+        int nodes = 1 + random.nextInt(random.nextBoolean() ? 5 : 9);
         boolean heavy = random.nextInt(5) != 0;
         return new MembershipOptions(
                 nodes,
@@ -43,6 +46,8 @@ record MembershipOptions(
                 random.nextInt(4),
                 random.nextInt(3) == 0 ? random.nextInt(nodes) : 0,
                 random.nextInt(5) == 0,
-                nodes > 1 && random.nextInt(5) == 0);
+                nodes > 1 && random.nextInt(5) == 0,
+                random.nextInt(8),
+                random.nextInt(4) == 0);
     }
 }

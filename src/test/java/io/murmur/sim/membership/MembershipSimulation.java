@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
 /// then compares the view of every node with the actual state.
 public final class MembershipSimulation {
 
-    private static final List<String> NAMES = List.of("ant", "bee", "cat", "dog", "elk");
+    private static final List<String> NAMES = List.of("ant", "bee", "cat", "dog", "elk", "fox", "gnu", "hen", "ibis");
     private static final long FAULTS_NANOS = 20_000 * World.MILLI;
     /// The time to wait after the faults. Heartbeats arrive up to 5 seconds late, a node counts as unreachable
     /// after 1.5 seconds, and clocks are compared over 2 seconds.
@@ -134,6 +134,11 @@ public final class MembershipSimulation {
         }
     }
 
+    /// Returns whether the nodes behave like those of release `d527b2a6`.
+    boolean isEarlierRelease() {
+        return options.earlierRelease();
+    }
+
     Safeguards safeguards() {
         return safeguards;
     }
@@ -211,6 +216,11 @@ public final class MembershipSimulation {
         for (int i = 0; i < options.pauses(); i++) {
             SimMember member = oneOf(members);
             world.after(delayWithinFaults(), () -> member.pause(random.nextLong(4_000)));
+        }
+        for (int i = 0; i < options.requests(); i++) {
+            SimMember from = oneOf(members);
+            SimMember to = oneOf(members);
+            world.after(delayWithinFaults(), () -> from.sendRequest(to.node()));
         }
         for (int i = 0; i < options.clockJumps(); i++) {
             SimMember member = oneOf(members);
@@ -325,7 +335,8 @@ public final class MembershipSimulation {
                     true,
                     member.endpoints(),
                     member.transport() != 0,
-                    answers);
+                    answers,
+                    seen.stage());
             if (!truth.equals(seen)) {
                 violations.add(viewer.node() + " sees " + seen + " instead of " + truth);
             }

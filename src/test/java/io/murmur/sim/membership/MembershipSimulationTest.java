@@ -80,4 +80,14 @@ class MembershipSimulationTest {
             assertEquals(MembershipSimulation.run(seed), MembershipSimulation.run(seed), "seed " + seed);
         }
     }
+
+    @Test
+    void detectsCloneThatPassesForARestartOfAnUnwatchedMember() {
+        Safeguards without = Safeguards.without(Safeguard.SILENCE_NEEDS_PROBES);
+
+        assertTrue(LongStream.range(0, 40)
+                .mapToObj(seed -> MembershipSimulation.runWithClone(seed, without))
+                .flatMap(result -> result.violations().stream())
+                .anyMatch(violation -> violation.contains("answers while the original runs")));
+    }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.membership;
 
+import io.murmur.actor.membership.PekkoDetector;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
@@ -61,7 +62,13 @@ final class SimMember {
             this.self = self;
             this.endpoints = new ClientEndpoints("host-" + self.boot(), 7379, 7380);
             this.machine = new MembershipMachine(
-                    self, table, endpoints, PeerProgressTable.NONE, MembershipLimits.DEFAULT, safeguards);
+                    self,
+                    table,
+                    endpoints,
+                    PeerProgressTable.NONE,
+                    MembershipLimits.DEFAULT,
+                    PekkoDetector.factory(MembershipLimits.DEFAULT),
+                    safeguards);
         }
     }
 
@@ -144,8 +151,15 @@ final class SimMember {
         Running started = new Running(self, table, simulation.safeguards());
         process = started;
         tell(started, new MembershipInput.Started(DATA_DIRECTORY));
+        tell(started, new MembershipInput.AnnouncementsChanged(!simulation.isEarlierRelease()));
         tickEvery(started);
         joinEvery(started);
+    }
+
+    void sendRequest(NodeId to) {
+        if (process != null) {
+            tell(process, new MembershipInput.TrafficSent(to));
+        }
     }
 
     void crash() {

@@ -1,5 +1,6 @@
 package io.murmur.sim.selfrepair;
 
+import io.murmur.actor.membership.PekkoDetector;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.heartbeat.DataDirectoryStarts;
@@ -65,6 +66,7 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
                 new ClientEndpoints(node.name(), 1, 2),
                 PeerProgressTable.NONE,
                 MembershipLimits.DEFAULT,
+                PekkoDetector.factory(MembershipLimits.DEFAULT),
                 cluster.safeguards());
         this.agreement = new EpochAgreement(self, formed, volume.promise, random, cluster.safeguards());
         this.repairs = new RepairProposer(
@@ -73,6 +75,8 @@ final class RepairProcess implements EpochStep, SelfRepairPolicy.Host {
                 cluster.safeguards());
         this.replicas = new ModelReplicas(cluster, node, volume, random);
         tell(new MembershipInput.Started(progress()));
+        tell(new MembershipInput.TransportChanged(true));
+        tell(new MembershipInput.AnnouncementsChanged(true));
     }
 
     private OwnProgress progress() {

@@ -6,8 +6,8 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.NodeId;
 import java.util.zip.CRC32C;
 
-/// The content of the file `formation` in a data directory (`src/docs/formats.md`, "Bootstrap record"). A missing
-/// file is equivalent to [#blank].
+/// The content of the file `formation` in a data directory (`src/main/java/io/murmur/cluster/FORMATS.md`, "Bootstrap
+/// record"). A missing file is equivalent to [#blank].
 ///
 /// @param name the node's name when the record was written
 /// @param node the id of the data directory, which reveals a file that was copied to another directory

@@ -16,8 +16,8 @@ import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 
-/// Encodes and decodes a [FormedCluster] (`src/docs/formats.md`, "Epochs"). The fields of the first epoch come first,
-/// in a form that every version can read. Later epochs append more fields.
+/// Encodes and decodes a [FormedCluster] (`src/main/java/io/murmur/cluster/FORMATS.md`, "Epochs"). The fields of the
+/// first epoch come first, in a form that every version can read. Later epochs append more fields.
 
 final class ClusterFormat {
 

@@ -342,7 +342,7 @@ public record FormedCluster(
         return next == null ? null : rules.storedDifferentlyBy(next);
     }
 
-    /// Returns the binary form (`src/docs/formats.md`, "Epochs").
+    /// Returns the binary form (`src/main/java/io/murmur/cluster/FORMATS.md`, "Epochs").
     public byte[] encode() {
         BytesWriter out = new BytesWriter(4096);
         ClusterFormat.write(this, out);

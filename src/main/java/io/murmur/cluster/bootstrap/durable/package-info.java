@@ -1,8 +1,8 @@
 /// The persistent state of a node's bootstrap: its phase, the proposal that it voted for, and the cluster that it
 /// belongs to.
 ///
-/// Start with [BootstrapRecord]. The encoding is specified in `src/docs/formats.md`, "Bootstrap record". The package
-/// `cluster.bootstrap` decides when the phase changes.
+/// Start with [BootstrapRecord]. The encoding is specified in `src/main/java/io/murmur/cluster/FORMATS.md`, "Bootstrap
+/// record". The package `cluster.bootstrap` decides when the phase changes.
 ///
 /// Invariants:
 ///

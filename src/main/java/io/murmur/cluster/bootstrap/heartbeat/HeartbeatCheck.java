@@ -20,7 +20,7 @@ public final class HeartbeatCheck {
     /// The last known process on the sender's data directory.
     ///
     /// @param last the identity in the last accepted heartbeat
-    /// @param connected whether a heartbeat of that process arrived recently
+    /// @param connected whether that process counts as running. It does until it fails to reply to heartbeats
     public record KnownProcess(Introduction last, boolean connected) {}
 
     /// Checks `heartbeat`, and returns whether to accept it.
@@ -31,8 +31,8 @@ public final class HeartbeatCheck {
     public HeartbeatVerdict check(
             Heartbeat heartbeat, @Nullable KnownProcess knownProcess, PeerProgress rememberedProgress) {
         Introduction peer = heartbeat.self();
-        NodeId expectedId = formed.idOf(peer.name());
         String memberName = formed.nameOf(peer.node());
+        NodeId expectedId = peer.name().equals(memberName) ? peer.node() : formed.idOf(peer.name());
         if (!heartbeat.cluster().equals(formed.cluster())) {
             return refused(
                     HeartbeatVerdict.Reason.FOREIGN_CLUSTER,

@@ -12,7 +12,7 @@ import io.murmur.machine.Message;
 ///
 /// Nodes are addressed by their configured names, because their ids are not known yet. A request goes to the address
 /// that is configured for [Request#to], and the reply goes to [Request#replyTo]. The encoding is specified in
-/// `src/docs/formats.md`, "Bootstrap messages".
+/// `src/main/java/io/murmur/cluster/FORMATS.md`, "Bootstrap messages".
 public sealed interface BootstrapMessage extends Message {
 
     /// Asks a node for its identity and its bootstrap phase.

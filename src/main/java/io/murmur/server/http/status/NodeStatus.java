@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// @param sizes the sizes and limits; null while the node is not in a cluster, or if it runs an older release
 /// @param selfRepair what self-repair is doing; null if the node runs an older release
 /// @param setAside the data that the node has set aside and no operator has deleted yet; null if there is none
+/// @param failureDetection null while the node is not in a cluster, or if it runs an earlier release
 public record NodeStatus(
         int format,
         Self node,
@@ -47,7 +48,8 @@ public record NodeStatus(
         @Nullable List<BlockedTransactions> blockedTransactions,
         @Nullable Sizes sizes,
         @Nullable SelfRepair selfRepair,
-        @Nullable List<SetAsideData> setAside) {
+        @Nullable List<SetAsideData> setAside,
+        @Nullable FailureDetection failureDetection) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -328,5 +330,10 @@ public record NodeStatus(
             errors = List.copyOf(errors);
             warnings = List.copyOf(warnings);
         }
+    }
+
+    /// Returns whether a member has announced an orderly shutdown to this node, and has not started again.
+    public boolean knowsPlannedStopOf(String member) {
+        return failureDetection != null && failureDetection.stopping().contains(member);
     }
 }

@@ -43,6 +43,7 @@ public record OutageDocument(int format, String node, String cluster, String at,
     ///     pop. Two clients may both have won.
     /// @param decidedKeys the first of those keys, in the form of [Conflict#key]; empty if the document contains
     ///     only counters, or comes from an earlier release
+    /// @param planned whether the other node had announced an orderly shutdown
     public record PeerOutage(
             String peer,
             boolean sinceStart,
@@ -56,7 +57,8 @@ public record OutageDocument(int format, String node, String cluster, String at,
             long conflicts,
             List<Conflict> keys,
             long conflictingDecisions,
-            List<String> decidedKeys) {
+            List<String> decidedKeys,
+            boolean planned) {
         public PeerOutage {
             Objects.requireNonNull(peer, "an outage has no peer");
             keys = List.copyOf(keys);

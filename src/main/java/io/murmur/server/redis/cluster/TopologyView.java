@@ -25,4 +25,9 @@ public interface TopologyView {
 
     /// Records that a client has asked this node for the Sentinel master.
     void recordSentinelClient();
+
+    /// Returns whether this node suspects a member that is still reachable. It may be about to find itself cut off.
+    default boolean isInDoubt() {
+        return false;
+    }
 }

@@ -136,7 +136,8 @@ public final class Sentinel {
             return;
         }
         State state = refresh();
-        MasterChoice.Switch change = choice.pollSwitch(nowMillis());
+        // A node that is being cut off loses the members that it watches well before the others.
+        MasterChoice.Switch change = view.isInDoubt() ? null : choice.pollSwitch(nowMillis());
         if (change != null) {
             announce(change);
         }
