@@ -89,7 +89,8 @@ final class SelfRepairSimulationTest {
     }
 
     static LongStream seedsWithEmptiedVolume() {
-        return LongStream.of(659, 768, 1249, 1264, 1301, 1650, 2148, 2542, 2943).limit(Tier.choose(1L, Long.MAX_VALUE));
+        return LongStream.of(597, 1249, 1264, 2012, 2148, 2542, 3649, 3777, 3830)
+                .limit(Tier.choose(1L, Long.MAX_VALUE));
     }
 
     @ParameterizedTest
