@@ -658,6 +658,14 @@ public enum Safeguard {
     KEEP_DELETED_SUMS,
     /// A head is not purged before the rows that it has deleted. Protects: G6.
     PURGE_ROWS_BEFORE_HEAD,
+    /// A node that hands off a large collection drops its head last. Protects: deletes stay deleted.
+    RELEASE_ROWS_BEFORE_HEAD,
+    /// A delete that spares the rows that have not arrived still removes the elements in the head. Protects: a delete
+    /// removes what its transaction has read.
+    DELETE_ELEMENTS_BEHIND_MISSING_ROWS,
+    /// In `passive`, a new expiry time does not put a passed one into force that had lost to a concurrent one.
+    /// Protects: an `EXPIRE` with a future time deletes nothing.
+    EXPIRE_KEEPS_VISIBLE_VALUES,
     /// A collection without elements ends only on a replica that has all its rows. Protects: G4.
     END_ONLY_COMPLETE_COLLECTION,
     /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -46,14 +47,16 @@ final class CreateEventStep {
                             request.routing().correlation(), current, current.isAliveAt(now.wallMillis())));
             return;
         }
+        Namespace namespace = namespaces.of(request.key());
         Terms terms = new Terms(
                 rules,
-                namespaces.of(request.key()).conflict(),
+                namespace.conflict(),
                 replica.self(),
                 request.operation(),
                 request.attempt(),
                 past,
-                now.wallMillis());
+                now.wallMillis(),
+                request.attempt().isFirst() && !namespace.replicatesBeforeReply(namespace.writeQuorum()));
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
         if (refusal == null

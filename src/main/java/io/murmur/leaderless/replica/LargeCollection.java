@@ -231,6 +231,10 @@ final class LargeCollection implements LocalCollection.Source {
         return true;
     }
 
+    boolean mayHaveRows(StoredObject head) {
+        return local.isSweeping() || mayHaveHiddenValues(head);
+    }
+
     private boolean mayHaveHiddenValues(StoredObject head) {
         try {
             return local.hasUndeletedValues(head);

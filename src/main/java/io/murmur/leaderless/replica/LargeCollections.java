@@ -98,6 +98,17 @@ final class LargeCollections {
                         || new LocalCollection(context.batch().store(), partition, key).mayHaveValues());
     }
 
+    /// Returns whether a key that was handed off still has rows here. Without the head, a later delete would not find
+    /// them, and they would return if this node became a replica.
+    boolean needsHead(ReplicaDraft replica, Key key, StoredObject head) {
+        if (!context.rules().safeguards().has(Safeguard.RELEASE_ROWS_BEFORE_HEAD)) {
+            return false;
+        }
+        return head.hasRows()
+                ? of(replica, key, head).mayHaveRows(head)
+                : hasDeletedRows(replica.state().partition(), key, head);
+    }
+
     /// Runs a step that gets the rows that are left, and returns how many it has used.
     void spend(IntUnaryOperator step) {
         rowsLeft -= step.applyAsInt(rowsLeft);

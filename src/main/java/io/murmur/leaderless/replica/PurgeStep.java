@@ -291,7 +291,7 @@ final class PurgeStep {
     /// Drops a key that this node has handed off to the replicas, unless its object has changed in the meantime.
     void release(ReplicaDraft replica, Loaded loaded, ReplicaRequest.Release request, Now now) {
         StoredObject current = draft.objectOf(request.key(), loaded);
-        if (hasDigest(current, request.digest())) {
+        if (hasDigest(current, request.digest()) && !collections.needsHead(replica, request.key(), current)) {
             remove(replica, new DeletedKey(request.key(), request.digest()), current, now);
         }
         draft.replyStored(loaded, StoredObject.ABSENT);

@@ -20,6 +20,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -101,6 +102,9 @@ final class WriteDraft implements RowEdit.Draft {
         hasRemoved |= mutation.isRemoval();
         RowEdit rows = editOf(key);
         rows.endIfExpired(mutation);
+        if (given == null && mutation.replacesKey() && current(key).hasRows()) {
+            removeElementsBehindMissingRows(key);
+        }
         StoredObject current = current(key);
         CausalPast past = given != null
                 ? given
@@ -115,6 +119,18 @@ final class WriteDraft implements RowEdit.Draft {
         return RowEdit.isNeeded(current, mutation, past, context.headElementsFor(mutation, current))
                 ? applyToRows(rows, mutation, past)
                 : applyToObject(key, mutation, past);
+    }
+
+    private void removeElementsBehindMissingRows(Key key) {
+        StoredObject head = current(key);
+        CausalPast past = pastOf(key, true);
+        if (head.siblings().stream().anyMatch(sibling -> HeadMarks.isElementBeyond(past, sibling))
+                && context.rules().safeguards().has(Safeguard.DELETE_ELEMENTS_BEHIND_MISSING_ROWS)) {
+            change(
+                    key,
+                    1,
+                    event -> HeadMarks.removeElementsBeyond(past, head, event, termsOf(Attempt.SUPERSEDE, past)));
+        }
     }
 
     RowEdit editOf(Key key) {
@@ -251,7 +267,8 @@ final class WriteDraft implements RowEdit.Draft {
                 operation,
                 attempt,
                 past,
-                context.now().wallMillis());
+                context.now().wallMillis(),
+                !namespace.replicatesBeforeReply(namespace.writeQuorum()));
     }
 
     void discard() {

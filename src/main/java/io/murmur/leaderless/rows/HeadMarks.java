@@ -95,6 +95,21 @@ public final class HeadMarks {
                                 && !Objects.requireNonNull(sibling.expiry()).hasPassed(wallMillis)));
     }
 
+    /// Returns whether the head holds this value of an element, although the [history][#pastOf] leaves it out. That
+    /// happens if the value follows a row of its writer that has not arrived.
+    public static boolean isElementBeyond(CausalPast past, Sibling sibling) {
+        return sibling.isValue()
+                && sibling.elementName() != null
+                && !past.context().covers(sibling.dot());
+    }
+
+    /// Removes the elements that [#isElementBeyond] selects. Readers have seen them, so a delete must not spare them.
+    public static StoredObject removeElementsBeyond(CausalPast past, StoredObject head, NewEvents event, Terms terms) {
+        KeyType type =
+                Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
+        return write(head, new Element(type, null), null, event, terms, sibling -> isElementBeyond(past, sibling));
+    }
+
     private static StoredObject write(
             StoredObject head,
             Part mark,

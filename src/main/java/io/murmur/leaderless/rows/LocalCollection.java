@@ -283,6 +283,10 @@ public final class LocalCollection {
         return tree.rowsLackingSums(rowsMax);
     }
 
+    public boolean isSweeping() {
+        return swept != null;
+    }
+
     public boolean isRebuilding() {
         return rebuilt != null || isTreeInvalid || hasChangesDue;
     }

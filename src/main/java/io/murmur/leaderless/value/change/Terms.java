@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /// @param attempt which event of the operation to create
 /// @param past the causal history that the write has seen. The change may supersede only events of this history
 /// @param wallMillis the time that decides whether a value has expired
+/// @param isLocal whether the write is acknowledged without asking another replica, as in `passive`
 public record Terms(
         Rules rules,
         ConflictRule conflict,
@@ -29,7 +30,20 @@ public record Terms(
         OperationId operation,
         Attempt attempt,
         CausalPast past,
-        long wallMillis) {
+        long wallMillis,
+        boolean isLocal) {
+
+    /// Creates the terms of a write that other replicas confirm.
+    public Terms(
+            Rules rules,
+            ConflictRule conflict,
+            ActorId self,
+            OperationId operation,
+            Attempt attempt,
+            CausalPast past,
+            long wallMillis) {
+        this(rules, conflict, self, operation, attempt, past, wallMillis, false);
+    }
 
     /// The settings that apply to all changes.
     ///

@@ -9,6 +9,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// The rules for writes that affect the whole key: values, deletes and expiries.
@@ -38,7 +39,7 @@ final class WholeKey {
     static StoredObject applyTo(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
         Sibling newSibling = newSibling(write, current, events, terms);
         if (newSibling.isExpiry()) {
-            return terms.merge().expire(current, newSibling, terms.wallMillis());
+            return expire(current, newSibling, terms);
         }
         CausalPast past = terms.past();
         // This branch runs only in tests that switch the safeguard off: the delete leaves no sibling.
@@ -48,6 +49,40 @@ final class WholeKey {
             return StoredObject.of(current.context().merge(past.context()), remaining);
         }
         return terms.merge().write(current, past, newSibling);
+    }
+
+    /// Applies an expiry event. A time may have passed without effect, because a concurrent, later one wins.
+    /// The new event replaces the winner, and must not put the loser into force. So its series begins before that
+    /// time. With quorums it does not, because the winner's own second round may still have to yield.
+    private static StoredObject expire(StoredObject current, Sibling event, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        StoredObject after = terms.merge().expire(current, event, wallMillis);
+        Expiry expiry = Objects.requireNonNull(event.expiry());
+        if (!terms.isLocal()
+                || current.expiries().size() < 2
+                || expiry.hasPassed(wallMillis)
+                || !terms.isEnabled(Safeguard.EXPIRE_KEEPS_VISIBLE_VALUES)) {
+            return after;
+        }
+        long earliestEnd = current.siblings().stream()
+                .filter(value -> value.isValue() && current.keyExpiryTimeOf(value) > wallMillis)
+                .mapToLong(after::keyExpiryTimeOf)
+                .min()
+                .orElse(Expiry.NEVER);
+        if (earliestEnd > wallMillis) {
+            return after;
+        }
+        Expiry continued = new Expiry(expiry.atMillis(), Math.max(1, earliestEnd) - 1, expiry.appliesTo());
+        StoredObject kept = terms.merge()
+                .expire(
+                        current,
+                        new Sibling(event.dot(), event.hybridTime(), event.operation(), null, continued),
+                        wallMillis);
+        boolean revives = current.siblings().stream()
+                .anyMatch(value -> value.isValue()
+                        && current.keyExpiryTimeOf(value) <= wallMillis
+                        && kept.keyExpiryTimeOf(value) > wallMillis);
+        return revives ? after : kept;
     }
 
     private static Sibling newSibling(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
