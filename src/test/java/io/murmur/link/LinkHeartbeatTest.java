@@ -13,9 +13,17 @@ import org.junit.jupiter.api.Test;
 /// Both ends of a connection, without a network and with a simulated clock.
 final class LinkHeartbeatTest {
 
-    private final EmbeddedChannel sender = new EmbeddedChannel(new FrameWriter(), new LinkHeartbeat());
+    private final LinkHeartbeat handler = new LinkHeartbeat();
+    private final EmbeddedChannel sender = new EmbeddedChannel(new FrameWriter(), handler);
 
     private void passSecond() {
+        for (int frame = 0; frame < 4; frame++) {
+            handler.onFrameSent();
+        }
+        passIdleSecond();
+    }
+
+    private void passIdleSecond() {
         sender.advanceTimeBy(1, TimeUnit.SECONDS);
         sender.runScheduledPendingTasks();
     }
@@ -45,6 +53,18 @@ final class LinkHeartbeatTest {
             assertTrue(sender.isOpen());
         }
         passSecond();
+        assertFalse(sender.isOpen());
+    }
+
+    @Test
+    void idleLinkAsksAfterFiveSecondsAndThenClosesAsQuickly() {
+        sender.freezeTime();
+        for (int second = 1; second <= 7; second++) {
+            passIdleSecond();
+            assertEquals(second >= 5, sender.releaseOutbound());
+            assertTrue(sender.isOpen());
+        }
+        passIdleSecond();
         assertFalse(sender.isOpen());
     }
 }
