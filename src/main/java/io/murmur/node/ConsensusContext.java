@@ -163,6 +163,11 @@ public record ConsensusContext(
             }
 
             @Override
+            public boolean mayBufferElements() {
+                return features.has(Feature.BUFFERED_ELEMENTS);
+            }
+
+            @Override
             public boolean mayCorrectCounts() {
                 return features.has(Feature.COUNT_CORRECTIONS);
             }

@@ -52,6 +52,11 @@ public final class MemoryKeys implements CommandEnvironment {
     }
 
     @Override
+    public boolean mayBufferElements() {
+        return correctsCounts;
+    }
+
+    @Override
     public boolean mayCorrectCounts() {
         return correctsCounts;
     }
@@ -120,6 +125,11 @@ public final class MemoryKeys implements CommandEnvironment {
 
     public Workspace open() {
         StoredKeys counted = new StoredKeys() {
+            @Override
+            public boolean writesSinglePages() {
+                return true;
+            }
+
             @Override
             public @Nullable Item find(Key key) {
                 Item item = rows.get(key);

@@ -57,8 +57,18 @@ final class OpenTreesTest {
         }
 
         @Override
+        public boolean writesSinglePages() {
+            return true;
+        }
+
+        @Override
         public @Nullable OpenTrees openTrees() {
             return trees;
+        }
+
+        @Override
+        public boolean mayBufferElements() {
+            return correctsCounts;
         }
 
         @Override

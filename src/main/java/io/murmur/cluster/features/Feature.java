@@ -113,10 +113,13 @@ public enum Feature {
     LEADERLESS_COMMANDS(16),
 
     /// An idle node sends regular heartbeats only to a few members, and a node that stops leaves the Pekko cluster.
-    SCALABLE_MEMBERSHIP(17);
+    SCALABLE_MEMBERSHIP(17),
+
+    /// The inner pages of a `raft` collection can hold elements.
+    BUFFERED_ELEMENTS(18);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 17;
+    static final int OWN_LEVEL = 18;
 
     private final int level;
 

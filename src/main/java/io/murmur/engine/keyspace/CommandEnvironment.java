@@ -108,6 +108,11 @@ public interface CommandEnvironment {
         return false;
     }
 
+    /// Returns whether all nodes can read inner pages that hold elements.
+    default boolean mayBufferElements() {
+        return false;
+    }
+
     /// Returns whether all nodes can read collection pages that contain count corrections.
     default boolean mayCorrectCounts() {
         return false;

@@ -7,6 +7,7 @@ import io.murmur.resp.CommandError;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -17,6 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// by rank (the position, starting at 0) therefore reads one page per level. The root is stored in the row of the
 /// key, and every other page has [a row][Pages] of its own. Either all elements have names and are sorted by them as
 /// unsigned bytes, or no element has a name and they are inserted by rank.
+///
+/// A command that adds many elements leaves most of them in [Buffers].
 ///
 /// A change of one element descends once, splices the bytes of the leaf, and then follows the same path up to adjust
 /// the counts. The descent of a lookup is remembered, because a command often changes the element that it has just
@@ -45,14 +48,21 @@ public final class Elements {
     private static final int FREED_READS_MAX = 32;
     private static final int FREED_READ_BYTES_MAX = 256 << 10;
 
+    /// The number of elements that a command adds to leaves before it begins to use [Buffers].
+    private static final int UNBUFFERED_ADDITIONS = 32;
+
+    /// The memory of attached pages from which a page with a buffer is attached only when it changes. Buffers can hold
+    /// a third of a collection.
+    private static final long ATTACHED_BYTES_MAX = 8 << 20;
+
     /// A page that is no longer part of the tree. Its row is freed in [#save].
     private record FreedPage(long number, boolean withChildren) {}
 
-    /// A place in a leaf. [Page#parent] leads from the leaf up to the root until the collection changes.
+    /// A place in a leaf or a buffer. [Page#parent] leads from there up to the root until the collection changes.
     ///
     /// @param index the index of the element. After a search for an absent name, it is the insertion point
     /// @param name the name that was searched for, which is empty after a search by rank
-    private record Place(Page leaf, int index, boolean isFound, Value name) {}
+    private record Place(Page page, int index, boolean isFound, Value name) {}
 
     private final Workspace workspace;
     private final Key key;
@@ -60,7 +70,10 @@ public final class Elements {
     private final CollectionType type;
     private final List<FreedPage> freedPages = new ArrayList<>();
 
+    private final List<Element> displaced = new ArrayList<>();
     private Page root;
+    private boolean hasBuffers;
+    private long additions;
     private byte[] attributes = EMPTY_BYTES;
     private long expiresAt = Item.NEVER;
     private FieldExpiry fieldExpiry = FieldExpiry.NONE;
@@ -98,6 +111,7 @@ public final class Elements {
         this.pages = new Pages(workspace, key);
         this.type = type;
         this.root = root;
+        this.hasBuffers = root.buffer != null;
     }
 
     /// Opens the collection of a key. The collection is empty if the key does not exist.
@@ -212,17 +226,20 @@ public final class Elements {
     public byte @Nullable [] get(byte[] name) {
         workspace.spendSteps(LOOKUP_STEPS);
         Place place = search(name);
-        return place.isFound() ? place.leaf().entries.valueAt(place.index()) : null;
+        return place.isFound()
+                ? Objects.requireNonNullElse(place.page().buffer, place.page().entries)
+                        .valueAt(place.index())
+                : null;
     }
 
     /// Returns the number of elements whose names are smaller than `name`.
     public long rankOf(byte[] name) {
-        return rankOf(search(name));
+        return hasBuffers ? new Buffers(this).rankOf(root, name) : rankOf(search(name));
     }
 
     private static long rankOf(Place place) {
         long rank = place.index();
-        for (Page page = place.leaf(); page.parent != null; page = page.parent) {
+        for (Page page = place.page(); page.parent != null; page = page.parent) {
             rank += page.parent.countBefore(page.position);
         }
         return rank;
@@ -231,10 +248,12 @@ public final class Elements {
     private Place search(byte[] name) {
         if (lastSearch == null || !Arrays.equals(lastSearch.name().bytes(), name)) {
             Page page = root;
-            while (!page.isLeaf()) {
+            int at = -1;
+            while (at < 0 && !page.isLeaf()) {
                 page = read(page, page.childIndexFor(name));
+                at = page.buffer == null ? -1 : page.buffer.indexOf(name, 0);
             }
-            int at = page.entries.indexOf(name, 0);
+            at = page.isLeaf() ? page.entries.indexOf(name, 0) : at;
             lastSearch = new Place(page, at < 0 ? -1 - at : at, at >= 0, Value.ofOwned(name));
         }
         return lastSearch;
@@ -284,22 +303,28 @@ public final class Elements {
         if (first >= end) {
             return true;
         }
+        if (hasBuffers) {
+            return new Buffers(this).visit(root, new Entries(), 0, new Buffers.Visit(first, end, isBackward, visitor));
+        }
         int direction = isBackward ? -1 : 1;
         long rank = isBackward ? end - 1 : first;
         Place start = search(rank);
-        Page leaf = start.leaf();
+        Page leaf = start.page();
         for (int at = start.index(); rank >= first && rank < end; at += direction, rank += direction) {
             if (at < 0 || at == leaf.size()) {
                 leaf = neighbourOf(leaf, direction);
                 at = isBackward ? leaf.size() - 1 : 0;
             }
-            Element element = leaf.elementAt(at);
-            workspace.spendSteps(VISIT_STEPS + element.sizeBytes() / VISITED_BYTES_PER_STEP);
-            if (!visitor.visit(rank, element)) {
+            if (!pass(rank, leaf.elementAt(at), visitor)) {
                 return false;
             }
         }
         return true;
+    }
+
+    boolean pass(long rank, Element element, Visitor visitor) {
+        workspace.spendSteps(VISIT_STEPS + element.sizeBytes() / VISITED_BYTES_PER_STEP);
+        return visitor.visit(rank, element);
     }
 
     /// Returns the next page of the same height if `direction` is 1, and the previous one if it is -1.
@@ -336,12 +361,14 @@ public final class Elements {
     }
 
     /// Returns a child, and records the way back from it.
-    private Page read(Page parent, int at) {
+    Page read(Page parent, int at) {
         Page child = parent.attachedAt(at);
         if (child == null && parent.height > 1) {
             child = pages.read(parent, at);
-            parent.attach(at, child);
-            innerBytes += child.takeMemoryGrowth();
+            if (child.buffer == null || innerBytes < ATTACHED_BYTES_MAX) {
+                parent.attach(at, child);
+                innerBytes += child.takeMemoryGrowth();
+            }
         } else if (child == null) {
             if (lastReadLeaf == null || lastReadLeaf.number != parent.numberAt(at)) {
                 lastReadLeaf = pages.read(parent, at);
@@ -355,9 +382,9 @@ public final class Elements {
 
     /// Marks a page that [#read] has just returned as changed, so that it is written in [#save]. The root is always
     /// written.
-    private Page markChanged(Page page) {
+    Page markChanged(Page page) {
         if (!page.isChanged && page.parent != null) {
-            unsavedBytes += page.bytes();
+            unsavedBytes += page.bytes() + page.bufferedBytes();
             page.isChanged = true;
             page.parent.attachChanged(page.position, page);
         }
@@ -367,14 +394,42 @@ public final class Elements {
     /// Adds an element, or replaces the value of the element with this name.
     public void put(byte[] name, byte[] value) {
         Place place = search(name);
-        put(place.leaf(), place.index(), place.isFound(), name, value);
+        if (!place.isFound()) {
+            add(name, value);
+        } else if (place.page().isLeaf()) {
+            put(place.page(), place.index(), true, name, value);
+        } else {
+            remove(name);
+            add(name, value);
+        }
+    }
+
+    /// Adds an element whose name the caller knows to be new. In a bulk load, this saves reading its leaf.
+    public void add(byte[] name, byte[] value) {
+        if (++additions > UNBUFFERED_ADDITIONS && shouldBuffer(name, value)) {
+            isReusable = false;
+            hasBuffers = true;
+            new Buffers(this).add(root, name, value);
+            finishChange();
+        } else {
+            Place place = search(name);
+            put(place.page(), place.index(), place.isFound(), name, value);
+        }
+    }
+
+    private boolean shouldBuffer(byte[] name, byte[] value) {
+        return root.height > 1
+                && name.length + value.length <= Buffers.ELEMENT_BYTES_MAX
+                && (type == CollectionType.SORTED_SET || type == CollectionType.HASH || type == CollectionType.SET)
+                && workspace.mayBufferElements()
+                && !Buffers.isLeafChanged(root, name);
     }
 
     /// Inserts an unnamed element before the element at `rank`. If `rank` equals the size, the element is appended.
     public void insert(long rank, byte[] value) {
         // Between two leaves, the element goes to the end of the first one.
         Place previous = search(Math.max(0, rank - 1));
-        put(previous.leaf(), rank == 0 ? 0 : previous.index() + 1, false, EMPTY_BYTES, value);
+        put(previous.page(), rank == 0 ? 0 : previous.index() + 1, false, EMPTY_BYTES, value);
     }
 
     private void put(Page leaf, int at, boolean replaces, byte[] name, byte[] value) {
@@ -390,8 +445,7 @@ public final class Elements {
             leaf.entries.putElement(at, replaces ? at + 1 : at, name, value);
             addedBytes = leaf.bytes() - oldBytes;
         }
-        unsavedBytes += addedBytes;
-        leafBytes += addedBytes;
+        countBytes(addedBytes);
         int added = replaces ? 0 : 1;
         for (; page.parent != null; page = page.parent) {
             markChanged(page).count += added;
@@ -419,7 +473,7 @@ public final class Elements {
         return type == CollectionType.LIST ? Page.LIST_LEAF_BYTES_MAX : Page.LEAF_BYTES_MAX;
     }
 
-    private void splitIfOverfull(Page parent, int at) {
+    void splitIfOverfull(Page parent, int at) {
         Page page = read(parent, at);
         while (page.isOverfull(leafBytesMax())) {
             parent.splitChild(at);
@@ -436,15 +490,14 @@ public final class Elements {
         if (!place.isFound()) {
             return false;
         }
-        if (place.leaf().size() == 1) {
+        if (place.page().isLeaf() && place.page().size() == 1) {
             // The leaf is freed, and so are the ancestors that have no other leaf.
-            long rank = rankOf(place);
-            remove(rank, rank + 1);
+            removeByName(name, name, null);
             return true;
         }
         isReusable = false;
-        removeFromLeaf(markChanged(place.leaf()), place.index(), place.index() + 1);
-        Page page = place.leaf();
+        removeElements(markChanged(place.page()), place.index(), place.index() + 1);
+        Page page = place.page();
         for (Page parent = page.parent; parent != null; page = parent, parent = page.parent) {
             markChanged(parent).count--;
             if (page.isSparse()) {
@@ -455,20 +508,30 @@ public final class Elements {
         return true;
     }
 
-    private void removeFromLeaf(Page leaf, int from, int to) {
-        int oldBytes = leaf.bytes();
-        leaf.entries.remove(from, to);
-        leaf.count = leaf.size();
-        unsavedBytes -= oldBytes - leaf.bytes();
-        leafBytes -= oldBytes - leaf.bytes();
+    /// Removes elements of a changed leaf, or of the buffer of a changed inner page.
+    void removeElements(Page page, int from, int to) {
+        Entries elements = page.elementsToChange();
+        int oldBytes = elements.byteCount();
+        elements.remove(from, to);
+        page.count -= to - from;
+        countBytes(elements.byteCount() - oldBytes);
+    }
+
+    void countBytes(int addedBytes) {
+        unsavedBytes += addedBytes;
+        leafBytes += addedBytes;
     }
 
     /// Removes the elements from rank `from` (inclusive) to `to` (exclusive). Only the pages at the two ends of the
     /// range are read.
     public void remove(long from, long to) {
-        if (Math.max(0, from) < Math.min(to, size())) {
+        long first = Math.max(0, from);
+        long end = Math.min(to, size());
+        if (first < end && hasBuffers) {
+            removeByName(at(first).name(), at(end - 1).name(), null);
+        } else if (first < end) {
             isReusable = false;
-            remove(root, Math.max(0, from), Math.min(to, size()));
+            remove(root, first, end);
             finishChange();
         }
     }
@@ -476,7 +539,7 @@ public final class Elements {
     /// Removes a range that is not empty and lies within the subtree of `page`.
     private void remove(Page page, long from, long to) {
         if (page.isLeaf()) {
-            removeFromLeaf(page, (int) from, (int) to);
+            removeElements(page, (int) from, (int) to);
             return;
         }
         int at = page.childIndexAt(to - 1);
@@ -497,45 +560,35 @@ public final class Elements {
     /// Removes the matching elements whose rank is `from` or higher. This method reads each of their leaves once,
     /// which is cheaper than looking up many names.
     public void removeMatching(long from, Predicate<Element> matches) {
+        if (from < size()) {
+            removeByName(at(from).name(), null, element -> {
+                workspace.spendSteps(VISIT_STEPS);
+                workspace.checkChangeLimit(unsavedBytes);
+                return matches.test(element);
+            });
+        }
+    }
+
+    private void removeByName(byte[] first, byte @Nullable [] last, @Nullable Predicate<Element> matches) {
         isReusable = false;
-        removeMatching(root, from, matches);
+        new NameRemoval(this, matches).removeFrom(root, first, last);
         finishChange();
     }
 
-    /// Returns whether the page has changed.
-    private boolean removeMatching(Page page, long from, Predicate<Element> matches) {
-        long oldCount = page.count;
-        if (page.isLeaf()) {
-            workspace.spendSteps((long) VISIT_STEPS * page.size());
-            for (int at = page.size() - 1; at >= Math.max(0, from); at--) {
-                if (matches.test(page.elementAt(at))) {
-                    removeFromLeaf(markChanged(page), at, at + 1);
-                }
+    /// Empties the buffer of a page that is freed or becomes the root. [#finishChange] adds the elements again.
+    void displaceBuffer(Page page) {
+        Entries buffer = page.buffer;
+        if (buffer != null && buffer.size() > 0) {
+            for (int at = 0; at < buffer.size(); at++) {
+                displaced.add(buffer.elementAt(at));
             }
-            return page.count < oldCount;
+            removeElements(markChanged(page), 0, buffer.size());
         }
-        long end = oldCount;
-        for (int at = page.size() - 1; at >= 0 && end > from; at--) {
-            Page child = read(page, at);
-            long childCount = child.count;
-            end -= childCount;
-            if (removeMatching(child, from - end, matches)) {
-                markChanged(page).count -= childCount - child.count;
-                if (child.count == 0) {
-                    removeChild(page, at);
-                }
-                workspace.checkChangeLimit(unsavedBytes);
-            }
-        }
-        if (page.count < oldCount) {
-            mergeSparseChildren(page);
-        }
-        return page.count < oldCount;
     }
 
     /// Merges each child into its left neighbour if one of the two has changed and is sparse, and both fit into one
     /// page.
-    private void mergeSparseChildren(Page parent) {
+    void mergeSparseChildren(Page parent) {
         for (int at = parent.size() - 1; at > 0; at--) {
             if (isChangedAndSparse(parent, at - 1) || isChangedAndSparse(parent, at)) {
                 Page first = read(parent, at - 1);
@@ -554,7 +607,7 @@ public final class Elements {
         return child != null && child.isSparse();
     }
 
-    private void removeChild(Page parent, int at) {
+    void removeChild(Page parent, int at) {
         subtractFreed(parent, at);
         free(parent, at);
         parent.removeChild(at);
@@ -571,7 +624,7 @@ public final class Elements {
             return;
         }
         Page child = read(parent, at);
-        leafBytes -= child.bytes();
+        leafBytes -= child.bytes() + child.bufferedBytes();
         if (!isInMemory) {
             freedReads++;
             freedReadBytes += child.bytes();
@@ -616,7 +669,7 @@ public final class Elements {
         Page changed = parent.changedAt(at);
         freedPages.add(new FreedPage(parent.numberAt(at), parent.height > 1 && changed == null));
         if (changed != null) {
-            unsavedBytes -= changed.bytes();
+            unsavedBytes -= changed.bytes() + changed.bufferedBytes();
             for (int index = 0; index < changed.childCount(); index++) {
                 free(changed, index);
             }
@@ -638,12 +691,19 @@ public final class Elements {
         }
         while (root.childCount() == 1) {
             root = read(root, 0);
+            displaceBuffer(root);
             freedPages.add(new FreedPage(root.number, false));
             root.number = 0;
             root.parent = null;
         }
         if (!root.isLeaf() && root.size() == 0) {
             root = new Page(0);
+        }
+        hasBuffers &= root.height > 1;
+        if (!displaced.isEmpty()) {
+            List<Element> elements = List.copyOf(displaced);
+            displaced.clear();
+            elements.forEach(element -> add(element.name(), element.value()));
         }
     }
 
@@ -667,6 +727,7 @@ public final class Elements {
         // not free the old pages again.
         if (keepsKey || exists) {
             pages.writeDescendants(root);
+            root.buffer = hasBuffers ? new Entries() : null;
             root.setStored(root.toRow(attributes), attributes.length);
             finishSave(root);
             boolean storesSize =

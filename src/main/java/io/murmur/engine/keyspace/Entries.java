@@ -1,6 +1,7 @@
 package io.murmur.engine.keyspace;
 
 import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.Varints;
 import io.murmur.machine.Value;
 import java.lang.invoke.MethodHandles;
@@ -111,6 +112,10 @@ final class Entries {
         return value;
     }
 
+    Element elementAt(int index) {
+        return new Element(nameAt(index), valueAt(index));
+    }
+
     long countAt(int index) {
         return Varints.read(bytes, offsetAfterName(index));
     }
@@ -196,6 +201,54 @@ final class Entries {
         System.arraycopy(next.bytes, next.offsets[0], bytes, at, next.byteCount());
         for (int index = 0; index < next.size; index++) {
             offsets[first + index] = at + next.offsets[index] - next.offsets[0];
+        }
+    }
+
+    /// Returns the number of entries whose names are smaller than `name`.
+    int countBelow(byte[] name) {
+        int at = indexOf(name, 0);
+        return at < 0 ? -1 - at : at;
+    }
+
+    /// Returns the entries from `from` (inclusive) to `to` (exclusive). Both lists share the bytes.
+    Entries slice(int from, int to) {
+        isOwned = false;
+        return new Entries(bytes, Arrays.copyOfRange(offsets, from, to + 2), to - from);
+    }
+
+    /// Adds sorted entries whose names are all new. The bytes are copied once.
+    void insertAll(Entries added) {
+        if (added.size == 0) {
+            return;
+        }
+        Entries union = new Entries(
+                new byte[HEADER_BYTES + byteCount() + added.byteCount()], new int[size + added.size + 2], 0);
+        union.offsets[0] = HEADER_BYTES;
+        int copied = 0;
+        for (int index = 0; index < added.size; index++) {
+            int at = -1 - indexOf(added.nameAt(index), copied);
+            if (at < 0) {
+                throw new MalformedBytes("a collection has an element twice");
+            }
+            union.fillFrom(this, copied, at);
+            union.fillFrom(added, index, index + 1);
+            copied = at;
+        }
+        union.fillFrom(this, copied, size);
+        bytes = union.bytes;
+        offsets = union.offsets;
+        size = union.size;
+        isOwned = true;
+        longValue = null;
+    }
+
+    /// Appends entries for which both arrays already have room.
+    private void fillFrom(Entries source, int from, int to) {
+        int shift = offsets[size] - source.offsets[from];
+        System.arraycopy(
+                source.bytes, source.offsets[from], bytes, offsets[size], source.offsets[to] - source.offsets[from]);
+        for (int index = from + 1; index <= to; index++) {
+            offsets[++size] = source.offsets[index] + shift;
         }
     }
 

@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// - The child is *attached*: it is in memory, and has its own count and number. They are copied to the entry only
 ///   when this page is written, however many elements a command changes.
 ///
+/// An inner page below the root can also hold elements itself; see [Buffers].
+///
 /// Pages are small, because each change writes at least one leaf and the root to the log.
 final class Page {
     static final int LEAF_BYTES_MAX = 512;
@@ -42,12 +44,20 @@ final class Page {
     /// The flag in the height byte of a row that says that [Corrections] follow the children.
     private static final int HAS_CORRECTIONS = 0x80;
 
+    /// The flag that says that a buffer follows the children and the corrections, in the form of a leaf.
+    private static final int HAS_BUFFER = 0x40;
+
     private static final Page[] NO_PAGES = {};
 
     /// The number of levels below this page. A leaf has height 0.
     final int height;
 
     final Entries entries;
+
+    /// The elements of the subtree that have not moved down to a child yet, or null if there are none. The root has
+    /// an empty buffer if any page may have one.
+    @Nullable
+    Entries buffer;
 
     /// The number of elements in the subtree of this page.
     long count;
@@ -119,9 +129,42 @@ final class Page {
         return isLeaf() ? entries.byteCount() : 0;
     }
 
+    int bufferedCount() {
+        return buffer == null ? 0 : buffer.size();
+    }
+
+    int bufferedBytes() {
+        return buffer == null ? 0 : buffer.byteCount();
+    }
+
+    /// Returns the elements of a leaf, or the buffer of an inner page, so that the caller can change them.
+    Entries elementsToChange() {
+        if (isLeaf()) {
+            return entries;
+        }
+        leaveStoredOrder();
+        if (buffer == null) {
+            buffer = new Entries();
+        }
+        return buffer;
+    }
+
+    /// Returns how many of some sorted elements belong to the children before `index`.
+    int shareBefore(int index, Entries elements) {
+        return index == 0
+                ? 0
+                : index == size() || elements.size() == 0
+                        ? elements.size()
+                        : elements.countBelow(entries.nameAt(index));
+    }
+
     /// Returns the approximate memory of this page without its children.
     long memoryBytes() {
-        return (long) OVERHEAD_BYTES + stored.length + entries.memoryBytesBesides(stored) + pending.encodedLength();
+        return (long) OVERHEAD_BYTES
+                + stored.length
+                + entries.memoryBytesBesides(stored)
+                + pending.encodedLength()
+                + (buffer == null ? 0 : buffer.memoryBytesBesides(stored));
     }
 
     /// Returns by how much [#memoryBytes] has grown since the last call.
@@ -161,7 +204,9 @@ final class Page {
     }
 
     boolean canMergeWith(Page other) {
-        return size() + other.size() <= sizeMax() && (long) bytes() + other.bytes() <= LEAF_BYTES_MAX;
+        return size() + other.size() <= sizeMax()
+                && (long) bytes() + other.bytes() <= LEAF_BYTES_MAX
+                && bufferedBytes() + other.bufferedBytes() <= Buffers.BYTES_MAX;
     }
 
     boolean hasLongElement() {
@@ -171,7 +216,7 @@ final class Page {
     // Searching.
 
     Element elementAt(int index) {
-        return new Element(entries.nameAt(index), entries.valueAt(index));
+        return entries.elementAt(index);
     }
 
     /// Returns a child if it is attached, and otherwise null.
@@ -251,12 +296,12 @@ final class Page {
     }
 
     private void recount() {
-        count = isLeaf() ? size() : countBetween(0, size());
+        count = isLeaf() ? size() : countBetween(0, size()) + bufferedCount();
     }
 
     /// Returns the number of elements in the children before `index`.
     long countBefore(int index) {
-        return index <= size() / 2 ? countBetween(0, index) : count - countBetween(index, size());
+        return index <= size() / 2 ? countBetween(0, index) : count - bufferedCount() - countBetween(index, size());
     }
 
     /// Returns the index of the child whose subtree contains the name, or would contain it.
@@ -335,6 +380,9 @@ final class Page {
         }
         second.pending = pending.renumbered(at -> at < index ? Corrections.DROPPED : at - index);
         pending = pending.renumbered(at -> at < index ? at : Corrections.DROPPED);
+        if (buffer != null) {
+            second.buffer = buffer.splitOff(buffer.countBelow(second.entries.nameAt(0)));
+        }
         second.recount();
         count -= second.count;
         return second;
@@ -371,6 +419,9 @@ final class Page {
         next.leaveStoredOrder();
         entries.addAll(next.entries);
         count += next.count;
+        if (next.buffer != null) {
+            elementsToChange().insertAll(next.buffer);
+        }
         if (!isLeaf()) {
             // The bound of a first child is not kept up to date. It is needed once other children precede that child.
             entries.renameChild(first, from);
@@ -419,8 +470,12 @@ final class Page {
             }
         }
         hasStoredOrder = true;
-        int spareBytes = pending.encodedLength() + suffix.length;
-        byte[] row = entries.toRow(pending.isEmpty() ? height : height | HAS_CORRECTIONS, spareBytes);
+        byte[] buffered =
+                buffer == null || (buffer.size() == 0 && number != 0) ? Value.EMPTY.bytes() : buffer.toRow(0, 0);
+        int spareBytes = pending.encodedLength() + buffered.length + suffix.length;
+        int flags = (pending.isEmpty() ? 0 : HAS_CORRECTIONS) | (buffered.length == 0 ? 0 : HAS_BUFFER);
+        byte[] row = entries.toRow(height | flags, spareBytes);
+        System.arraycopy(buffered, 0, row, row.length - suffix.length - buffered.length, buffered.length);
         pending.writeTo(row, row.length - spareBytes);
         System.arraycopy(suffix, 0, row, row.length - suffix.length, suffix.length);
         return row;
@@ -468,10 +523,13 @@ final class Page {
     private static Page read(byte[] row) {
         BytesReader in = new BytesReader(row);
         int heightAndFlags = in.u8();
-        int height = heightAndFlags & ~HAS_CORRECTIONS;
+        int height = heightAndFlags & ~(HAS_CORRECTIONS | HAS_BUFFER);
         Page page = new Page(height, Entries.readFrom(in, row, height == 0));
-        if (height > 0 && height != heightAndFlags) {
+        if (height > 0 && (heightAndFlags & HAS_CORRECTIONS) != 0) {
             page.pending = Corrections.readFrom(in, height);
+        }
+        if (height > 0 && (heightAndFlags & HAS_BUFFER) != 0) {
+            page.buffer = Entries.readFrom(in.skip(1), row, true);
         }
         page.setStored(row, in.remaining());
         page.forgetChanges();

@@ -80,4 +80,9 @@ public interface StoredKeys {
     default EffectLog effects() {
         return EffectLog.NONE;
     }
+
+    /// Returns whether each changed page is replicated as a row of its own, so that [Buffers] save work.
+    default boolean writesSinglePages() {
+        return false;
+    }
 }

@@ -454,6 +454,11 @@ public final class Workspace {
         return stored.isAcrossGroups();
     }
 
+    /// Returns whether new elements may be left in [Buffers].
+    boolean mayBufferElements() {
+        return stored.writesSinglePages() && environment.mayBufferElements();
+    }
+
     /// Returns the error for exceeding [#bytesMax].
     Aborted tooLargeError() {
         if (isAcrossGroups()) {

@@ -80,7 +80,7 @@ public record Ranking(Elements elements) {
         if (oldScore != null) {
             elements.remove(nameOf(toSortableBits(oldScore), member));
         }
-        elements.put(nameOf(toSortableBits(score), member), EMPTY_BYTES);
+        elements.add(nameOf(toSortableBits(score), member), EMPTY_BYTES);
     }
 
     public boolean remove(byte[] member) {

@@ -113,6 +113,11 @@ public final class TestGroup implements GroupStep {
         }
 
         @Override
+        public boolean mayBufferElements() {
+            return true;
+        }
+
+        @Override
         public boolean mayCorrectCounts() {
             return true;
         }

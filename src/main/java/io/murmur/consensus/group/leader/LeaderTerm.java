@@ -1242,6 +1242,11 @@ public final class LeaderTerm {
         /// A command that reuses pages does not look them up. Its reply still waits for them, because it looks up the
         /// root, which every change of a page has rewritten.
         @Override
+        public boolean writesSinglePages() {
+            return true;
+        }
+
+        @Override
         public @Nullable OpenTrees openTrees() {
             return readKeys == null ? step.openTrees() : null;
         }
