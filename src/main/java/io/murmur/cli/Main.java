@@ -30,6 +30,7 @@ import io.murmur.cli.secrets.SecretsCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.training.TrainingCommand;
 import io.murmur.cli.transactions.TransactionsCommand;
+import io.murmur.cli.tune.TuneCommand;
 import io.murmur.cli.verify.VerifyCommand;
 import java.io.Console;
 import java.nio.file.Path;
@@ -80,6 +81,7 @@ public final class Main {
                 .addSubcommand(new DevCommand(context))
                 .addSubcommand(new LabCommand(context))
                 .addSubcommand(new StatusCommand(environment))
+                .addSubcommand(new TuneCommand(environment))
                 .addSubcommand(new PlanCommand(environment, isTerminal()))
                 .addSubcommand(new ProbeCommand(environment))
                 .addSubcommand(new VerifyCommand(environment))

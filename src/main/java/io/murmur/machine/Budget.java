@@ -24,7 +24,7 @@ public final class Budget {
     /// The weight of the latest tick in the moving average, which covers about ten ticks.
     private static final double SMOOTHING_WEIGHT = 0.1;
 
-    private final long bytesPerSecond;
+    private final ByteRate rate;
     private long availableBytes;
     private long refilledNanos;
     private boolean isStarted;
@@ -35,7 +35,11 @@ public final class Budget {
 
     /// Creates a budget with a full bucket.
     public Budget(long bytesPerSecond) {
-        this.bytesPerSecond = bytesPerSecond;
+        this(new ByteRate.Fixed(bytesPerSecond));
+    }
+
+    public Budget(ByteRate rate) {
+        this.rate = rate;
     }
 
     /// Updates the moving average of client operations on a tick.
@@ -52,6 +56,7 @@ public final class Budget {
     }
 
     private void refill(Now now) {
+        long bytesPerSecond = rate.perSecond();
         long elapsedNanos = now.nanos() - refilledNanos;
         if (!isStarted || elapsedNanos >= NANOS_PER_SECOND) {
             // The bucket may be overdrawn, so a second's worth of bytes does not always fill it.

@@ -21,6 +21,7 @@ import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.link.LinkThread;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -176,6 +177,7 @@ final class ConsensusGroups implements AutoCloseable {
             BooleanSupplier hasDatabases,
             BooleanSupplier mayTurnTimeBack,
             CommonFeatures features,
+            ByteRate copyRate,
             LongSupplier wallMillis,
             Consumer<String> fatal,
             Consumer<String> rolledBack) {}
@@ -187,7 +189,7 @@ final class ConsensusGroups implements AutoCloseable {
         plan = nextPlan;
         Shard openShard = shard;
         if (openShard != null) {
-            ShardSettings shardSettings = settingsOf(settings, data);
+            ShardSettings shardSettings = settingsOf(settings, data, dependencies.copyRate());
             boolean hasLostData = data.isRebuilding();
             loop.execute(() -> openShard.updatePartitionMap(nextPlan.replicas(), shardSettings, hasLostData));
         } else if (!nextPlan.isEmpty() || data.file(RowFiles.MARKER_FILE).read() != null) {
@@ -243,7 +245,8 @@ final class ConsensusGroups implements AutoCloseable {
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
-        ShardDirectory directory = new ShardDirectory(partitionsPath);
+        ShardDirectory directory =
+                new ShardDirectory(partitionsPath, settings.storage().tablesMax());
         raftStatistics.setLogDirectory(directory.log());
         StorageCounters storageCounters = data.counters();
         ShardDependencies shardDependencies = new ShardDependencies(
@@ -281,7 +284,7 @@ final class ConsensusGroups implements AutoCloseable {
                 dependencies.rolledBack());
         Shard openShard;
         try {
-            openShard = new Shard(directory, settingsOf(settings, data), shardDependencies);
+            openShard = new Shard(directory, settingsOf(settings, data, dependencies.copyRate()), shardDependencies);
         } catch (IOException failure) {
             if (FileErrors.isDiskFull(failure)) {
                 throw new IOException(
@@ -336,7 +339,7 @@ final class ConsensusGroups implements AutoCloseable {
         return facts != null && (facts.flags().contains("write") || UNFLAGGED_WRITE_COMMANDS.contains(facts.name()));
     }
 
-    private ShardSettings settingsOf(NodeSettings settings, DataDirectory data) {
+    private ShardSettings settingsOf(NodeSettings settings, DataDirectory data, ByteRate copyRate) {
         return new ShardSettings(
                 new RaftSettings(
                         RESEND_MILLIS,
@@ -359,7 +362,7 @@ final class ConsensusGroups implements AutoCloseable {
                 Runtime.getRuntime().maxMemory() / DIRTY_HEAP_DIVISOR,
                 settings.resources().consensusCacheBytes(),
                 settings.resources().consensusBufferBytes(),
-                settings.exchange().bytesPerSecond());
+                copyRate);
     }
 
     /// Creates the shard's connection to other nodes. The shard neither sends nor receives until another node has

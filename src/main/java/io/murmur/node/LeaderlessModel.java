@@ -14,6 +14,7 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
 import io.murmur.leaderless.purge.PurgeSettings;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -62,6 +63,7 @@ final class LeaderlessModel implements ReplicationModel {
     CompletableFuture<Void> start(
             NodeActors actors,
             NodeSettings settings,
+            ByteRate repairRate,
             boolean wasCleanShutdown,
             Consumer<ExchangeNotice> onExchange,
             BooleanSupplier catchesUpAll) {
@@ -72,7 +74,7 @@ final class LeaderlessModel implements ReplicationModel {
                 actors.guardian(),
                 boot,
                 dataPath,
-                settings.exchange(),
+                settings.exchange().withRate(repairRate),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
                 () -> cluster.order().features().has(Feature.SIZE_LIMITS),

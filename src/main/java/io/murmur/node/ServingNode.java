@@ -68,6 +68,7 @@ import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.RedisServer;
+import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
 import io.murmur.storage.DataDirectory;
@@ -113,6 +114,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
     private final @Nullable ServerTls tls;
     private final Consumer<String> fatal;
     private final Departure departure;
+    private final LiveSettings live;
     private final FeatureTracker features;
 
     private final CurrentCluster cluster;
@@ -177,6 +179,11 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.fatal = fatal;
         this.formed = formed;
         this.departure = departure;
+        this.live = new LiveSettings(
+                settings.exchange().rate().perSecond(),
+                settings.redis().slowMillis(),
+                settings.log().level().name(),
+                LogLevel::set);
         DataDirectory data = opened.dataDirectory();
         this.features = new FeatureTracker(
                 actors.self().node(),
@@ -237,6 +244,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 tracker::hasDatabases,
                 this::mayTurnTimeBack,
                 features,
+                live,
                 () -> clock.now().wallMillis(),
                 fatal,
                 actors::stopOldCopy);
@@ -505,6 +513,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 .start(
                         actors,
                         settings,
+                        live,
                         opened.wasCleanShutdown(),
                         outages::onNotice,
                         () -> Steps.mustCatchUpAll(formed, actors.self().node()))
@@ -542,6 +551,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                                 actors.statistics()::bytesIn,
                                 actors.statistics()::bytesOut),
                         lastBackup::recordCompletion,
+                        live,
                         tls,
                         consensusServices()),
                 new SecureRandom());
@@ -585,8 +595,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
                 epochs::heartbeatAttachment);
         epochs.start(actors.guardian(), actors.self(), promise);
         listeningSinceNanos = System.nanoTime();
-        plans = new Plans(
-                epochs, prefixSearch, settings.exchange().bytesPerSecond(), capacities, this::spareDiskBytesOf);
+        plans = new Plans(epochs, prefixSearch, live, capacities, this::spareDiskBytesOf);
         watchClocks();
         watchSizes();
         watchSelfRepair();

@@ -120,7 +120,7 @@ public final class Shard implements AutoCloseable {
                 files,
                 dependencies.context(),
                 new Engine(settings.valueBytesMax(), dependencies.context().extension(), settings.safeguards()),
-                new Budget(settings.copyBytesPerSecond()),
+                new Budget(settings.copyRate()),
                 new SplittableRandom(startNumber ^ dependencies.self().bits() ^ thread.nanos()));
         this.groups = new GroupTable(
                 dependencies, shared, protocols, startNumber, disk::isDamaged, commitCounts, this::forward);

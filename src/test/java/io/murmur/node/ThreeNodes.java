@@ -54,6 +54,7 @@ import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -148,8 +149,8 @@ final class ThreeNodes {
     private final Map<NodeId, FrameStatistics> frames = new TreeMap<>();
     private final Set<NodeId> full = ConcurrentHashMap.newKeySet();
     private long boots;
-    private static final ExchangeSettings EXCHANGE =
-            new ExchangeSettings(100, 100, 500, 4, 64 * 1024, 4 << 20, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
+    private static final ExchangeSettings EXCHANGE = new ExchangeSettings(
+            100, 100, 500, 4, 64 * 1024, 4 << 20, new ByteRate.Fixed(16L << 20), 60_000, 64, 256, Safeguards.ALL);
 
     ThreeNodes(Path folder) throws Exception {
         this(folder, ReplicationLimits.DEFAULT);

@@ -22,6 +22,7 @@ import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -312,7 +313,7 @@ public final class ThreeShards implements AutoCloseable {
                 1 << 16,
                 1 << 20,
                 bufferBytes,
-                1 << 24);
+                new ByteRate.Fixed(1 << 24));
     }
 
     /// Gives a group other replicas, at the running nodes and for the next starts.

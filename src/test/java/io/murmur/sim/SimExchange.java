@@ -41,6 +41,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -111,8 +112,8 @@ final class SimExchange implements Holdings {
         this.self = actor.node();
         this.shell = shell;
         this.partitions = cluster.partitionMap().partitions();
-        ExchangeSettings settings =
-                new ExchangeSettings(500, 150, 200, 4, 256, 4 << 20, 1 << 20, 3_000, 64, 256, cluster.safeguards());
+        ExchangeSettings settings = new ExchangeSettings(
+                500, 150, 200, 4, 256, 4 << 20, new ByteRate.Fixed(1 << 20), 3_000, 64, 256, cluster.safeguards());
         this.dialogues = new DialogueTable(boot);
         this.machine = new ExchangeMachine(shell.known(), settings, dialogues);
         this.exchanges = cluster.options().exchanges();

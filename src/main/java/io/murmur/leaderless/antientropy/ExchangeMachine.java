@@ -70,7 +70,7 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
         this.self = cluster.self();
         this.cluster = cluster;
         this.settings = settings;
-        this.budget = new Budget(settings.bytesPerSecond());
+        this.budget = new Budget(settings.rate());
         this.agreements = new SyncTimes(settings.compareAllMillis());
         this.pace = new AnnouncePace(settings.intervalMillis());
         this.dialogues = dialogues;

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy;
 
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Safeguards;
 
 /// The settings of anti-entropy exchanges.
@@ -11,7 +12,7 @@ import io.murmur.machine.Safeguards;
 /// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
 /// @param hotBytesMax the most room that a page gets in addition, for large objects that keep changing
-/// @param bytesPerSecond the rate limit of all exchanges together
+/// @param rate the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
 ///     if the clocks explain the differences
 /// @param partitionsMax the maximum number of trees that one exchange compares
@@ -24,7 +25,7 @@ public record ExchangeSettings(
         int attemptsMax,
         int pageBytes,
         int hotBytesMax,
-        long bytesPerSecond,
+        ByteRate rate,
         long compareAllMillis,
         int partitionsMax,
         int segmentsMax,
@@ -39,13 +40,28 @@ public record ExchangeSettings(
                 attemptsMax,
                 pageBytes,
                 hotBytesMax,
-                bytesPerSecond,
+                rate,
                 compareAllMillis,
                 partitionsMax,
                 segmentsMax,
                 safeguards);
     }
 
-    public static final ExchangeSettings DEFAULT =
-            new ExchangeSettings(1_000, 500, 500, 4, 128 * 1024, 4 << 20, 16L << 20, 60_000, 64, 256, Safeguards.ALL);
+    public ExchangeSettings withRate(ByteRate other) {
+        return new ExchangeSettings(
+                intervalMillis,
+                settleMillis,
+                retryMillis,
+                attemptsMax,
+                pageBytes,
+                hotBytesMax,
+                other,
+                compareAllMillis,
+                partitionsMax,
+                segmentsMax,
+                safeguards);
+    }
+
+    public static final ExchangeSettings DEFAULT = new ExchangeSettings(
+            1_000, 500, 500, 4, 128 * 1024, 4 << 20, new ByteRate.Fixed(16L << 20), 60_000, 64, 256, Safeguards.ALL);
 }

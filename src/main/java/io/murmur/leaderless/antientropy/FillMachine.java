@@ -104,7 +104,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         this.settings = settings.withSettleMillis(0);
         this.namespaces = namespaces;
         this.dialogues = dialogues;
-        this.budget = new Budget(settings.bytesPerSecond());
+        this.budget = new Budget(settings.rate());
     }
 
     /// Returns a live view of the partitions in which this node has caught up, each with the epoch in which it did

@@ -9,6 +9,7 @@ import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Repairs;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.NodeAddress;
@@ -38,23 +39,23 @@ public final class Plans implements PlanService {
 
     private final EpochHost host;
     private final PrefixSearch search;
-    private final long bytesPerSecondMax;
+    private final ByteRate rate;
     private final Capacities capacities;
     private final Function<NodeId, OptionalLong> spareDiskBytes;
 
-    /// @param bytesPerSecondMax the maximum rate at which a node may fetch data
+    /// @param rate the maximum rate at which a node may fetch data
     /// @param spareDiskBytes returns the free space of a node's disk above the reserve, if it is known
     public Plans(
             EpochHost host,
             PrefixSearch search,
-            long bytesPerSecondMax,
+            ByteRate rate,
             Capacities capacities,
             Function<NodeId, OptionalLong> spareDiskBytes) {
         this.capacities = capacities;
         this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.search = search;
-        this.bytesPerSecondMax = bytesPerSecondMax;
+        this.rate = rate;
     }
 
     @Override
@@ -64,7 +65,7 @@ public final class Plans implements PlanService {
 
     @Override
     public PlanDocument currentPlan() {
-        return new PlanReport(host, bytesPerSecondMax, capacities, spareDiskBytes).build();
+        return new PlanReport(host, rate.perSecond(), capacities, spareDiskBytes).build();
     }
 
     @Override

@@ -14,6 +14,7 @@ import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
 import io.murmur.leaderless.replica.ReplicaLimits;
 import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Safeguards;
 import io.murmur.node.configuration.ConfigReader;
 import io.murmur.node.configuration.MemoryPlan;
@@ -196,7 +197,7 @@ final class LimitReader {
                 exchange.integer("asks-max", 1, 100),
                 (int) exchange.size("page", KIB, MIB),
                 (int) Math.min(defaults.hotBytesMax(), messageBytesMax / 4),
-                exchange.size("bytes-per-second", KIB, TIB),
+                new ByteRate.Fixed(exchange.size("bytes-per-second", KIB, TIB)),
                 exchange.millis("compare-all-after", SECOND, 24 * HOUR),
                 defaults.partitionsMax(),
                 defaults.segmentsMax(),

@@ -8,6 +8,7 @@ import io.murmur.link.LinkThread;
 import io.murmur.machine.trace.Activity;
 import io.murmur.monitor.Monitors;
 import io.murmur.pubsub.Broker;
+import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
@@ -105,6 +106,7 @@ public final class RedisServer {
     /// @param monitors shows commands to the clients in `MONITOR`
     /// @param statistics the counters of the rest of the node, for `INFO`
     /// @param onBackupComplete called when a client reports that a backup is complete
+    /// @param live the settings that change without a restart
     /// @param tls null if connections are not encrypted
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
     public record Services(
@@ -118,6 +120,7 @@ public final class RedisServer {
             Monitors monitors,
             NodeStatistics statistics,
             Runnable onBackupComplete,
+            LiveSettings live,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft) {}
 
@@ -137,10 +140,8 @@ public final class RedisServer {
         this.settings = settings;
         InstantSource wallClock = InstantSource.system();
         ClusterView cluster = services.cluster();
-        SlowLog slowLog = new SlowLog(
-                TimeUnit.MILLISECONDS.toNanos(settings.slowMillis()),
-                wallClock,
-                new ShownClusterCache(cluster, ServerMode.CLUSTER));
+        SlowLog slowLog =
+                new SlowLog(services.live()::slowNanos, wallClock, new ShownClusterCache(cluster, ServerMode.CLUSTER));
         this.dependencies = new ConnectionDependencies(
                 cluster.current().self().id(),
                 cluster,

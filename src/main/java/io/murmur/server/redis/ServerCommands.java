@@ -134,6 +134,7 @@ final class ServerCommands {
                 settings.connectionsMax(),
                 settings.valueBytesMax(),
                 settings.threads(),
+                services.live(),
                 cluster,
                 services.topology(),
                 roles,

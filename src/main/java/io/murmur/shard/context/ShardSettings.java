@@ -3,6 +3,7 @@ package io.murmur.shard.context;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.log.LogSettings;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Safeguards;
 
 /// The settings of a shard.
@@ -16,7 +17,7 @@ import io.murmur.machine.Safeguards;
 /// @param cacheBytes the memory for caching rows, which `RowCache` and RocksDB share
 /// @param bufferBytes the memory for RocksDB's write buffers. When half of it is used, the rows are flushed to disk
 ///     and their log records are released
-/// @param copyBytesPerSecond the rate limit for fetching the rows of groups that move to this node
+/// @param copyRate the rate limit for fetching the rows of groups that move to this node
 public record ShardSettings(
         RaftSettings raft,
         CallerSettings caller,
@@ -28,7 +29,7 @@ public record ShardSettings(
         long dirtyBytesMax,
         long cacheBytes,
         long bufferBytes,
-        long copyBytesPerSecond) {
+        ByteRate copyRate) {
 
     /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache.
     public long rowCacheBytes() {

@@ -9,6 +9,7 @@ import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -158,7 +159,8 @@ class ExchangeTest {
 
     @Test
     void progressesWhilePeerReceivesWrites() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 1024, 4 << 20, 1 << 20, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 1024, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 500);
         Random random = new Random(5);
         for (int second = 0; second < 20; second++) {
@@ -173,7 +175,8 @@ class ExchangeTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void finishesWhileValuesLargerThanPageKeepChanging(int count) {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 16 << 20, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(16 << 20), 60_000, 64, 256, Safeguards.ALL));
         List<Key> keys = IntStream.range(0, KEYS)
                 .mapToObj(ExchangeTest::key)
                 .filter(key -> partitions.of(key) == 0)
@@ -250,7 +253,8 @@ class ExchangeTest {
     }
 
     private boolean adoptsWithoutStoring(Safeguards safeguards) {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, safeguards));
         counters.clear();
         writeTo(a, 0, 1);
         Dot first = a.rowOf(key(0)).siblings().getFirst().dot();
@@ -277,7 +281,8 @@ class ExchangeTest {
 
     @Test
     void respectsFetchRateLimit() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 20_000, 60_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(20_000), 60_000, 64, 256, Safeguards.ALL));
         writeTo(a, 0, 1_000);
         long bytes = 1_000L * a.rowOf(key(0)).encoded().length;
         assertFalse(become(bytes / 20_000 * 900));
@@ -287,7 +292,8 @@ class ExchangeTest {
     /// Lost rows are found even if writes are in flight in both directions all the time.
     @Test
     void findsLostRowsWhileClocksNeverAgree() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 5_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 5_000, 64, 256, Safeguards.ALL));
         writeBoth(0, 1_000);
         b.lose(key(3));
         for (int number = 1_000; number < 1_400 && b.rowOf(key(3)).context().size() == 0; number++) {
@@ -307,7 +313,8 @@ class ExchangeTest {
 
     @Test
     void postponesTreesForALimitedTimeWhileRowsAreFreed() {
-        start(new ExchangeSettings(1_000, 500, 500, 4, 4096, 4 << 20, 1 << 20, 1_000, 64, 256, Safeguards.ALL));
+        start(new ExchangeSettings(
+                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 1_000, 64, 256, Safeguards.ALL));
         writeBoth(0, 100);
         b.lose(key(3));
         b.setFreeing(IntStream.range(0, 16).boxed().collect(Collectors.toSet()));

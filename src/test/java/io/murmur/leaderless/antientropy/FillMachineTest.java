@@ -13,6 +13,7 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
@@ -86,7 +87,8 @@ class FillMachineTest {
 
     private static FillMachine machine(int writeQuorum, Safeguards safeguards) {
         return new FillMachine(
-                new ExchangeSettings(500, 150, 200, 4, 256, 4 << 20, 1 << 20, 3_000, 64, 256, safeguards),
+                new ExchangeSettings(
+                        500, 150, 200, 4, 256, 4 << 20, new ByteRate.Fixed(1 << 20), 3_000, 64, 256, safeguards),
                 new Namespaces(TestNamespace.active("default", writeQuorum, 2), List.of()),
                 new DialogueTable(1));
     }

@@ -9,6 +9,7 @@ import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -43,7 +44,8 @@ class PurgedKeyCleanupTest {
     }
 
     private static ExchangeSettings paced(Safeguards safeguards) {
-        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards);
+        return new ExchangeSettings(
+                1_000, 100, 500, 4, 4_096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, safeguards);
     }
 
     @BeforeEach

@@ -10,6 +10,7 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
@@ -27,8 +28,8 @@ class RecoveryExchangeTest {
     private static final ActorId WRITER_A = new ActorId(A, 1);
     private static final ActorId WRITER_C = new ActorId(C, 1);
     private static final long MINUTE = 60_000;
-    private static final ExchangeSettings PACE =
-            new ExchangeSettings(1_000, 100, 500, 4, 4_096, 4 << 20, 1 << 20, 60_000, 64, 256, Safeguards.ALL);
+    private static final ExchangeSettings PACE = new ExchangeSettings(
+            1_000, 100, 500, 4, 4_096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, Safeguards.ALL);
 
     private final Partitions partitions = new Partitions(1);
     private final PartitionMap partitionMap = Planner.firstMap(List.of(A, B, C), partitions, 3);

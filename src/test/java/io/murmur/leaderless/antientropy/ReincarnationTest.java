@@ -8,6 +8,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -30,7 +31,8 @@ class ReincarnationTest {
     private final Partitions partitions = new Partitions(1);
 
     private static ExchangeSettings paced(Safeguards safeguards) {
-        return new ExchangeSettings(1_000, 100, 500, 4, 4_096, 4 << 20, 1 << 20, 60_000, 64, 256, safeguards);
+        return new ExchangeSettings(
+                1_000, 100, 500, 4, 4_096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, safeguards);
     }
 
     /// Returns how many of its own writes the node holds when it reports that the rebuild is complete.

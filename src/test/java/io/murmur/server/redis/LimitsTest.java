@@ -21,6 +21,7 @@ import io.murmur.load.target.Ports;
 import io.murmur.monitor.LoneMonitors;
 import io.murmur.pubsub.BrokerSettings;
 import io.murmur.pubsub.MemoryHost;
+import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.fixture.ClosedPort;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
@@ -144,6 +145,7 @@ class LimitsTest {
                                 () -> 0,
                                 () -> 0),
                         () -> {},
+                        new LiveSettings(1 << 20, 100, "info", _ -> {}),
                         null,
                         null),
                 new Random(1));

@@ -23,6 +23,7 @@ import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.log.LogSettings;
 import io.murmur.log.TornDisk;
+import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -179,7 +180,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 // The small cache has three chunks, so that it is often full.
                 hasRareCheckpoints ? 1 << 19 : random.nextBoolean() ? 3 << 10 : 16 << 10,
                 1 << 20,
-                1 << 20);
+                new ByteRate.Fixed(1 << 20));
     }
 
     /// Returns whether the node lacks data. Like a real node, it does so until all its replicas vote again.
@@ -368,6 +369,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             public boolean countsLookups(Request command) {
                 simulation.executedCommands++;
                 return false;
+            }
+
+            @Override
+            public boolean mayBufferElements() {
+                return true;
             }
 
             @Override

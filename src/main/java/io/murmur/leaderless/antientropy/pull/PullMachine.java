@@ -69,7 +69,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         this.settings = settings;
         this.dialogues = dialogues;
         this.notificationIds = dialogues.openPermanent();
-        this.budget = new Budget(settings.catchUp().bytesPerSecond());
+        this.budget = new Budget(settings.catchUp().rate());
         boolean shouldResend = settings.catchUp().safeguards().has(Safeguard.NOTIFY_UNTIL_FETCHED);
         this.retryPolicy = RetryPolicy.fixedInterval(settings.resendMillis(), shouldResend ? Integer.MAX_VALUE : 1);
     }

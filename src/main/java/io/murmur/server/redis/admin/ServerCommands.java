@@ -24,7 +24,7 @@ final class ServerCommands {
     private static final String EVENTS_SETTING = "notify-keyspace-events";
     private static final Reply UNSUPPORTED_SETTING = new Reply.Failure(
             "NOTSUPPORTED",
-            "CONFIG SET supports only " + EVENTS_SETTING
+            "CONFIG SET supports only " + EVENTS_SETTING + " by itself, and " + String.join(", ", LiveSettings.NAMES)
                     + ". Change other settings in the node's configuration file or with bin/murmur.");
     private static final Reply UNSUPPORTED_LIMIT = new Reply.Failure(
             "NOTSUPPORTED",
@@ -53,6 +53,7 @@ final class ServerCommands {
         settings.put("cluster-enabled", _ -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
         settings.put("cluster-require-full-coverage", _ -> "no");
         settings.put(EVENTS_SETTING, _ -> server.broker().events().text());
+        LiveSettings.NAMES.forEach(name -> settings.put(name, _ -> server.live().get(name)));
     }
 
     void configGet(Call call) {
@@ -81,7 +82,7 @@ final class ServerCommands {
         } else if (request.text(2).toLowerCase(Locale.ROOT).startsWith("maxmemory")) {
             call.answer(UNSUPPORTED_LIMIT);
         } else if (request.size() > 4 || !request.is(2, EVENTS_SETTING)) {
-            call.answer(UNSUPPORTED_SETTING);
+            call.answer(setLive(call));
         } else {
             call.await(
                     server.broker()
@@ -90,6 +91,25 @@ final class ServerCommands {
                                     server.wallClock().millis()),
                     _ -> call.answer(Replies.OK));
         }
+    }
+
+    private Reply setLive(Call call) {
+        Request request = call.request();
+        Map<String, String> changes = new LinkedHashMap<>();
+        for (int i = 2; i < request.size(); i += 2) {
+            changes.put(request.text(i).toLowerCase(Locale.ROOT), request.text(i + 1));
+        }
+        if (!LiveSettings.NAMES.containsAll(changes.keySet())) {
+            return UNSUPPORTED_SETTING;
+        }
+        server.live().set(changes);
+        changes.keySet()
+                .forEach(name -> server.audit()
+                        .recordAction(
+                                call.session().user().name(),
+                                call.session().remoteAddress(),
+                                "CONFIG SET " + name + " " + server.live().get(name)));
+        return Replies.OK;
     }
 
     private static EventClasses parseEventClasses(String letters) {

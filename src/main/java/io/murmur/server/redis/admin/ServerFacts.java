@@ -28,6 +28,7 @@ public record ServerFacts(
         int connectionsMax,
         int argumentBytesMax,
         int dataThreads,
+        LiveSettings live,
         ShownClusterCache cluster,
         TopologyView topology,
         RoleView role,

@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -42,7 +43,7 @@ public final class SlowLog {
     private static final int ARGUMENT_BYTES_MAX = 128;
     private static final long LOG_INTERVAL_MILLIS = 1_000;
 
-    private final long thresholdNanos;
+    private final LongSupplier thresholdNanos;
     private final InstantSource clock;
     private final LatencyReplies replies;
     private final Deque<Entry> entries = new ArrayDeque<>(ENTRIES_MAX);
@@ -52,14 +53,14 @@ public final class SlowLog {
 
     /// @param thresholdNanos the duration from which a command counts as slow
     /// @param cluster provides the names of the nodes
-    public SlowLog(long thresholdNanos, InstantSource clock, ShownClusterCache cluster) {
+    public SlowLog(LongSupplier thresholdNanos, InstantSource clock, ShownClusterCache cluster) {
         this.thresholdNanos = thresholdNanos;
         this.clock = clock;
         this.replies = new LatencyReplies(cluster);
     }
 
     public boolean isSlow(long nanos) {
-        return nanos >= thresholdNanos;
+        return nanos >= thresholdNanos.getAsLong();
     }
 
     /// Adds a slow command, and logs it unless another one was logged within the last second.

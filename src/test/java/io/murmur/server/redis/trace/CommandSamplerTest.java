@@ -41,7 +41,7 @@ final class CommandSamplerTest {
     private final CommandSampler sampler = new CommandSampler(
             NAMESPACES,
             new SlowLog(
-                    SECOND,
+                    () -> SECOND,
                     InstantSource.system(),
                     new ShownClusterCache(new MutableView(0, List.of(0), new Partitions(4)), ServerMode.CLUSTER)),
             0);

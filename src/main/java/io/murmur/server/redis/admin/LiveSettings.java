@@ -1,0 +1,103 @@
+package io.murmur.server.redis.admin;
+
+import io.murmur.machine.ByteRate;
+import io.murmur.resp.CommandError;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/// The settings that `CONFIG SET` changes on one node, until that node restarts. Thread-safe.
+public final class LiveSettings implements ByteRate {
+
+    public static final String REPAIR_RATE = "repair-bytes-per-second";
+    public static final String LOG_LEVEL = "loglevel";
+    public static final String SLOW_THRESHOLD = "slowlog-log-slower-than";
+    public static final List<String> NAMES = List.of(REPAIR_RATE, LOG_LEVEL, SLOW_THRESHOLD);
+
+    /// The value that returns a setting to that of the configuration file.
+    public static final String CONFIGURED = "default";
+
+    private static final long RATE_MIN = 1L << 10;
+    private static final long RATE_MAX = 1L << 40;
+    private static final List<String> LEVELS = List.of("error", "warn", "info", "debug", "trace");
+    private static final Map<String, String> REDIS_LEVELS =
+            Map.of("warning", "warn", "notice", "info", "verbose", "debug");
+
+    /// @param slowMicros as in Redis, -1 switches the slow log off
+    private record Values(long rate, String level, long slowMicros) {}
+
+    private final Values configured;
+    private final Consumer<String> applyLevel;
+    private volatile Values current;
+
+    /// Begins with the values of the configuration.
+    public LiveSettings(long repairBytesPerSecond, long slowMillis, String level, Consumer<String> applyLevel) {
+        this.configured = new Values(
+                repairBytesPerSecond, level.toLowerCase(Locale.ROOT), TimeUnit.MILLISECONDS.toMicros(slowMillis));
+        this.applyLevel = applyLevel;
+        this.current = configured;
+    }
+
+    /// Returns the limit on the bytes that this node fetches to repair, fill and move replicas.
+    @Override
+    public long perSecond() {
+        return current.rate();
+    }
+
+    public long slowNanos() {
+        long micros = current.slowMicros();
+        return micros < 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toNanos(micros);
+    }
+
+    /// Returns the value of one of [#NAMES].
+    String get(String name) {
+        return textOf(current, name);
+    }
+
+    private static String textOf(Values values, String name) {
+        return name.equals(LOG_LEVEL)
+                ? values.level()
+                : Long.toString(name.equals(REPAIR_RATE) ? values.rate() : values.slowMicros());
+    }
+
+    /// Applies all changes, or none. Their keys must be among [#NAMES].
+    ///
+    /// @throws CommandError if a value is not valid
+    synchronized void set(Map<String, String> changes) {
+        UnaryOperator<String> valueOf = name -> {
+            String text = changes.getOrDefault(name, get(name)).toLowerCase(Locale.ROOT);
+            return text.equals(CONFIGURED) ? textOf(configured, name) : text;
+        };
+        String level = REDIS_LEVELS.getOrDefault(valueOf.apply(LOG_LEVEL), valueOf.apply(LOG_LEVEL));
+        if (!LEVELS.contains(level)) {
+            throw invalid(LOG_LEVEL, "one of " + String.join(", ", LEVELS));
+        }
+        current = new Values(
+                number(REPAIR_RATE, valueOf.apply(REPAIR_RATE), RATE_MIN, RATE_MAX),
+                level,
+                number(SLOW_THRESHOLD, valueOf.apply(SLOW_THRESHOLD), -1, Long.MAX_VALUE));
+        if (changes.containsKey(LOG_LEVEL)) {
+            applyLevel.accept(level);
+        }
+    }
+
+    private static long number(String name, String text, long min, long max) {
+        try {
+            long number = Long.parseLong(text);
+            if (number >= min && number <= max) {
+                return number;
+            }
+        } catch (NumberFormatException _) {
+            throw invalid(name, "a whole number without a unit");
+        }
+        throw invalid(name, "between " + min + " and " + max + " inclusive");
+    }
+
+    private static CommandError invalid(String name, String allowed) {
+        return new CommandError(
+                "CONFIG SET failed (possibly related to argument '" + name + "') - argument must be " + allowed);
+    }
+}
