@@ -3,6 +3,7 @@ package io.murmur.load.upgrade;
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Clients;
 import io.murmur.load.drill.Findings;
+import io.murmur.load.drill.NumberedCollection;
 import io.murmur.load.drill.NumberedCollection.DataType;
 import io.murmur.load.operator.RowCollections;
 import io.murmur.load.target.Caller;
@@ -18,8 +19,8 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.random.RandomGenerator;
 
-/// Leaderless collections that the released version creates. They are written throughout the upgrade, and then grow
-/// beyond that version's limit of 10,000 elements.
+/// Collections that the released version creates. They are written throughout the upgrade, and then grow
+/// beyond that version's limit of 10,000 leaderless elements.
 final class OldCollections {
 
     private static final int NEAR_LIMIT = 9_800;
@@ -29,7 +30,13 @@ final class OldCollections {
     /// The released version rewrites a whole collection for each change, so a higher rate would delay other clients.
     private static final int PAUSE_MILLIS = 200;
 
+    /// Grows by a bulk command in each stage. Inner pages must not buffer its elements while a released node runs.
+    private final RowCollections bulkLoaded = new RowCollections(UpgradeDrill.OLD_RAFT + ":", DataType.ZSET, 0);
+
+    private int bulkElements = 1_000;
+
     private final List<RowCollections> namespaces = List.of(
+            bulkLoaded,
             new RowCollections("", DataType.SET, NEAR_LIMIT),
             new RowCollections("passive:", DataType.HASH, NEAR_LIMIT));
     private final AdminClient questions;
@@ -46,6 +53,8 @@ final class OldCollections {
 
     /// Fills the collections. Each node must acknowledge a write to each of them.
     void write(List<Integer> nodes) throws IOException {
+        bulkElements += NumberedCollection.BATCH;
+        bulkLoaded.resize(bulkElements);
         for (int node : nodes) {
             retry(node, RowCollections::check);
         }

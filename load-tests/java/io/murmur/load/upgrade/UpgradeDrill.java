@@ -48,7 +48,7 @@ final class UpgradeDrill {
     /// The node that joins after the upgrade.
     static final int NEW = 3;
 
-    private static final String OLD_RAFT = "spread";
+    static final String OLD_RAFT = "spread";
 
     /// The settings of the `raft` namespace that the cluster has from the start, if the release supports it.
     static final String OLD_RAFT_SETTINGS = "murmur.namespaces." + OLD_RAFT + " { protocol = raft, together = off }\n";

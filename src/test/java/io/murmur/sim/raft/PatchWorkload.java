@@ -15,6 +15,8 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Makes small changes to rows that are large enough to be patched. Each write adds its id to a string and to a
 /// sorted set. It also changes or deletes a scratch key, so that patches meet rows that a snapshot has removed. A
@@ -28,17 +30,20 @@ final class PatchWorkload {
     static final String APPLIED = "applied patches";
     static final String SKIPPED = "patches that a snapshot had overtaken";
     static final String INTERRUPTED = "restarts during a snapshot transfer";
+    static final String BUFFERED = "sorted sets with buffers";
     static final String WRONG_ROWS = "rows that were made wrong";
 
     private static final String TEXT = "ids";
     private static final String SET = "ranked";
     private static final String PADDING = "-".repeat(20);
+    private static final int HAS_BUFFER = 0x40;
     private static final int SCRATCH_KEYS = 4;
     private static final int TIMEOUT_MILLIS = 500;
     private static final int OPEN_MAX = 4;
 
     private final RaftWorkload workload;
     private final SplittableRandom random;
+    private final int membersPerWrite;
 
     /// The length of the string after each acknowledged id was appended.
     private final Map<String, Long> acknowledged = new TreeMap<>();
@@ -47,7 +52,10 @@ final class PatchWorkload {
     private final Map<Long, Long> open = new TreeMap<>();
 
     /// Starts the client.
-    PatchWorkload(RaftWorkload workload) {
+    ///
+    /// @param membersPerWrite how often each id is added to the sorted set. Many fill the buffers of its pages
+    PatchWorkload(RaftWorkload workload, int membersPerWrite) {
+        this.membersPerWrite = membersPerWrite;
         this.workload = workload;
         this.random = workload.world().stream();
         act();
@@ -71,7 +79,7 @@ final class PatchWorkload {
         String scratch = "scratch" + random.nextInt(SCRATCH_KEYS);
         List<Request> commands = List.of(
                 Request.of("APPEND", TEXT, name + ","),
-                Request.of("ZADD", SET, Integer.toString(random.nextInt(1_000)), name + PADDING),
+                addition(name),
                 random.nextInt(4) == 0
                         ? Request.of("DEL", scratch)
                         : Request.of("SETRANGE", scratch, Integer.toString(150 + random.nextInt(50)), name));
@@ -93,6 +101,16 @@ final class PatchWorkload {
         workload.call(node, new GroupRequest(id, id, 0, GroupOperation.of(true, List.of(), commands)), TIMEOUT_MILLIS);
     }
 
+    private Request addition(String name) {
+        List<String> words = new ArrayList<>(List.of("ZADD", SET));
+        membersOf(name).forEach(member -> words.addAll(List.of(Integer.toString(random.nextInt(1_000)), member)));
+        return Request.of(words.toArray(String[]::new));
+    }
+
+    private Stream<String> membersOf(String name) {
+        return IntStream.range(0, membersPerWrite).mapToObj(copy -> name + PADDING + (copy == 0 ? "" : copy));
+    }
+
     /// Compares the replies with the final rows.
     void judge(Map<Key, Row> rows, Consumer<String> violations) {
         Workspace keys =
@@ -102,12 +120,13 @@ final class PatchWorkload {
         appended.removeLast();
         appended.sort(null);
         List<String> ranked = ((Reply.Array) read(keys, "ZRANGE", SET, "0", "-1"))
-                .elements().stream()
-                        .map(member -> member.toString().replace(PADDING, ""))
-                        .sorted()
-                        .toList();
+                .elements().stream().map(Reply::toString).sorted().toList();
         workload.judged(WRITES, acknowledged.size());
-        if (!appended.equals(ranked)) {
+        Row root = rows.get(Key.of(SET));
+        if (root != null && (root.item().content().value().bytes()[0] & HAS_BUFFER) != 0) {
+            workload.judged(BUFFERED, 1);
+        }
+        if (!appended.stream().flatMap(this::membersOf).sorted().toList().equals(ranked)) {
             violations.accept("the string has " + appended + ", and the sorted set has " + ranked);
         }
         acknowledged.forEach((name, length) -> {

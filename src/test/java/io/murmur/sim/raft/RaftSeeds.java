@@ -58,6 +58,12 @@ public record RaftSeeds(
                     Map.entry(PatchWorkload.SKIPPED, 1L),
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
+    static final RaftSeeds WITH_BULK_LOADS = new RaftSeeds(
+            Seeds.of(1, 6),
+            seed -> ShardSimulation.runWithBulkLoads(seed, Safeguards.ALL),
+            4,
+            Map.of(PatchWorkload.WRITES, 1_800L, PatchWorkload.BUFFERED, 12L));
+
     public static final RaftSeeds WITH_MOVES = new RaftSeeds(
             Seeds.of(12, 60),
             seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),

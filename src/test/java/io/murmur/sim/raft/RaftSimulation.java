@@ -110,7 +110,7 @@ public final class RaftSimulation implements RaftWorkload.Nodes {
             nodes.forEach(this::start);
             workload.begin(hasPatches ? 0 : options.connections());
             if (hasPatches) {
-                patches = new PatchWorkload(workload);
+                patches = new PatchWorkload(workload, 1);
                 restartAgain();
             }
             checkpointAgain();

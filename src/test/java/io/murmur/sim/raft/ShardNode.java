@@ -171,9 +171,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         return new ShardSettings(
                 new RaftSettings(60, 150, 200, 64, 400, safeguards),
                 new CallerSettings(10, 400, safeguards),
-                new LogSettings(SEGMENT_BYTES, 1, 1, _ -> true, threads.thread(BACKGROUND_NANOS_MAX), safeguards),
+                new LogSettings(segmentBytes(), 1, 1, _ -> true, threads.thread(BACKGROUND_NANOS_MAX), safeguards),
                 1 << 20,
-                SEGMENT_BYTES / 2,
+                segmentBytes() / 2,
                 5_000,
                 hasRareCheckpoints ? 10 * CHECKPOINT_MILLIS : CHECKPOINT_MILLIS,
                 hasRareCheckpoints ? 1 << 18 : 8 << 10,
@@ -181,6 +181,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
                 hasRareCheckpoints ? 1 << 19 : random.nextBoolean() ? 3 << 10 : 16 << 10,
                 1 << 20,
                 new ByteRate.Fixed(1 << 20));
+    }
+
+    private long segmentBytes() {
+        return SEGMENT_BYTES * simulation.membersPerWrite;
     }
 
     /// Returns whether the node lacks data. Like a real node, it does so until all its replicas vote again.

@@ -118,6 +118,10 @@ final class ShardSimulation {
     private @Nullable ReadRunWorkload readRuns;
     private final Map<GroupId, PatchWorkload> patches = new TreeMap<>();
     private boolean hasPatches;
+
+    /// The members that one command of a [PatchWorkload] adds.
+    int membersPerWrite = 1;
+
     private boolean isQuiet;
     private boolean mayLoseDisk;
 
@@ -252,6 +256,14 @@ final class ShardSimulation {
         return simulation.run("EvictionSimulationTest#keepsGuaranteesInPaxos");
     }
 
+    /// Like [#runWithPatches], with commands that are large enough to leave elements in inner pages.
+    static RaftResult runWithBulkLoads(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
+        simulation.hasPatches = true;
+        simulation.membersPerWrite = 24;
+        return simulation.run("ShardSimulationTest#keepsGuaranteesWithBulkLoads");
+    }
+
     /// Runs `seed` with patches in the log, and with restarts during snapshot transfers.
     static RaftResult runWithPatches(long seed, Safeguards safeguards) {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
@@ -373,7 +385,7 @@ final class ShardSimulation {
             } else if (transactions == null && (!hasPaxos || seed % PAXOS_SEEDS_PER_BUSY_RAFT == 0)) {
                 workloads.getLast().begin(hasPatches ? 0 : (options.connections() + 1) / 2);
                 if (hasPatches) {
-                    patches.put(group, new PatchWorkload(workloads.getLast()));
+                    patches.put(group, new PatchWorkload(workloads.getLast(), membersPerWrite));
                 }
             }
         }

@@ -37,6 +37,11 @@ final class ShardSimulationTest {
     }
 
     @Test
+    void keepsGuaranteesWithBulkLoads() {
+        RaftSeeds.WITH_BULK_LOADS.check();
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));
