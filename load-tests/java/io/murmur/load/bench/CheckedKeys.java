@@ -24,8 +24,12 @@ public final class CheckedKeys {
 
     /// @param connections the number of connections, each with one request in flight
     public CheckedKeys(long keys, int connections) {
+        this(keys, CheckedValues.VALUE_BYTES, connections);
+    }
+
+    public CheckedKeys(long keys, int valueBytes, int connections) {
         this.connections = connections;
-        space = new KeySpace(keys, CheckedValues.VALUE_BYTES);
+        space = new KeySpace(keys, valueBytes);
         seeds = new SplittableRandom(keys);
     }
 

@@ -15,9 +15,10 @@ public final class CheckedValues implements Codec {
     public static final int VALUE_BYTES = 100;
 
     private static final int LINE_END_BYTES = 2;
-    private static final int REPLY_BYTES = ("$" + VALUE_BYTES).length() + VALUE_BYTES + 2 * LINE_END_BYTES;
 
     private final Codec codec;
+    private final int valueBytes;
+    private final int rightReplyBytes;
     private final LongUnaryOperator choice;
     private final SplittableRandom random = new SplittableRandom();
     private boolean isRead;
@@ -29,6 +30,8 @@ public final class CheckedValues implements Codec {
     public CheckedValues(KeySpace space, LongUnaryOperator choice) {
         this.codec = new RespCodec(space, 0, 0);
         this.choice = choice;
+        this.valueBytes = space.valueBytes();
+        this.rightReplyBytes = ("$" + valueBytes).length() + valueBytes + 2 * LINE_END_BYTES;
     }
 
     /// Returns an MSET command for the keys from `from` (inclusive) to `until` (exclusive).
@@ -36,20 +39,20 @@ public final class CheckedValues implements Codec {
         int count = Math.toIntExact(until - from);
         byte[] head = ascii("*" + (1 + 2 * count) + "\r\n$4\r\nMSET");
         byte[] beforeKey = ascii("\r\n$" + KeySpace.KEY_BYTES + "\r\n");
-        byte[] beforeValue = ascii("\r\n$" + VALUE_BYTES + "\r\n");
-        int pairBytes = beforeKey.length + KeySpace.KEY_BYTES + beforeValue.length + VALUE_BYTES;
+        byte[] beforeValue = ascii("\r\n$" + space.valueBytes() + "\r\n");
+        int pairBytes = beforeKey.length + KeySpace.KEY_BYTES + beforeValue.length + space.valueBytes();
         ByteBuffer out = ByteBuffer.allocate(head.length + count * pairBytes + LINE_END_BYTES);
         SplittableRandom seeds = new SplittableRandom();
         out.put(head);
         for (long key = from; key < until; key++) {
             space.putKey(key, out.put(beforeKey));
-            out.put(beforeValue).put(value(key, seeds.nextLong()));
+            out.put(beforeValue).put(value(key, seeds.nextLong(), space.valueBytes()));
         }
         return out.put(ascii("\r\n")).array();
     }
 
-    static byte[] value(long key, long seed) {
-        byte[] value = new byte[VALUE_BYTES];
+    static byte[] value(long key, long seed, int length) {
+        byte[] value = new byte[length];
         new SplittableRandom(seed ^ key).nextBytes(value);
         return ByteBuffer.wrap(value).putLong(seed).array();
     }
@@ -65,7 +68,7 @@ public final class CheckedValues implements Codec {
         isRead = operation != Operation.SET;
         codec.encode(operation, key, out);
         if (!isRead) {
-            out.put(valueStart(out), value(key, random.nextLong()));
+            out.put(valueStart(out), value(key, random.nextLong(), valueBytes));
         }
     }
 
@@ -82,16 +85,16 @@ public final class CheckedValues implements Codec {
     }
 
     private boolean isRight(ByteBuffer in, int replyBytes) {
-        if (replyBytes != REPLY_BYTES) {
+        if (replyBytes != rightReplyBytes) {
             return false;
         }
-        ByteBuffer found = in.slice(valueStart(in), VALUE_BYTES);
-        return found.equals(ByteBuffer.wrap(value(key, found.getLong(0))));
+        ByteBuffer found = in.slice(valueStart(in), valueBytes);
+        return found.equals(ByteBuffer.wrap(value(key, found.getLong(0), valueBytes)));
     }
 
     /// Returns the position of the value that was last written to or read from the buffer.
-    private static int valueStart(ByteBuffer buffer) {
-        return buffer.position() - LINE_END_BYTES - VALUE_BYTES;
+    private int valueStart(ByteBuffer buffer) {
+        return buffer.position() - LINE_END_BYTES - valueBytes;
     }
 
     @Override

@@ -32,7 +32,7 @@ final class CheckedValuesTest {
 
     @Test
     void refusesValueOfAnotherKeyOrDamagedValue() {
-        byte[] value = CheckedValues.value(7, 42);
+        byte[] value = CheckedValues.value(7, 42, CheckedValues.VALUE_BYTES);
         assertEquals(Reply.REFUSED, replyToGet(7, bulk(value)));
         assertEquals("wrong value of key 8", codec.refusal());
         value[99]++;
