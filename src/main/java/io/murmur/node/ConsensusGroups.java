@@ -245,8 +245,7 @@ final class ConsensusGroups implements AutoCloseable {
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
-        ShardDirectory directory =
-                new ShardDirectory(partitionsPath, settings.storage().tablesMax());
+        ShardDirectory directory = new ShardDirectory(partitionsPath);
         raftStatistics.setLogDirectory(directory.log());
         StorageCounters storageCounters = data.counters();
         ShardDependencies shardDependencies = new ShardDependencies(

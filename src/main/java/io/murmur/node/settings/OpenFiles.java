@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 ///
 /// @param redisConnections the limit for Redis clients
 /// @param httpConnections the limit for HTTP clients, which read health, status and metrics
-/// @param tables the limit for open files of each of the two databases
+/// @param tables the limit for open files of the database
 /// @param channels the limit for Pekko's connections, which are the HTTP connections and those to other nodes
 public record OpenFiles(int redisConnections, int httpConnections, int tables, int channels) {
 
@@ -37,9 +37,6 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     private static final int PER_NODE = 12;
 
     private static final int TABLES_MAX = 512;
-
-    /// With descriptors to spare, a database keeps this many tables open. They hold about 250 GiB.
-    private static final int SPARE_TABLES_MAX = 4_096;
     /// The lowest limit for open files that RocksDB supports.
     private static final int TABLES_MIN = 20;
 
@@ -82,13 +79,11 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     public static OpenFiles of(long free, int nodes, int threads, int redisMax, int httpMax) {
         int nodeConnections = nodes * PER_NODE;
         long available = Math.max(0, free - reserved(nodes, threads));
-        // The databases get a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
-        int tables = Math.clamp(available / 4, 2 * TABLES_MIN, TABLES_MAX);
+        // The database gets a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
+        int tables = Math.clamp(available / 4, TABLES_MIN, TABLES_MAX);
         int http = Math.clamp(available / 8, 1, httpMax);
         int redis = Math.clamp(available - tables - http, 1, redisMax);
-        // The two databases share their part, and whatever the clients cannot use.
-        int eachDatabase = Math.clamp((available - http - redis) / 2, TABLES_MIN, SPARE_TABLES_MAX);
-        return new OpenFiles(redis, http, eachDatabase, http + nodeConnections + RESERVED_TEMPORARY);
+        return new OpenFiles(redis, http, tables, http + nodeConnections + RESERVED_TEMPORARY);
     }
 
     /// Returns how many free descriptors all configured limits need together.

@@ -43,7 +43,6 @@ import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
@@ -66,18 +65,7 @@ import org.rocksdb.WriteOptions;
 public final class RocksRows implements StoredRows {
 
     private static final int FILTER_BITS_PER_KEY = 10;
-
-    /// The limit on open tables for tools. A node derives its own from the descriptors that it may use.
-    public static final int OPEN_TABLES_DEFAULT = 256;
-
-    /// Index entries between two full keys store only differences, which halves the index.
-    private static final int INDEX_RESTART_INTERVAL = 16;
-
-    /// The share of the block cache from which data blocks cannot evict indexes and filters. `RowCache` holds the hot
-    /// rows anyway.
-    private static final double METADATA_CACHE_SHARE = 0.9;
-
-    private static final int CACHE_SHARD_BITS = 2;
+    private static final int OPEN_FILES_MAX = 256;
 
     // The number and size of RocksDB's text logs.
     private static final int TEXT_LOG_FILES = 4;
@@ -150,11 +138,6 @@ public final class RocksRows implements StoredRows {
     /// @param cacheBytes the size of the block cache
     /// @param bufferBytes the size of the write buffer, which holds the writes since the last flush
     public RocksRows(Path directory, long cacheBytes, long bufferBytes) throws IOException {
-        this(directory, cacheBytes, bufferBytes, OPEN_TABLES_DEFAULT);
-    }
-
-    /// Opens the rows, with a limit on the table files that stay open.
-    public RocksRows(Path directory, long cacheBytes, long bufferBytes, int tablesMax) throws IOException {
         this.bufferBytes = bufferBytes;
         this.directory = directory;
         Files.createDirectories(directory);
@@ -182,22 +165,10 @@ public final class RocksRows implements StoredRows {
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
                 .setLevel0SlowdownWritesTrigger(3 * LEVEL_0_FILES)
-                .setMaxOpenFiles(tablesMax)
-                // Nine tenths of all filters would be in the last level, where only a missing key gains from them.
-                .setOptimizeFiltersForHits(true)
+                .setMaxOpenFiles(OPEN_FILES_MAX)
                 .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
                 .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(
-                                closeLater(new LRUCache(cacheBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE)))
-                        // Indexes and filters are cached in small parts. Their memory then has a limit, and reopening
-                        // a table reads little.
-                        .setCacheIndexAndFilterBlocks(true)
-                        .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                        .setIndexType(IndexType.kTwoLevelIndexSearch)
-                        .setPartitionFilters(true)
-                        .setPinTopLevelIndexAndFilter(true)
-                        .setPinL0FilterAndIndexBlocksInCache(true)
-                        .setIndexBlockRestartInterval(INDEX_RESTART_INTERVAL)
+                        .setBlockCache(closeLater(new LRUCache(cacheBytes)))
                         .setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))));
         try {
             rocks = closeLater(RocksDB.open(options, directory.toString()));
