@@ -145,6 +145,20 @@ final class BuffersTest {
         }
     }
 
+    @Test
+    void sampledSizeCountsSmallBufferedElementsBetweenLargeOnes() {
+        keys.storeSizes(true);
+        for (int valueBytes : List.of(1_000, 1)) {
+            Workspace workspace = keys.open();
+            Elements elements = open(workspace);
+            IntStream.range(0, 2_000)
+                    .forEach(i -> elements.add(Value.of(i + ":" + valueBytes).bytes(), new byte[valueBytes]));
+            elements.save();
+            keys.commit(workspace);
+        }
+        assertEquals(keys.open().find(KEY).pageBytes(), open(keys.open()).bytesInPages(Integer.MAX_VALUE));
+    }
+
     /// Returns the number of rows that were written.
     private static long load(MemoryKeys into) {
         SplittableRandom random = new SplittableRandom(1);

@@ -357,7 +357,7 @@ public final class Elements {
             count += child.count;
         }
         // Extrapolate from the sampled elements to all elements of the subtree.
-        return bytes * page.count / count;
+        return bytes * (page.count - page.bufferedCount()) / count + page.bufferedBytes();
     }
 
     /// Returns a child, and records the way back from it.
@@ -384,7 +384,9 @@ public final class Elements {
     /// written.
     Page markChanged(Page page) {
         if (!page.isChanged && page.parent != null) {
-            unsavedBytes += page.bytes() + page.bufferedBytes();
+            // A buffer is rarely rewritten with its leaves. It counts only beyond ATTACHED_BYTES_MAX, for its memory.
+            boolean isAttached = page.parent.attachedAt(page.position) != null;
+            unsavedBytes += page.bytes() + (isAttached ? 0 : page.bufferedBytes());
             page.isChanged = true;
             page.parent.attachChanged(page.position, page);
         }
@@ -669,7 +671,7 @@ public final class Elements {
         Page changed = parent.changedAt(at);
         freedPages.add(new FreedPage(parent.numberAt(at), parent.height > 1 && changed == null));
         if (changed != null) {
-            unsavedBytes -= changed.bytes() + changed.bufferedBytes();
+            unsavedBytes -= changed.bytes();
             for (int index = 0; index < changed.childCount(); index++) {
                 free(changed, index);
             }

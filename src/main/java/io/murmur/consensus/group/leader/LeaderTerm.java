@@ -1239,13 +1239,13 @@ public final class LeaderTerm {
             return page;
         }
 
-        /// A command that reuses pages does not look them up. Its reply still waits for them, because it looks up the
-        /// root, which every change of a page has rewritten.
         @Override
         public boolean writesSinglePages() {
             return true;
         }
 
+        /// A command that reuses pages does not look them up. Its reply still waits for them, because it looks up the
+        /// root, which every change of a page has rewritten.
         @Override
         public @Nullable OpenTrees openTrees() {
             return readKeys == null ? step.openTrees() : null;
