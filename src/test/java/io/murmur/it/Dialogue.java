@@ -51,7 +51,7 @@ final class Dialogue {
     /// `-n DATABASE`.
     static String ask(int port, String command) throws IOException {
         List<String> words = List.of(command.split(" ", -1));
-        try (RedisConnection connection = new RedisConnection("127.0.0.1", port, RedisLogin.NONE, TIMEOUT)) {
+        try (RedisConnection connection = connect(port)) {
             String refusal = "";
             if (words.getFirst().equals("-n")) {
                 if (connection.call("SELECT", words.get(1)) instanceof Reply.Failure failure) {
@@ -59,8 +59,16 @@ final class Dialogue {
                 }
                 words = words.subList(2, words.size());
             }
-            return refusal + textOf(connection.call(words.toArray(String[]::new))) + "\n";
+            return refusal + ask(connection, String.join(" ", words));
         }
+    }
+
+    static String ask(RedisConnection connection, String command) throws IOException {
+        return textOf(connection.call(command.split(" ", -1))) + "\n";
+    }
+
+    static RedisConnection connect(int port) throws IOException {
+        return new RedisConnection("127.0.0.1", port, RedisLogin.NONE, TIMEOUT);
     }
 
     private static String textOf(Reply reply) {

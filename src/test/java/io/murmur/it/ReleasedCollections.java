@@ -3,6 +3,7 @@ package io.murmur.it;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
@@ -21,14 +22,20 @@ final class ReleasedCollections {
 
     /// Uses the keys `set`, `hash` and `scores` after the prefix.
     static void assertGrow(int port, String prefix) throws IOException {
-        assertGrows(port, prefix + "set", new Commands("SMEMBERS @", "SADD", " new-#", "SREM", false));
-        assertGrows(port, prefix + "hash", new Commands("HGETALL @", "HSET", " new-# #", "HDEL", true));
-        assertGrows(
-                port, prefix + "scores", new Commands("ZRANGE @ 0 -1 WITHSCORES", "ZADD", " # new-#", "ZREM", true));
+        try (RedisConnection client = Dialogue.connect(port)) {
+            // Without a session, a slow read in `passive` can be answered by a replica that lacks the latest writes.
+            assertEquals("OK\n", Dialogue.ask(client, "KV.SESSION BEGIN"));
+            assertGrows(client, prefix + "set", new Commands("SMEMBERS @", "SADD", " new-#", "SREM", false));
+            assertGrows(client, prefix + "hash", new Commands("HGETALL @", "HSET", " new-# #", "HDEL", true));
+            assertGrows(
+                    client,
+                    prefix + "scores",
+                    new Commands("ZRANGE @ 0 -1 WITHSCORES", "ZADD", " # new-#", "ZREM", true));
+        }
     }
 
-    private static void assertGrows(int port, String key, Commands commands) throws IOException {
-        Map<String, String> expected = read(port, key, commands);
+    private static void assertGrows(RedisConnection client, String key, Commands commands) throws IOException {
+        Map<String, String> expected = read(client, key, commands);
         String old = expected.keySet().iterator().next();
         assertFalse(old.isEmpty(), key + " has no elements");
         for (int from = 0; from < ADDED; from += PER_COMMAND) {
@@ -37,16 +44,16 @@ final class ReleasedCollections {
                 command.append(commands.element().replace("#", Integer.toString(number)));
                 expected.put("new-" + number, commands.hasValues() ? Integer.toString(number) : "");
             }
-            assertEquals(PER_COMMAND + "\n", Dialogue.ask(port, command.toString()), key);
+            assertEquals(PER_COMMAND + "\n", Dialogue.ask(client, command.toString()), key);
         }
-        assertEquals("1\n", Dialogue.ask(port, commands.remove() + " " + key + " " + old), key);
+        assertEquals("1\n", Dialogue.ask(client, commands.remove() + " " + key + " " + old), key);
         expected.remove(old);
-        assertEquals(expected, read(port, key, commands), key);
+        assertEquals(expected, read(client, key, commands), key);
     }
 
-    private static Map<String, String> read(int port, String key, Commands commands) throws IOException {
+    private static Map<String, String> read(RedisConnection client, String key, Commands commands) throws IOException {
         List<String> lines =
-                Dialogue.ask(port, commands.read().replace("@", key)).lines().toList();
+                Dialogue.ask(client, commands.read().replace("@", key)).lines().toList();
         Map<String, String> elements = new HashMap<>();
         for (int index = 0; index < lines.size(); index += commands.hasValues() ? 2 : 1) {
             elements.put(lines.get(index), commands.hasValues() ? lines.get(index + 1) : "");
