@@ -25,7 +25,8 @@ class TunePathTest {
         try (OperatedNodes nodes = new OperatedNodes(folder)
                 .form(3, "murmur.exchange.bytes-per-second = 1 KiB\nmurmur.redis.slow-threshold = 10 minutes")) {
             tune(nodes, "--repair-rate 64").assertIs(2, "with a unit");
-            tune(nodes, "--repair-rate 1GiB --log-level loud").assertIs(2, "one of error, warn");
+            tune(nodes, "--repair-rate 1GiB --log-level loud").assertIs(2, "--log-level must be one of error, warn");
+            tune(nodes, "--repair-rate 0").assertIs(2, "--repair-rate must be from 1KiB");
             tune(nodes, "--node n9").assertIs(2, "n1, n2, n3");
             tune(nodes, "--node n1").assertIs(0, "KiB/s");
 

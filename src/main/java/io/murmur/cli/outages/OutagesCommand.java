@@ -117,7 +117,8 @@ public final class OutagesCommand implements Callable<Integer> {
         try (NodeClient client = nodeOptions.connect(address, REQUEST_TIMEOUT)) {
             histories.add(client.get("/cuts", StatusJson::readOutages));
         } catch (CommandFailed failed) {
-            silent.add(member.name() + " did not report its outages: " + failed.getMessage());
+            silent.add(member.name() + " did not report its outages: "
+                    + String.valueOf(failed.getMessage()).replace("; " + Address.NOT_FOUND_ADVICE, ""));
         }
     }
 

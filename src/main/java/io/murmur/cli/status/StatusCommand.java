@@ -77,7 +77,7 @@ public final class StatusCommand implements Callable<Integer> {
             names = "--wait",
             paramLabel = "TIME",
             converter = TimeoutConverter.class,
-            description = "With --can-restart: repeat the check until it passes, for at most this time.")
+            description = "With --can-restart: repeat a failed check until this time, up to 10m, has passed.")
     private @Nullable Duration wait;
 
     @Option(

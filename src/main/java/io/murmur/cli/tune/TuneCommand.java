@@ -14,6 +14,7 @@ import io.murmur.tool.NodeClient;
 import io.murmur.tool.TextTable;
 import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
+import java.net.SocketTimeoutException;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -87,6 +88,8 @@ public final class TuneCommand implements Callable<Integer> {
             for (NodeStatus.Member member : chosenMembers(first.status())) {
                 try (RedisConnection connection = connect(member, first)) {
                     table.row(tune(member.name(), connection, changes));
+                } catch (SocketTimeoutException _) {
+                    failures.append("! " + member.name() + " did not reply in time, but may still apply a change\n");
                 } catch (IOException failed) {
                     failures.append("! " + member.name() + " did not confirm: " + failed.getMessage() + "\n");
                 }
@@ -187,10 +190,16 @@ public final class TuneCommand implements Callable<Integer> {
         Reply reply = connection.call(words);
         if (reply instanceof Reply.Failure(var code, var message)) {
             if (message.startsWith("CONFIG SET failed")) {
-                throw new ParameterException(spec.commandLine(), message);
+                throw new ParameterException(spec.commandLine(), inTermsOfOptions(message));
             }
             throw new IOException(code.equals("NOTSUPPORTED") ? "it runs an earlier release" : code + " " + message);
         }
         return reply;
+    }
+
+    private static String inTermsOfOptions(String refusal) {
+        return refusal.contains(LiveSettings.REPAIR_RATE)
+                ? "--repair-rate must be from 1KiB to 1TiB"
+                : refusal.replaceFirst(".*'" + LiveSettings.LOG_LEVEL + "'.* argument", "--log-level");
     }
 }

@@ -190,7 +190,7 @@ final class OutagesCommandTest {
         String closed = "127.0.0.1:" + Ports.free(1).getFirst();
         views.get(0).see(2, false, 1_000, "none", closed);
         assertEquals(1, run("--address", address), output);
-        assertSays("c did not report its outages: no node responds at " + closed);
+        assertSays("c did not report its outages: no node responds at " + closed + "\n");
     }
 
     @Test
