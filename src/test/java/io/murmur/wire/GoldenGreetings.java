@@ -84,7 +84,7 @@ final class GoldenGreetings {
         named.put(
                 "heartbeat-extension",
                 new HeartbeatExtension(
-                        0x71, 0x72, 200, true, false, List.of(new Suspicion(A, 12, true, false)), List.of(B)));
+                        0x71, 0x72, 200, true, false, false, List.of(new Suspicion(A, 12, true, false)), List.of(B)));
         named.put("link-reply", new LinkReply(new LinkProbe(0x73, new LinkProbe.Echo(0xA3, 0x74, 50), List.of())));
         return named;
     }

@@ -122,8 +122,9 @@ final class PeerState {
             long lateMillis = clock.addSample(senderWallMillis, confirms ? extension : null, now);
             context.health().onHeartbeat(node(), lateMillis, now);
             isProbed &= !confirms || extension.echoedNanos() - probedAfterNanos <= 0;
-            // A member that has not watched this node only assumes that the link still works.
-            confirms &= reachability.isReachable()
+            // A member that has not watched this node only assumes that the link still works. That can neither restore
+            // a link nor speak for one on which a request depends.
+            confirms &= (reachability.isReachable() && !(extension.isSilent() && reachability.hasTraffic(now)))
                     || extension.heldMillis() <= context.limits().unreachableMillis();
         }
         heardUs |= confirms;
@@ -186,6 +187,7 @@ final class PeerState {
                         : Math.clamp((now.nanos() - lastHeartbeatNanos) / NANOS_PER_MILLI, 0, Integer.MAX_VALUE),
                 reachability.isWatched(),
                 isStopping,
+                reachability.isSilent(now),
                 suspicions,
                 refuted);
     }

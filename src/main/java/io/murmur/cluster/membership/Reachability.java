@@ -25,6 +25,7 @@ final class Reachability {
     private final Silence silence;
     private boolean isWatched;
     private long roundTripNanos;
+    private long lastMessageNanos;
     private long trafficUntilNanos;
     private long refutedUntilNanos;
     /// The time of the last heartbeat, or the start of the watch if that is later.
@@ -44,6 +45,7 @@ final class Reachability {
     Reachability(DetectorContext context, Now now) {
         this.context = context;
         this.silence = new Silence(context);
+        this.lastMessageNanos = now.nanos();
         this.trafficUntilNanos = now.nanos();
         this.refutedUntilNanos = now.nanos();
         this.heartbeatAwaitedNanos = now.nanos();
@@ -106,6 +108,7 @@ final class Reachability {
     }
 
     void onMessage(Now now) {
+        lastMessageNanos = now.nanos();
         silence.restartAt(now.nanos());
         hasTimedOut = false;
         if (isReachable()) {
@@ -158,6 +161,11 @@ final class Reachability {
     /// have requests that depend on it.
     boolean isHeard(Now now) {
         return !hasEnded && !hasTimedOut && !(isWatched && silence.exceeds(1, now));
+    }
+
+    /// Returns whether no message has arrived for the shortest timeout, even if the member was not watched meanwhile.
+    boolean isSilent(Now now) {
+        return now.nanos() - lastMessageNanos > context.limits().unreachableMillis() * NANOS_PER_MILLI;
     }
 
     /// Returns whether the known process must be assumed to run. Only heartbeats count. Other frames are recorded

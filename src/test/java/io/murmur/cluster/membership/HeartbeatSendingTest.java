@@ -44,7 +44,7 @@ class HeartbeatSendingTest {
                 Member.serversOf("a"),
                 new OwnProgress(DataDirectoryStarts.NONE, 0, false),
                 new Contact(true, false, Contact.NO_BOOT, PeerProgress.NOTHING),
-                new HeartbeatExtension(a.now().nanos() + 1, 0, 0, true, false, List.of(), List.of()));
+                new HeartbeatExtension(a.now().nanos() + 1, 0, 0, true, false, false, List.of(), List.of()));
         assertEquals(
                 List.of(new Member.Sent(Member.idOf("b"), first), new Member.Sent(Member.idOf("c"), first)), a.sent());
     }

@@ -15,7 +15,8 @@ class MemberStageTest {
 
     private void hear(long boot, long sentNanos, boolean isStopping) {
         a.hear(Member.heartbeat("b", boot)
-                .with(new HeartbeatExtension(sentNanos, a.now().nanos(), 0, true, isStopping, List.of(), List.of())));
+                .with(new HeartbeatExtension(
+                        sentNanos, a.now().nanos(), 0, true, isStopping, false, List.of(), List.of())));
     }
 
     @Test

@@ -86,6 +86,40 @@ class FailureDetectionTest {
         assertEquals(2, cluster.falseAlarms(), "each end loses the other once, and no other node is affected");
     }
 
+    /// The idle peer may begin to probe the node at any moment after the request was lost.
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 7})
+    void probesOfAnIdlePeerDoNotHideThatItMissesARequest(int size) {
+        for (int seed = 0; seed < 20; seed++) {
+            long now = millisUntilLostRequestIsNoticed(new IdleCluster(size, false, seed));
+            long before = millisUntilLostRequestIsNoticed(new IdleCluster(size, true, seed));
+
+            assertTrue(now <= before + 250, "seed " + seed + ": " + before + " and " + now);
+        }
+    }
+
+    @Test
+    void requestsKeepALinkAliveWhoseHeartbeatsAreLost() {
+        cluster.setLinks(without((from, to) -> from == 0 && to == 1));
+        for (int round = 0; round < 40; round++) {
+            cluster.tell(0, new MembershipInput.TrafficSent(IdleCluster.idOf(1)));
+            cluster.tell(1, new MembershipInput.FramesHeard(List.of(IdleCluster.idOf(0))));
+            cluster.run(250);
+        }
+
+        assertEquals(0, cluster.falseAlarms());
+    }
+
+    private static long millisUntilLostRequestIsNoticed(IdleCluster nodes) {
+        int peer = IntStream.range(1, nodes.size())
+                .filter(node -> !nodes.report(0).watched().contains(IdleCluster.idOf(node)))
+                .findFirst()
+                .orElse(1);
+        nodes.setLinks(without((from, to) -> from == 0 && to == peer));
+        nodes.tell(0, new MembershipInput.TrafficSent(IdleCluster.idOf(peer)));
+        return nodes.millisUntil(() -> !nodes.reaches(0, peer));
+    }
+
     @Test
     void allSeeThatTheSuspicionOfABrokenLinkIsRefuted() {
         cluster.setLinks(without((from, to) -> from + to == 1));

@@ -15,6 +15,8 @@ import java.util.List;
 /// @param heldMillis the time since the sender received that heartbeat
 /// @param isProbe whether the sender watches the receiver, and so expects heartbeats from it
 /// @param isStopping whether the sender has begun an orderly shutdown
+/// @param isSilent whether the sender has had no message from the receiver for a whole timeout. If it still claims to
+///     hear the receiver, it has not watched it for that long, and only assumes so
 /// @param suspicions the sender's newest suspicions, at most [#SUSPICIONS_MAX]
 /// @param refuted the members that the receiver suspects, and from which the sender has just had a heartbeat
 public record HeartbeatExtension(
@@ -23,6 +25,7 @@ public record HeartbeatExtension(
         int heldMillis,
         boolean isProbe,
         boolean isStopping,
+        boolean isSilent,
         List<Suspicion> suspicions,
         List<NodeId> refuted)
         implements Message {
@@ -31,6 +34,7 @@ public record HeartbeatExtension(
 
     private static final int PROBE = 1;
     private static final int STOPPING = 2;
+    private static final int SILENT = 4;
 
     public HeartbeatExtension {
         suspicions = List.copyOf(suspicions);
@@ -39,7 +43,8 @@ public record HeartbeatExtension(
 
     public void writeTo(BytesWriter out) {
         out.i64(sentNanos).i64(echoedNanos).varint(heldMillis);
-        out.varint((isProbe ? PROBE : 0) | (isStopping ? STOPPING : 0)).varint(suspicions.size());
+        out.varint((isProbe ? PROBE : 0) | (isStopping ? STOPPING : 0) | (isSilent ? SILENT : 0))
+                .varint(suspicions.size());
         suspicions.forEach(suspicion -> suspicion.writeTo(out));
         out.varint(refuted.size());
         refuted.forEach(node -> out.i64(node.bits()));
@@ -52,7 +57,7 @@ public record HeartbeatExtension(
         long sentNanos = in.i64();
         long echoedNanos = in.i64();
         int heldMillis = in.count(Integer.MAX_VALUE);
-        int flags = in.count(PROBE | STOPPING);
+        int flags = in.count(PROBE | STOPPING | SILENT);
         List<Suspicion> suspicions = new ArrayList<>();
         for (int left = in.count(SUSPICIONS_MAX); left > 0; left--) {
             suspicions.add(Suspicion.readFrom(in));
@@ -62,6 +67,13 @@ public record HeartbeatExtension(
             refuted.add(new NodeId(in.i64()));
         }
         return new HeartbeatExtension(
-                sentNanos, echoedNanos, heldMillis, (flags & PROBE) != 0, (flags & STOPPING) != 0, suspicions, refuted);
+                sentNanos,
+                echoedNanos,
+                heldMillis,
+                (flags & PROBE) != 0,
+                (flags & STOPPING) != 0,
+                (flags & SILENT) != 0,
+                suspicions,
+                refuted);
     }
 }
