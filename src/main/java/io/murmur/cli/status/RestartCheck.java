@@ -1,6 +1,7 @@
 package io.murmur.cli.status;
 
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.server.http.status.NodeWarnings;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -60,6 +61,7 @@ record RestartCheck(boolean canRestart, List<String> obstacles, List<String> pek
         if (status.led() != null && status.led().fetching() > 0) {
             obstacles.add("the replicas on " + name + " are catching up");
         }
+        NodeWarnings.ofPassiveLag(status).ifPresent(obstacles::add);
         if (!status.disk().hasRoom()) {
             obstacles.add("the disk of " + name + " is full");
         }

@@ -252,6 +252,14 @@ final class StatusCommandTest {
     }
 
     @Test
+    void restartCheckWaitsUntilPassiveWritesAreFetched() {
+        views.get(0).have(new NodeStatus.Integrity(0.5, 30, 3_600, 0));
+
+        assertEquals(1, checkRestart("--ignore-pekko"), output);
+        assertTrue(output.contains("have not fetched passive writes of a"), output);
+    }
+
+    @Test
     void showsEachSuspicionOnceAndASlowNode() {
         List<FailureDetection.Suspicion> known = List.of(new FailureDetection.Suspicion("a", "b", 5, false, true));
         views.get(0).setFailureDetection(new FailureDetection(List.of(), List.of(), known, 0));

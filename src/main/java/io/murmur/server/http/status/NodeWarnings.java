@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -128,11 +129,16 @@ public final class NodeWarnings {
             messages.add(status.node().name() + " has read corrupt rows " + integrity.flaws()
                     + " times since it started; murmur verify lists them");
         }
-        if (integrity != null && integrity.behindSeconds() > LAG_WARNING_SECONDS) {
-            messages.add("other replicas have not fetched passive writes of "
-                    + status.node().name() + " for " + Texts.duration(integrity.behindSeconds())
-                    + ": they are only on its disk");
-        }
+        ofPassiveLag(status).ifPresent(messages::add);
+    }
+
+    /// Returns a warning if other replicas lag behind the `passive` writes of a node.
+    public static Optional<String> ofPassiveLag(NodeStatus status) {
+        return Optional.ofNullable(status.integrity())
+                .filter(integrity -> integrity.behindSeconds() > LAG_WARNING_SECONDS)
+                .map(integrity -> "other replicas have not fetched passive writes of "
+                        + status.node().name() + " for " + Texts.duration(integrity.behindSeconds())
+                        + ": they are only on its disk");
     }
 
     private void databases(NodeStatus status) {
