@@ -29,6 +29,7 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.membership.LinkMeter;
+import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
@@ -385,6 +386,7 @@ final class NodeActors {
                     features.update(view);
                     epochs.update(view);
                     stuck.setUnreachablePorts(portsOfUnreachable(view));
+                    view.members().forEach(this::reportProcess);
                 },
                 report -> {
                     probes.setWatched(report.watched());
@@ -557,6 +559,16 @@ final class NodeActors {
                 .flatMap(member -> addresses.current().addressOf(member.name()).stream())
                 .map(NodeAddress::port)
                 .collect(Collectors.toSet());
+    }
+
+    private void reportProcess(MemberView member) {
+        Introduction process = member.peer();
+        if (process != null) {
+            addresses
+                    .current()
+                    .addressOf(member.name())
+                    .ifPresent(address -> transport.setProcess(member.name(), process.boot(), address.target()));
+        }
     }
 
     private void onTransportNotice(TransportNotice notice) {

@@ -30,7 +30,7 @@ record OrderlyStop(ActorSystem<?> system, ShutdownSettings settings, Runnable se
     private static final long TERMINATE_TIMEOUT_MILLIS = 4_000;
 
     /// Returns the configuration with the timeouts of the phases. Three phases involve only this node, and normally
-    /// take milliseconds. They share half of the time for leaving.
+    /// take milliseconds. So the members' agreement gets nearly all the time for leaving.
     static Config withTimeouts(Config pekko, ShutdownSettings settings) {
         long localMillis = Math.max(1, settings.pekkoMillis() / 6);
         Map<String, Long> timeouts = Map.of(
@@ -39,7 +39,7 @@ record OrderlyStop(ActorSystem<?> system, ShutdownSettings settings, Runnable se
                 CoordinatedShutdown.PhaseClusterLeave(),
                 localMillis,
                 CoordinatedShutdown.PhaseClusterExiting(),
-                settings.leaveMillis() + 3 * localMillis,
+                settings.leaveMillis() + 5 * localMillis,
                 CoordinatedShutdown.PhaseClusterExitingDone(),
                 localMillis,
                 CoordinatedShutdown.PhaseClusterShutdown(),

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cli.outages.OutagesCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.client.MurmurClient;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -87,6 +88,27 @@ class LifeCyclePathTest {
         nodes.configure(1, 1, "murmur.formation.founder-wait = 10 minutes");
         nodes.start(1);
         nodes.awaitSaid(1, "murmur plan replace n1");
+    }
+
+    @Test
+    @Full
+    void nodeThatNeverLeftJoinsPekkoClusterAtAnotherAddress() throws Exception {
+        String settings = "murmur.shutdown.pekko-leave = 0 s\n";
+        try (OperatedNodes nodes = new OperatedNodes(folder).form(3, settings)) {
+            awaitRestartAllowed(nodes);
+            nodes.stop(3);
+            nodes.plan(1, "address n3 " + nodes.address(4)).assertIs(0, "n3");
+            nodes.plan(1, "commit").assertIs(0, "");
+            nodes.configure(
+                    3,
+                    3,
+                    settings
+                            + "murmur { ports.internal = %d, cluster.nodes = [%s, %s, \"n3=%s\"] }"
+                                    .formatted(nodes.port(4), nodes.entry(1), nodes.entry(2), nodes.address(4)));
+            nodes.start(3);
+
+            awaitRestartAllowed(nodes);
+        }
     }
 
     private static void awaitRestartAllowed(OperatedNodes nodes) {

@@ -6,6 +6,8 @@ import io.murmur.actor.membership.PekkoEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -28,6 +30,9 @@ public final class PekkoTransport {
     private final Cluster cluster;
     private final PeerAddresses peers;
 
+    /// The boot number of each member's last known process.
+    private final Map<String, Long> boots = new ConcurrentHashMap<>();
+
     public PekkoTransport(ActorSystem<?> system, PeerAddresses peers) {
         this.peers = peers;
         this.system = system;
@@ -46,6 +51,21 @@ public final class PekkoTransport {
     /// Removes a node from the Pekko cluster after it has left the Murmur cluster.
     public void remove(String target) {
         cluster.manager().tell(new Down(addressOf(target)));
+    }
+
+    /// Records the current process of a member, and removes its previous one if that had another address. Pekko Cluster
+    /// itself replaces a process only at the same address, and would otherwise wait for it forever.
+    public void setProcess(String name, long boot, String target) {
+        Long previous = boots.put(name, boot);
+        if (previous == null || previous == boot) {
+            return;
+        }
+        for (Member member : cluster.state().getMembers()) {
+            if (member.hasRole(PekkoEvents.roleOf(previous))
+                    && !member.address().equals(addressOf(target))) {
+                cluster.manager().tell(new Down(member.address()));
+            }
+        }
     }
 
     /// Creates the Pekko cluster.
