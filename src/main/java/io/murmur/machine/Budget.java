@@ -25,6 +25,7 @@ public final class Budget {
     private static final double SMOOTHING_WEIGHT = 0.1;
 
     private final ByteRate rate;
+    private long lastRate;
     private long availableBytes;
     private long refilledNanos;
     private boolean isStarted;
@@ -57,6 +58,11 @@ public final class Budget {
 
     private void refill(Now now) {
         long bytesPerSecond = rate.perSecond();
+        if (bytesPerSecond > lastRate) {
+            // Work that must not stall can overdraw a low limit for hours. That debt must not outlive the limit.
+            availableBytes = Math.max(0, availableBytes);
+        }
+        lastRate = bytesPerSecond;
         long elapsedNanos = now.nanos() - refilledNanos;
         if (!isStarted || elapsedNanos >= NANOS_PER_SECOND) {
             // The bucket may be overdrawn, so a second's worth of bytes does not always fill it.
@@ -71,6 +77,11 @@ public final class Budget {
                 refilledNanos = now.nanos();
             }
         }
+    }
+
+    /// See [ByteRate#isTuned].
+    public boolean isTuned() {
+        return rate.isTuned();
     }
 
     /// Returns whether there are hardly any client operations.

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Test;
 
 /// Tests how background work shares a node with clients. [ExchangeTest] covers the limit on the data fetched per
@@ -30,6 +31,19 @@ class BudgetTest {
         assertEquals(PAGE, budget.begin(PAGE, at(1_000)));
         budget.end(at(1_100));
         assertTrue(budget.mayProceed(at(1_100)));
+    }
+
+    @Test
+    void higherRateForgivesTheDebtOfALowOne() {
+        AtomicLong rate = new AtomicLong(1);
+        Budget steered = new Budget(rate::get);
+        assertTrue(steered.mayProceed(at(0)));
+        steered.spend(1_000_000);
+        assertFalse(steered.mayProceed(at(1_000)));
+
+        rate.set(1_000);
+
+        assertTrue(steered.mayProceed(at(1_010)));
     }
 
     @Test

@@ -267,8 +267,9 @@ public final class GroupReplica {
             if (snapshot == null || (snapshot.term != raft.term() && !hasSnapshot())) {
                 snapshot = new SnapshotReceiver(raft.term(), random.nextLong(), rows, settings.safeguards(), step);
             }
-            // A transfer that only fills a new replica is paused while the node limits background copying.
-            if (!raft.isBeingCopied() || step.mayCopy() || !snapshot.mayPause(step)) {
+            // By default, only a transfer that fills a new replica is paused. The group may need any other one.
+            boolean isLimited = raft.isBeingCopied() || step.limitsRepairs();
+            if (!isLimited || step.mayCopy() || !snapshot.mayPause(step)) {
                 boolean isMember = raft.prepareSnapshotRequest(step);
                 snapshot.tick(leader, isMember, isMember && !raft.hasWrongRows() ? appliedIndex : 0, step);
             }

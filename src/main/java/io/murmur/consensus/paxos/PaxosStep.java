@@ -59,6 +59,11 @@ public interface PaxosStep extends PaxosMeter {
     /// Returns whether this node's rate limit for copying groups allows another page.
     boolean mayCopy();
 
+    /// Returns whether that limit also applies to a replica that has fallen behind or lost its rows.
+    default boolean limitsRepairs() {
+        return false;
+    }
+
     /// Counts a page against that rate limit. It is called for a replica that is moving to this node.
     void recordCopiedBytes(long bytes);
 }

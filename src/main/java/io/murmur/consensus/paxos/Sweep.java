@@ -166,14 +166,17 @@ final class Sweep {
             survey = new Survey(context, new PaxosMessage.Terms(era, 0, purgeHistory), NO_ROWS, List.of());
         } else if (nextPageStart == null) {
             end();
-        } else if ((!context.isBeingCopied() || context.step.mayCopy())
-                && node.tryAcquirePermit(this, context.step.now())) {
+        } else if ((!isLimited() || context.step.mayCopy()) && node.tryAcquirePermit(this, context.step.now())) {
             pageStart = nextPageStart;
             purgeCountAtPageStart = acceptor.purgeCount();
             var rows = new WantedRows(pageStart, context.settings.pageRows());
             long activeEra = context.safeguards.has(Safeguard.NEW_ERA_BEFORE_FILL) ? era : 0;
             survey = new Survey(context, new PaxosMessage.Terms(era, activeEra, purgeHistory), rows, sourcesOfValues());
         }
+    }
+
+    private boolean isLimited() {
+        return context.isBeingCopied() || context.step.limitsRepairs();
     }
 
     private List<NodeId> sourcesOfValues() {
@@ -225,7 +228,7 @@ final class Sweep {
     }
 
     private void processPage(Survey currentSurvey) {
-        if (context.isBeingCopied()) {
+        if (isLimited()) {
             currentSurvey
                     .pages()
                     .forEach(page -> page.registers()

@@ -247,6 +247,11 @@ public final class GroupHost {
         return shared.copyBudget().mayProceed(shared.thread().now());
     }
 
+    /// Returns whether that limit also applies to a replica that has fallen behind or lost its rows.
+    public boolean limitsRepairs() {
+        return shared.copyBudget().isTuned();
+    }
+
     /// Counts a received page of a snapshot against the rate limit.
     public void recordCopiedBytes(long bytes) {
         shared.copyBudget().spend(bytes);

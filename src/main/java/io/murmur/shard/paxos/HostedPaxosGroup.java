@@ -317,6 +317,11 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
     }
 
     @Override
+    public boolean limitsRepairs() {
+        return host.limitsRepairs();
+    }
+
+    @Override
     public void recordCopiedBytes(long bytes) {
         host.recordCopiedBytes(bytes);
     }

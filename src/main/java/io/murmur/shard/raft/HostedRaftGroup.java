@@ -497,6 +497,11 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
     }
 
     @Override
+    public boolean limitsRepairs() {
+        return host.limitsRepairs();
+    }
+
+    @Override
     public boolean hasBatchCapacity() {
         return host.mayResumeHeldCommands() && host.hasBatchCapacity();
     }

@@ -241,6 +241,21 @@ class GroupReplicaTest {
         assertTrue(a.hasSentRowsTo(c));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void throttlesRepairOnlyAtAnOperatorsRate(boolean isTuned) {
+        a.lead(b, c);
+        TestGroup blank = c.withBlankDisk();
+        blank.mayCopy = false;
+        blank.limitsRepairs = isTuned;
+        a.submit(1, 1, "SET", "k", "v");
+        a.sync();
+        a.deliver(blank);
+        blank.tick();
+
+        assertEquals(!isTuned, blank.hasAskedForRows());
+    }
+
     @ParameterizedTest(name = "the rate allows it again: {0}")
     @ValueSource(booleans = {true, false})
     void throttlesCopyButAsksBeforeLeaderForgetsIt(boolean isAllowed) {

@@ -72,6 +72,7 @@ public final class TestGroup implements GroupStep {
     boolean hasManyExpired;
     boolean mayWrite = true;
     boolean mayCopy = true;
+    boolean limitsRepairs;
     public long nanos;
     /// The time that passes between two clock readings of a running command.
     long nanosPerLook;
@@ -444,6 +445,11 @@ public final class TestGroup implements GroupStep {
     @Override
     public boolean mayCopy() {
         return mayCopy;
+    }
+
+    @Override
+    public boolean limitsRepairs() {
+        return limitsRepairs;
     }
 
     public void expire() {

@@ -180,6 +180,21 @@ final class PaxosRoundsTest {
     }
 
     @Test
+    void blankReplicaIsFilledAtAnOperatorsRate() {
+        group.ask(A, "SET", "k", "v");
+        group.node(C).loseDisk();
+        group.node(C).isThrottled = true;
+        group.restart(C);
+        group.settle();
+        assertFalse(group.node(C).replica().isVoter());
+
+        group.node(C).isThrottled = false;
+        group.node(C).endBatch();
+        group.settle();
+        assertTrue(group.node(C).replica().isVoter());
+    }
+
+    @Test
     void keyCannotOutgrowItsLimit() {
         String part = "v".repeat((int) Register.BYTES_MAX / 3);
         group.ask(A, "RPUSH", "k", part, part);

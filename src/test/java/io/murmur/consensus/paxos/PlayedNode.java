@@ -40,6 +40,9 @@ final class PlayedNode implements PaxosStep {
     /// While this is set, nothing that the replica writes reaches its disk.
     boolean isSyncStuck;
 
+    /// Whether an operator's rate limit holds back all copying.
+    boolean isThrottled;
+
     /// The time that passes with each reading of the running clock.
     long nanosPerLook;
 
@@ -208,7 +211,12 @@ final class PlayedNode implements PaxosStep {
 
     @Override
     public boolean mayCopy() {
-        return true;
+        return !isThrottled;
+    }
+
+    @Override
+    public boolean limitsRepairs() {
+        return isThrottled;
     }
 
     @Override

@@ -48,6 +48,11 @@ public interface GroupStep extends RaftStep {
         return true;
     }
 
+    /// Returns whether that limit also applies to a replica that has fallen behind or lost its rows.
+    default boolean limitsRepairs() {
+        return false;
+    }
+
     /// Returns the monotonic time. Unlike [#now], it advances during the step, for example while a long command runs.
     default long runningNanos() {
         return now().nanos();

@@ -47,6 +47,11 @@ public final class LiveSettings implements ByteRate {
         return current.rate();
     }
 
+    @Override
+    public boolean isTuned() {
+        return current.rate() != configured.rate();
+    }
+
     public long slowNanos() {
         long micros = current.slowMicros();
         return micros < 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toNanos(micros);
