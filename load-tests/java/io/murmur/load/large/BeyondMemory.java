@@ -9,7 +9,7 @@ import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.generator.Generator;
 import io.murmur.load.meter.ClusterEffort;
 import io.murmur.load.storage.Usage;
-import io.murmur.load.target.Quiet;
+import io.murmur.load.target.Pause;
 import io.murmur.load.target.RespClient;
 import io.murmur.resp.Reply;
 import java.io.IOException;
@@ -43,7 +43,9 @@ public final class BeyondMemory implements Callable<Integer> {
 
     private static final int VALUE_BYTES = 1_024;
     private static final int CONNECTIONS = 50;
-    private static final int QUIET_SECONDS_MAX = 900;
+    private static final int QUIET_SECONDS = 4;
+    private static final int QUIET_SECONDS_MAX = 3_600;
+    private static final long QUIET_BYTES_MAX = 1 << 20;
     private static final int EXPIRED_KEYS = 20_000;
     private static final int SCANNED_KEYS_MAX = 1_000_000;
     private static final int TIMEOUT_MILLIS = 120_000;
@@ -138,12 +140,25 @@ public final class BeyondMemory implements Callable<Integer> {
         add("%n## %s with %,d keys%n", server.name(), until);
         CheckedKeys keys = new CheckedKeys(until, VALUE_BYTES, CONNECTIONS);
         add("- %s", keys.load(server, from, System.err::println));
-        time("compactions after the load", () -> Quiet.await(server.pids(), QUIET_SECONDS_MAX));
+        time("compactions after the load", () -> awaitCompactions(server));
         measure("GET of one key, whose read calls are those of the socket", server, keys, _ -> 0, 100);
         measure("GET, warming up", server, keys, key -> key, 100);
         measure("GET", server, keys, key -> key, 100);
         measure("SET", server, keys, key -> key, 0);
         addResources(server);
+    }
+
+    /// Waits until the server hardly writes. Its CPU time would not do, because a compaction may wait for the disk.
+    private static void awaitCompactions(LimitedServer server) throws IOException {
+        long written = Long.MIN_VALUE;
+        for (int seconds = 0; seconds < QUIET_SECONDS_MAX; seconds += QUIET_SECONDS) {
+            long before = written;
+            written = Usage.diskBytes(server.pids(), "wchar");
+            if (written < before + QUIET_BYTES_MAX) {
+                return;
+            }
+            Pause.millis(QUIET_SECONDS * 1_000L);
+        }
     }
 
     private void measure(String what, LimitedServer server, CheckedKeys keys, LongUnaryOperator choice, int readPercent)

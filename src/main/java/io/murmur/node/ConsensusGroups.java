@@ -245,7 +245,8 @@ final class ConsensusGroups implements AutoCloseable {
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = Users.readCommands();
-        ShardDirectory directory = new ShardDirectory(partitionsPath);
+        ShardDirectory directory =
+                new ShardDirectory(partitionsPath, settings.storage().tablesMax());
         raftStatistics.setLogDirectory(directory.log());
         StorageCounters storageCounters = data.counters();
         ShardDependencies shardDependencies = new ShardDependencies(

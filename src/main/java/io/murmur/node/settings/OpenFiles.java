@@ -1,5 +1,6 @@
 package io.murmur.node.settings;
 
+import io.murmur.storage.rows.RocksRows;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,7 +12,7 @@ import java.util.stream.Stream;
 ///
 /// @param redisConnections the limit for Redis clients
 /// @param httpConnections the limit for HTTP clients, which read health, status and metrics
-/// @param tables the limit for open files of the database
+/// @param tables the limit for open files of each of the two databases
 /// @param channels the limit for Pekko's connections, which are the HTTP connections and those to other nodes
 public record OpenFiles(int redisConnections, int httpConnections, int tables, int channels) {
 
@@ -79,11 +80,13 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     public static OpenFiles of(long free, int nodes, int threads, int redisMax, int httpMax) {
         int nodeConnections = nodes * PER_NODE;
         long available = Math.max(0, free - reserved(nodes, threads));
-        // The database gets a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
-        int tables = Math.clamp(available / 4, TABLES_MIN, TABLES_MAX);
+        // The databases get a quarter, HTTP an eighth, and Redis clients the rest, each within its bounds.
+        int tables = Math.clamp(available / 4, 2 * TABLES_MIN, TABLES_MAX);
         int http = Math.clamp(available / 8, 1, httpMax);
         int redis = Math.clamp(available - tables - http, 1, redisMax);
-        return new OpenFiles(redis, http, tables, http + nodeConnections + RESERVED_TEMPORARY);
+        // The two databases share their part, and whatever the clients cannot use.
+        int eachDatabase = Math.clamp((available - http - redis) / 2, TABLES_MIN, RocksRows.OPEN_TABLES_MAX);
+        return new OpenFiles(redis, http, eachDatabase, http + nodeConnections + RESERVED_TEMPORARY);
     }
 
     /// Returns how many free descriptors all configured limits need together.

@@ -10,7 +10,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 
 /// The files of a shard in a directory of the real file system.
-public record ShardDirectory(Path path) implements ShardDisk {
+///
+/// @param tablesMax the number of table files that may stay open
+public record ShardDirectory(Path path, int tablesMax) implements ShardDisk {
+
+    public ShardDirectory(Path path) {
+        this(path, RocksRows.OPEN_TABLES_MAX);
+    }
 
     /// Returns the directory of the log.
     public Path log() {
@@ -19,7 +25,7 @@ public record ShardDirectory(Path path) implements ShardDisk {
 
     @Override
     public StoredRows openRows(long cacheBytes, long bufferBytes) throws IOException {
-        return new RocksRows(path.resolve(RowFiles.ROWS), cacheBytes, bufferBytes);
+        return new RocksRows(path.resolve(RowFiles.ROWS), cacheBytes, bufferBytes, tablesMax);
     }
 
     @Override

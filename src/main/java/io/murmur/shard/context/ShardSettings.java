@@ -31,9 +31,17 @@ public record ShardSettings(
         long bufferBytes,
         ByteRate copyRate) {
 
+    /// The cache that the indexes and filters of 25 GiB need, with rows of 1 KiB.
+    private static final long INDEX_CACHE_BYTES = 80L << 20;
+
+    /// The part of a small cache that is reserved for rows.
+    private static final long RESERVED_ROW_BYTES = 32L << 20;
+
     /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache.
+    /// RocksDB gets a quarter, and more of a small cache, because an uncached index costs a second disk read.
     public long rowCacheBytes() {
-        return cacheBytes / 4 * 3;
+        long indexBytes = Math.min(INDEX_CACHE_BYTES, (cacheBytes - RESERVED_ROW_BYTES) / 2);
+        return Math.min(cacheBytes / 4 * 3, cacheBytes - indexBytes);
     }
 
     public Safeguards safeguards() {

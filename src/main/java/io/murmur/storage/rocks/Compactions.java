@@ -216,6 +216,12 @@ public final class Compactions {
         return paths != null;
     }
 
+    /// Writes a file again in its own level, which must not be level 0. Returns false if the compaction could not run.
+    public static boolean rewrite(RocksDB rocks, ColumnFamilyHandle family, LiveFileMetaData file)
+            throws RocksDBException {
+        return compact(rocks, family, new Step(List.of(file), List.of(), file.level()), Long.MAX_VALUE) != null;
+    }
+
     /// Returns whether all keys of the first file sort before all keys of the second.
     private static boolean isBefore(LiveFileMetaData candidate, LiveFileMetaData other) {
         return Arrays.compareUnsigned(candidate.largestKey(), other.smallestKey()) < 0;

@@ -39,11 +39,8 @@ import java.util.function.ToLongBiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.BloomFilter;
 import org.rocksdb.CompressionType;
 import org.rocksdb.FlushOptions;
-import org.rocksdb.LRUCache;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
@@ -64,8 +61,11 @@ import org.rocksdb.WriteOptions;
 /// its old expiry entry in place, so each expiry entry is compared with its row before use.
 public final class RocksRows implements StoredRows {
 
-    private static final int FILTER_BITS_PER_KEY = 10;
-    private static final int OPEN_FILES_MAX = 256;
+    /// The number of table files that stay open if the process has descriptors to spare. They hold about 250 GiB.
+    public static final int OPEN_TABLES_MAX = 4_096;
+
+    /// A table file goes to the disk in pieces of this size. Otherwise its sync would delay those of the log.
+    private static final long WRITE_BACK_BYTES = 2 << 20;
 
     // The number and size of RocksDB's text logs.
     private static final int TEXT_LOG_FILES = 4;
@@ -119,6 +119,7 @@ public final class RocksRows implements StoredRows {
     private final AtomicLong recentDeletions = new AtomicLong();
     private int postponements;
     private final DeadSpace deadSpace;
+    private final OldTables oldTables;
     /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
     private volatile boolean hasNewTable;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
@@ -133,11 +134,16 @@ public final class RocksRows implements StoredRows {
     private final AtomicLong writes = new AtomicLong();
     private final ReadOptions checkedRead;
 
+    public RocksRows(Path directory, long cacheBytes, long bufferBytes) throws IOException {
+        this(directory, cacheBytes, bufferBytes, OPEN_TABLES_MAX);
+    }
+
     /// Opens the rows in `directory`, and creates the directory if needed.
     ///
     /// @param cacheBytes the size of the block cache
     /// @param bufferBytes the size of the write buffer, which holds the writes since the last flush
-    public RocksRows(Path directory, long cacheBytes, long bufferBytes) throws IOException {
+    /// @param tablesMax the number of table files that may stay open
+    public RocksRows(Path directory, long cacheBytes, long bufferBytes, int tablesMax) throws IOException {
         this.bufferBytes = bufferBytes;
         this.directory = directory;
         Files.createDirectories(directory);
@@ -165,13 +171,14 @@ public final class RocksRows implements StoredRows {
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
                 .setLevel0SlowdownWritesTrigger(3 * LEVEL_0_FILES)
-                .setMaxOpenFiles(OPEN_FILES_MAX)
+                .setMaxOpenFiles(tablesMax)
+                .setBytesPerSync(WRITE_BACK_BYTES)
                 .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
-                .setTableFormatConfig(new BlockBasedTableConfig()
-                        .setBlockCache(closeLater(new LRUCache(cacheBytes)))
-                        .setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))));
+                .setTableFormatConfig(TableFormat.of(
+                        closeLater(TableFormat.newCache(cacheBytes)), closeLater(TableFormat.newFilter()))));
         try {
             rocks = closeLater(RocksDB.open(options, directory.toString()));
+            oldTables = new OldTables(rocks, tablesMax);
             TableWriter.deleteLeftover(directory);
             usedDatabases =
                     RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
@@ -465,12 +472,13 @@ public final class RocksRows implements StoredRows {
         });
     }
 
-    /// Frees dead space, or drops the deletions that slow down scans. The latter waits while rows are being deleted
-    /// or a snapshot holds them, because it would compete with clients, and would have to be repeated.
+    /// Frees dead space, rewrites one of the [OldTables], or drops the deletions that slow down scans. The last
+    /// waits while rows are being deleted or a snapshot holds them, because it would compete with clients, and
+    /// would have to be repeated.
     @Override
     public boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException {
         boolean shouldWait = recentDeletions.getAndSet(0) > 0 || !snapshots.isEmpty();
-        if (freeSpace(() -> deadSpace.compact(hasSpaceFor))) {
+        if (freeSpace(() -> deadSpace.compact(hasSpaceFor) || oldTables.rewriteOne(hasSpaceFor))) {
             return true;
         }
         if (!hasManyDeletions()) {

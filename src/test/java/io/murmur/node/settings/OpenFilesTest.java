@@ -33,7 +33,7 @@ class OpenFilesTest {
     void reservesFilesForNodeItself() {
         for (long limit = OpenFiles.FREE_MIN; limit < 20_000; limit += 7) {
             OpenFiles shares = OpenFiles.of(limit, 3, 2, REDIS, HTTP);
-            long all = (long) shares.redisConnections() + shares.tables() + shares.channels();
+            long all = (long) shares.redisConnections() + 2L * shares.tables() + shares.channels();
             assertTrue(all + IDLE <= limit, shares + " of " + limit);
         }
     }
@@ -41,7 +41,7 @@ class OpenFilesTest {
     @Test
     void reservesSelectorsOfAddedThreads() {
         OpenFiles shares = OpenFiles.of(1_024, 3, 2 + 7, REDIS, HTTP);
-        int all = shares.redisConnections() + shares.tables() + shares.channels();
+        int all = shares.redisConnections() + 2 * shares.tables() + shares.channels();
         assertTrue(all + IDLE + 2 * 7 <= 1_024, shares::toString);
     }
 

@@ -1,0 +1,85 @@
+package io.murmur.storage.rows;
+
+import io.murmur.storage.rocks.Compactions;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.LongPredicate;
+import org.rocksdb.LiveFileMetaData;
+import org.rocksdb.MutableDBOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+
+/// Limits the memory of the table files that releases up to `d527b2a6` wrote. Used by one thread at a time.
+///
+/// While such a file is open, its whole index and filter are in memory, outside the cache: up to 1 MB. Those releases
+/// therefore kept at most 256 files open. That limit stays until so few old files are left that all may be open. The
+/// others are rewritten in the current [TableFormat].
+final class OldTables {
+
+    static final int OPEN_MAX = 256;
+
+    private final RocksDB rocks;
+    private final int tablesMax;
+
+    /// The names of the old files while there are too many, and otherwise empty.
+    private final Set<String> names = new HashSet<>();
+
+    /// @param tablesMax the limit on open files with which `rocks` was opened
+    OldTables(RocksDB rocks, int tablesMax) throws RocksDBException {
+        this.rocks = rocks;
+        this.tablesMax = tablesMax;
+        List<LiveFileMetaData> files = rocks.getLiveFilesMetaData();
+        if (files.size() > OPEN_MAX) {
+            findOld(files);
+        }
+        if (names.size() > OPEN_MAX) {
+            limitOpenFiles(Math.min(OPEN_MAX, tablesMax));
+        } else {
+            names.clear();
+        }
+    }
+
+    private void findOld(List<LiveFileMetaData> files) {
+        try {
+            rocks.getPropertiesOfAllTables().forEach((path, properties) -> {
+                if (properties.getIndexPartitions() == 0) {
+                    names.add(nameOf(path));
+                }
+            });
+        } catch (RocksDBException _) {
+            // A damaged file must not prevent the start, after which the scrub reports it.
+            files.forEach(file -> names.add(nameOf(file.fileName())));
+        }
+    }
+
+    private static String nameOf(String path) {
+        return String.valueOf(Path.of(path).getFileName());
+    }
+
+    private void limitOpenFiles(int count) throws RocksDBException {
+        rocks.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(count).build());
+    }
+
+    /// Rewrites one old file if there are too many, and returns whether it did. Blocks.
+    boolean rewriteOne(LongPredicate hasSpaceFor) throws RocksDBException {
+        if (names.isEmpty()) {
+            return false;
+        }
+        List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
+                .filter(file -> names.contains(nameOf(file.fileName())))
+                .toList();
+        if (files.size() <= OPEN_MAX) {
+            limitOpenFiles(tablesMax);
+            names.clear();
+            return false;
+        }
+        for (LiveFileMetaData file : files) {
+            if (file.level() > 0 && !file.beingCompacted() && hasSpaceFor.test(file.size())) {
+                return Compactions.rewrite(rocks, rocks.getDefaultColumnFamily(), file);
+            }
+        }
+        return false;
+    }
+}
