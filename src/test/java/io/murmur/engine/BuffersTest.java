@@ -10,6 +10,8 @@ import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -18,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -157,6 +160,58 @@ final class BuffersTest {
             keys.commit(workspace);
         }
         assertEquals(keys.open().find(KEY).pageBytes(), open(keys.open()).bytesInPages(Integer.MAX_VALUE));
+    }
+
+    @Test
+    void lastOfRepeatedMembersWinsInALargeCommand() {
+        List<String> hash = new ArrayList<>(List.of("HSET", "hash"));
+        List<String> ranking = new ArrayList<>(List.of("ZADD", "ranking", "CH"));
+        for (int i = 0; i < 3_000; i++) {
+            hash.addAll(List.of("m" + i % 1_000, "" + i));
+            ranking.addAll(List.of("" + i, "m" + i % 1_000));
+        }
+
+        assertEquals(Reply.number(1_000), keys.run(hash.toArray(String[]::new)));
+        assertEquals(Reply.number(3_000), keys.run(ranking.toArray(String[]::new)));
+        for (int i = 0; i < 1_000; i++) {
+            assertEquals(Reply.bulk("" + (2_000 + i)), keys.run("HGET", "hash", "m" + i));
+            assertEquals(new Reply.Real(2_000 + i), keys.run("ZSCORE", "ranking", "m" + i));
+        }
+    }
+
+    /// The buffers of this collection take more memory than one command keeps attached.
+    @Test
+    @Full
+    void changesACollectionWhoseBuffersDoNotStayInMemory() {
+        SplittableRandom random = new SplittableRandom(1);
+        Value value = Value.of("v".repeat(80));
+        Workspace workspace = keys.open();
+        Elements elements = open(workspace);
+        while (values.size() < 500_000) {
+            Value name = Value.of(Integer.toString(random.nextInt()));
+            values.put(name, value);
+            elements.put(name.bytes(), value.bytes());
+            if (values.size() % 1_000 == 0) {
+                elements.save();
+                keys.commit(workspace);
+                workspace = keys.open();
+                elements = open(workspace);
+            }
+        }
+        names.addAll(new TreeSet<>(values.keySet()));
+        assertEquals(names, visit(elements, 0, names.size(), false));
+
+        for (int step = 0; step < 20_000; step++) {
+            remove(elements, random, false);
+            put(elements, random);
+            checkRange(elements, random);
+        }
+        elements.save();
+        keys.commit(workspace);
+
+        assertEquals(names, visit(open(keys.open()), 0, names.size(), true));
+        keys.run("DEL", "key");
+        assertEquals(Set.of(HiddenKeys.LAST_PAGE), keys.rowsAfterExpiry());
     }
 
     /// Returns the number of rows that were written.

@@ -4,9 +4,11 @@ import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -51,9 +53,12 @@ public final class CollectionReplies {
     /// Applies `change` to each member after the key, saves the collection, and replies with the number of members
     /// that were added or removed.
     public static Reply applyAndCount(Invocation call, Elements elements, Predicate<byte[]> change) {
+        Request request = call.request();
+        int members = request.size() - 2;
+        IntUnaryOperator order = HashedNames.orderOfChanges(elements, members, index -> request.bytesAt(2 + index));
         int count = 0;
-        for (int i = 2; i < call.request().size(); i++) {
-            count += change.test(call.request().bytesAt(i)) ? 1 : 0;
+        for (int step = 0; step < members; step++) {
+            count += change.test(request.bytesAt(2 + order.applyAsInt(step))) ? 1 : 0;
         }
         if (count > 0) {
             elements.save(call.name());

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -37,6 +39,9 @@ public final class HashedNames {
     /// it.
     private static final int SINGLE_PAGE_MAX = 128;
 
+    /// Up to this number, the members of a command rarely share a page, so sorting them would not pay.
+    private static final int UNSORTED_MEMBERS_MAX = 64;
+
     private HashedNames() {}
 
     public static byte[] of(byte[] member) {
@@ -53,12 +58,30 @@ public final class HashedNames {
 
     /// Returns the members in the order of their hashes, so that consecutive members mostly belong into the same leaf.
     public static Stream<Value> inTreeOrder(List<Value> members) {
-        // Each number is a hash followed by an index. Flipping the sign bit makes their order the unsigned one.
-        return IntStream.range(0, members.size())
-                .mapToLong(index ->
-                        (long) (hashOf(members.get(index).bytes()) ^ Integer.MIN_VALUE) << Integer.SIZE | index)
-                .sorted()
+        return Arrays.stream(
+                        sortByHash(members.size(), index -> members.get(index).bytes()))
                 .mapToObj(hashAndIndex -> members.get((int) hashAndIndex));
+    }
+
+    /// Returns the order in which a command should change its members, as a function from a step to an index. Many
+    /// members are changed [in the order of the tree][#inTreeOrder]. Repeated members keep their order. So do all
+    /// members in a leaderless namespace, where clients can see it.
+    public static IntUnaryOperator orderOfChanges(Elements elements, int count, IntFunction<byte[]> memberAt) {
+        if (count <= UNSORTED_MEMBERS_MAX || elements.effects().isRecording()) {
+            return IntUnaryOperator.identity();
+        }
+        long[] sorted = sortByHash(count, memberAt);
+        return step -> (int) sorted[step];
+    }
+
+    /// Returns sorted numbers that each consist of a member's hash followed by its index.
+    private static long[] sortByHash(int count, IntFunction<byte[]> memberAt) {
+        long[] numbers = new long[count];
+        // Flipping the sign bit makes the order the unsigned one.
+        Arrays.setAll(
+                numbers, index -> (long) (hashOf(memberAt.apply(index)) ^ Integer.MIN_VALUE) << Integer.SIZE | index);
+        Arrays.sort(numbers);
+        return numbers;
     }
 
     /// Returns the rank of the first member whose hash is at least `hash`.

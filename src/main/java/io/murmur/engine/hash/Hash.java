@@ -54,6 +54,10 @@ public final class Hash {
         this.expiryIndex = new ExpiryIndex(elements);
     }
 
+    Elements elements() {
+        return elements;
+    }
+
     public static Hash of(Workspace workspace, Key key) {
         return new Hash(workspace, Elements.of(workspace, key, CollectionType.HASH));
     }

@@ -16,6 +16,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Implements the hash commands. [FieldExpiryCommands] adds the commands for field expiry.
@@ -78,9 +79,13 @@ public final class HashCommands {
             throw call.arityError();
         }
         Hash hash = hash(call);
+        int fields = request.size() / 2 - 1;
+        IntUnaryOperator order =
+                HashedNames.orderOfChanges(hash.elements(), fields, index -> request.bytesAt(2 + 2 * index));
         int added = 0;
-        for (int i = 2; i < request.size(); i += 2) {
-            added += hash.put(request.bytesAt(i), request.bytesAt(i + 1), Item.NEVER) ? 1 : 0;
+        for (int step = 0; step < fields; step++) {
+            int at = 2 + 2 * order.applyAsInt(step);
+            added += hash.put(request.bytesAt(at), request.bytesAt(at + 1), Item.NEVER) ? 1 : 0;
         }
         hash.save("hset");
         return Reply.number(added);

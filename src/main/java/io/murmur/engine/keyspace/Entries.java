@@ -27,13 +27,18 @@ final class Entries {
     /// The length above which the value of a single element is worth keeping; see [#longValue].
     private static final int COPIED_VALUE_BYTES_MAX = 1_024;
 
+    /// From this number of entries, which only a buffer has for long, a copy gets [#SPARE_BYTES] for further ones.
+    private static final int MANY_ENTRIES = 66;
+
+    private static final int SPARE_BYTES = 512;
+
     private byte[] bytes;
     /// The offset of each entry in [#bytes], followed by the end of the last entry.
     private int[] offsets;
 
     private int size;
     /// Whether only this object refers to [#bytes], so that they may be modified. The array then consists of room for
-    /// the header, and the entries.
+    /// the header, the entries, and perhaps spare bytes.
     private boolean isOwned;
 
     /// The value of the only element, if it is long and has been read. A command such as `BITFIELD` may read it many
@@ -271,8 +276,12 @@ final class Entries {
         // A copy has its first entry directly after the header.
         int shift = HEADER_BYTES - offsets[0];
         int room = offsets[from] + shift;
-        if (!isOwned || growth != 0) {
-            byte[] copy = new byte[Math.addExact(HEADER_BYTES + byteCount(), growth)];
+        int length = Math.addExact(HEADER_BYTES + byteCount(), growth);
+        if (isOwned && length <= bytes.length && (growth == 0 || size >= MANY_ENTRIES)) {
+            System.arraycopy(
+                    bytes, offsets[to], bytes, room + addedBytes, growth == 0 ? 0 : offsets[size] - offsets[to]);
+        } else {
+            byte[] copy = new byte[size >= MANY_ENTRIES && length <= Buffers.BYTES_MAX ? length + SPARE_BYTES : length];
             System.arraycopy(bytes, offsets[0], copy, HEADER_BYTES, offsets[from] - offsets[0]);
             System.arraycopy(bytes, offsets[to], copy, room + addedBytes, offsets[size] - offsets[to]);
             bytes = copy;
@@ -300,7 +309,7 @@ final class Entries {
     byte[] toRow(int firstByte, int spareBytes) {
         int headerBytes = 1 + Varints.sizeOf(size);
         byte[] row;
-        if (isOwned && spareBytes == 0 && headerBytes == HEADER_BYTES) {
+        if (isOwned && spareBytes == 0 && headerBytes == HEADER_BYTES && bytes.length == offsets[size]) {
             row = bytes;
             isOwned = false;
         } else {

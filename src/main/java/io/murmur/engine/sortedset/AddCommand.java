@@ -1,5 +1,6 @@
 package io.murmur.engine.sortedset;
 
+import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.machine.Value;
@@ -11,6 +12,7 @@ import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// Parses and executes one `ZADD key [NX | XX] [GT | LT] [CH] [INCR] score member...` or `ZINCRBY`.
@@ -79,7 +81,12 @@ public final class AddCommand {
         long sizeBefore = set.size();
         int changedCount = 0;
         Reply lastScoreReply = Replies.NULL;
-        for (Scored entry : members) {
+        IntUnaryOperator order = HashedNames.orderOfChanges(
+                set.elements(),
+                members.size(),
+                index -> members.get(index).member().bytes());
+        for (int step = 0; step < members.size(); step++) {
+            Scored entry = members.get(order.applyAsInt(step));
             Double oldScore = set.scoreOf(entry.member().bytes());
             double score = oldScore != null && has(Option.INCR) ? oldScore + entry.score() : entry.score();
             if (allows(oldScore, score)) {

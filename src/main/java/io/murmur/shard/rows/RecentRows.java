@@ -136,15 +136,20 @@ public final class RecentRows implements Rows {
 
     @Override
     public @Nullable Row findInMemory(Key key) {
-        return findInMemory(key, true);
+        return find(key, true, false);
+    }
+
+    @Override
+    public @Nullable Row findAndCache(Key key) {
+        return find(key, true, true);
     }
 
     @Override
     public @Nullable Row findReplaced(Key key) {
-        return findInMemory(key, false);
+        return find(key, false, false);
     }
 
-    private @Nullable Row findInMemory(Key key, boolean caches) {
+    private @Nullable Row find(Key key, boolean caches, boolean mayBlock) {
         long address = cache.search(owner, key);
         if (address != RowCache.NONE) {
             return cache.use(address);
@@ -153,7 +158,7 @@ public final class RecentRows implements Rows {
         }
         // A row that was just loaded is missing if its reader has dropped it, or if its read has failed. Read it here,
         // or it would be loaded forever. If `loadedKeys` is full, that may be true of any key.
-        if (!stored.areReadsFast() && !loadedKeys.contains(key) && loadedKeys.size() < LOADED_KEYS_MAX) {
+        if (!mayBlock && !stored.areReadsFast() && !loadedKeys.contains(key) && loadedKeys.size() < LOADED_KEYS_MAX) {
             throw new RowOnDisk(WantedRows.of(key));
         }
         Row row = stored.find(group, key);

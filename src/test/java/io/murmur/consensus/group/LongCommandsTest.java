@@ -61,6 +61,14 @@ final class LongCommandsTest {
         assertEquals(Reply.array(Replies.NULL, Replies.NULL), a.answer(1, 1));
     }
 
+    @Test
+    void commandThatHasFoundManyRowsReadsTheDiskInsteadOfStartingAgain() {
+        a.onDisk.add(Key.of("cold"));
+        a.submit(1, 1, ("EXISTS " + "k ".repeat(100) + "cold").split(" ", -1));
+        TestGroup.settle(a, b, c);
+        assertEquals(Replies.ZERO, a.answer(1, 1));
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void silentLeaderIsReplacedUnlessItIsBusy(boolean isBusy) {

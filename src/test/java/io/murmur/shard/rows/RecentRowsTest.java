@@ -97,6 +97,13 @@ final class RecentRowsTest {
     }
 
     @Test
+    void cachesRowThatACommandHasWaitedFor() {
+        RecentRows fresh = new RecentRows(GROUP, stored, cache, Safeguards.ALL);
+        assertEquals(ending(100, 1), fresh.findAndCache(KEY));
+        assertEquals(ending(100, 1), fresh.findIfCached(KEY));
+    }
+
+    @Test
     void keepsWrittenRowAfterItsCheckpoint() {
         assertEquals(ending(100, 1), rows.findIfCached(KEY));
     }

@@ -217,6 +217,9 @@ public final class LeaderTerm {
     /// The running time after which a command reads from disk directly, because a restart would waste too much work.
     private static final int RESTARTABLE_MILLIS_MAX = 10;
 
+    /// The same for the number of rows that a command has found. Finding them again takes as long as a disk read.
+    private static final int RESTARTABLE_ROWS_MAX = 64;
+
     /// The number of changed rows at which a round of expiry ends, unless it has more than half as many keys. One
     /// expired row can free many pages of a collection.
     private static final int EXPIRED_ROWS_MAX = 2_000;
@@ -1112,14 +1115,7 @@ public final class LeaderTerm {
     ///
     /// @param readsDisk whether to wait for the disk here, instead of throwing [RowOnDisk]
     private @Nullable Row committedRowOf(Key key, boolean readsDisk) {
-        try {
-            return rows.findInMemory(key);
-        } catch (RowOnDisk missing) {
-            if (!readsDisk) {
-                throw missing;
-            }
-            return rows.find(key);
-        }
+        return readsDisk ? rows.findAndCache(key) : rows.findInMemory(key);
     }
 
     /// Returns whether a stored row is newer than the commit index. The overlay lacks its key if the patches that led
@@ -1156,6 +1152,8 @@ public final class LeaderTerm {
         /// Whether to wait for the disk, instead of throwing [RowOnDisk].
         private boolean readsDisk;
 
+        private long foundRows;
+
         /// Whether `startNanos` is set. Short commands never read the clock, so the running time counts from the first
         /// call of [#checkTime].
         private boolean hasStartTime;
@@ -1180,6 +1178,7 @@ public final class LeaderTerm {
 
         @Override
         public @Nullable Item find(Key key) {
+            readsDisk |= ++foundRows > RESTARTABLE_ROWS_MAX;
             Item item = newestItemOf(key);
             if (readKeys != null) {
                 readKeys.put(key, item != null);

@@ -18,6 +18,11 @@ public interface Rows {
     @Nullable
     Row find(Key key);
 
+    /// Like [#find], for a row that will probably be read again.
+    default @Nullable Row findAndCache(Key key) {
+        return find(key);
+    }
+
     /// Returns the row of a key, or null if there is none. Does not wait for a slow disk.
     ///
     /// @throws RowOnDisk if the row is not in memory and the disk is slow
