@@ -674,6 +674,8 @@ public enum Safeguard {
     AWAIT_WHOLE_WRITES,
     /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
     FETCH_DELETED_SUMS,
+    /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
+    RESTORE_DELETED_SUMS,
     /// An expiry time that finds a missed one which has passed begins a new series. Protects: expired values stay gone.
     END_SERIES_AT_MISSED_EXPIRY
 }

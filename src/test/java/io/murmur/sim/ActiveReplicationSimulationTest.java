@@ -306,6 +306,7 @@ class ActiveReplicationSimulationTest {
                     REPEAT_CHANGE_ON_ROWS,
                     AWAIT_WHOLE_WRITES,
                     FETCH_DELETED_SUMS,
+                    RESTORE_DELETED_SUMS,
                     END_SERIES_AT_MISSED_EXPIRY,
                     EXPIRE_KEEPS_VISIBLE_VALUES,
                     DROP_PURGED_WITH_QUORUM,

@@ -48,7 +48,8 @@ class RowsSimulationTest {
     @CsvSource({
         "RELEASE_ROWS_BEFORE_HEAD, 701492",
         "EXPIRE_KEEPS_VISIBLE_VALUES, 714167",
-        "DELETE_ELEMENTS_BEHIND_MISSING_ROWS, 731207"
+        "DELETE_ELEMENTS_BEHIND_MISSING_ROWS, 731207",
+        "RESTORE_DELETED_SUMS, 905621"
     })
     void needsSafeguardInARareSchedule(Safeguard safeguard, long seed) {
         PinnedSeed.assertNeeds(

@@ -315,6 +315,12 @@ final class MergeStep {
                 draft.refuse(loaded, Refusal.BEHIND);
                 return;
             }
+            if (safeguards.has(Safeguard.RESTORE_DELETED_SUMS)) {
+                after = collections
+                        .of(replica, request.key().owner())
+                        .local()
+                        .withDeletedSums(head, after, damage.dots());
+            }
         }
         if (!uncoveredDots.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {
             draft.refuse(loaded, Refusal.ROTTEN);
@@ -341,6 +347,9 @@ final class MergeStep {
         }
         if (collection != null && orphaned != null) {
             collection.replaceLostSpan(orphaned, uncoveredDots);
+        }
+        if (request.key().isElementRow() && ElementRows.correctsCount(after, request.object())) {
+            collections.of(replica, request.key().owner()).announce(request.key());
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

@@ -2,36 +2,69 @@ package io.murmur.leaderless.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Finds the rows of one collection by the dots of their events. So a transfer reads only the rows that a replica
 /// lacks, and after a delete the survivors are found without reading the others.
+///
+/// It also has a copy of each count's sum. A replica that deletes a count may be the last one that knows this sum, and
+/// must not lose it with a damaged row.
 record EventIndex(LocalRows rows, Key owner) {
 
     void update(Key row, StoredObject before, StoredObject after) {
         for (Sibling old : before.siblings()) {
             if (!after.holds(old.dot())) {
                 rows.delete(keyOf(old));
+                if (old.part() instanceof RunningTotal) {
+                    rows.delete(sumKeyOf(old.dot()));
+                }
             }
         }
         for (Sibling added : after.siblings()) {
             if (!before.holds(added.dot())) {
                 rows.put(keyOf(added), row.elementId());
+                if (added.part() instanceof RunningTotal count) {
+                    putSum(new Totals.Entry(added.dot(), count.total(), count.fraction()));
+                }
             }
         }
+    }
+
+    private void putSum(Totals.Entry sum) {
+        BytesWriter out = new BytesWriter(48);
+        Totals.EMPTY.with(sum).writeTo(out);
+        rows.putChecked(sumKeyOf(sum.dot()), out);
+    }
+
+    /// Returns the sum of the count with this event, or null if it is no count or its copy is damaged.
+    Totals.@Nullable Entry sumOf(Dot dot) {
+        try {
+            BytesReader in = rows.getChecked(sumKeyOf(dot));
+            return in == null ? null : Totals.readFrom(in).entryOf(dot.actor());
+        } catch (RowStore.Damaged _) {
+            return null;
+        }
+    }
+
+    private byte[] sumKeyOf(Dot dot) {
+        return keyOf(LocalRows.SUM, dot.actor(), dot.counter());
     }
 
     /// Removes an event whose row was damaged or lost.
     void remove(Dot dot) {
         rows.delete(keyOf(LocalRows.VALUE_EVENT, dot.actor(), dot.counter()));
         rows.delete(keyOf(LocalRows.REMOVAL_EVENT, dot.actor(), dot.counter()));
+        rows.delete(sumKeyOf(dot));
     }
 
     /// Returns the rows of the first `max` values that `upTo` covers and `after` does not.

@@ -8,6 +8,7 @@ import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -140,6 +141,20 @@ public final class LocalCollection {
                 swept = VersionVector.EMPTY;
             }
         }
+    }
+
+    /// Returns a row that replaces a damaged one, with the deleted sums that its counts continue.
+    ///
+    /// @param staleDots the events of the damaged row
+    public StoredObject withDeletedSums(StoredObject head, StoredObject row, List<Dot> staleDots) {
+        Totals totals = row.superseded();
+        for (Dot dot : staleDots) {
+            boolean isContinued = row.siblings().stream().anyMatch(count -> count.includes(dot));
+            Totals.Entry sum =
+                    isContinued && dot.counter() <= RowSpan.deletedUpTo(head, dot.actor()) ? index.sumOf(dot) : null;
+            totals = sum == null ? totals : totals.with(sum);
+        }
+        return totals.equals(row.superseded()) ? row : StoredObject.of(row.context(), row.siblings(), totals);
     }
 
     /// Checks all rows again, because it is not known how the head has changed.

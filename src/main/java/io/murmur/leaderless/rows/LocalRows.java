@@ -17,6 +17,7 @@ final class LocalRows {
     // The first byte of a key. The key of the collection follows.
     static final int SUMMARY = 1;
     static final int PAGE = 2;
+    static final int SUM = 3;
     static final int VALUE_EVENT = LocalRow.INDEXED + 1;
     static final int REMOVAL_EVENT = LocalRow.INDEXED + 2;
     static final int PENDING = LocalRow.INDEXED + 3;

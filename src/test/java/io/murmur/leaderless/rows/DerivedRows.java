@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.keys.Contents;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.WriteContent;
@@ -32,10 +33,14 @@ public final class DerivedRows {
         List<String> flaws = new ArrayList<>();
         Set<Value> names = new TreeSet<>(CollectionView.namesOf(head, Long.MIN_VALUE));
         int events = 0;
+        long counts = 0;
         for (Key key : rowKeys) {
             StoredObject row = store.object(0, key);
             names.addAll(CollectionView.namesOf(row, Long.MIN_VALUE));
             events += row.siblings().size();
+            counts += row.siblings().stream()
+                    .filter(event -> event.part() instanceof RunningTotal)
+                    .count();
             if (ElementRows.isAheadOf(head, row)
                     || !ElementRows.withoutDeleted(head, row, Safeguards.ALL).equals(row)) {
                 flaws.add("the row " + row + " is deleted or ahead of " + head);
@@ -43,6 +48,9 @@ public final class DerivedRows {
         }
         if (count(store, owner, LocalRows.VALUE_EVENT) + count(store, owner, LocalRows.REMOVAL_EVENT) != events) {
             flaws.add("the index does not have the " + events + " events of the rows");
+        }
+        if (count(store, owner, LocalRows.SUM) != counts) {
+            flaws.add("the index does not have the " + counts + " sums of the rows");
         }
         if (!head.hasRows()
                 && count(store, owner, LocalRows.SUMMARY)
