@@ -26,6 +26,7 @@ final class Reachability {
     private boolean isWatched;
     private long roundTripNanos;
     private long lastMessageNanos;
+    private boolean hasMessageSinceWatchBegan;
     private long trafficUntilNanos;
     private long refutedUntilNanos;
     /// The time of the last heartbeat, or the start of the watch if that is later.
@@ -58,6 +59,7 @@ final class Reachability {
 
     void beginWatch(Now now) {
         isWatched = true;
+        hasMessageSinceWatchBegan = false;
         isTimingInterval = false;
         heardUsAtNanos = now.nanos();
         if (context.safeguards().has(Safeguard.SILENCE_NEEDS_PROBES)) {
@@ -109,6 +111,7 @@ final class Reachability {
 
     void onMessage(Now now) {
         lastMessageNanos = now.nanos();
+        hasMessageSinceWatchBegan = true;
         silence.restartAt(now.nanos());
         hasTimedOut = false;
         if (isReachable()) {
@@ -163,9 +166,11 @@ final class Reachability {
         return !hasEnded && !hasTimedOut && !(isWatched && silence.exceeds(1, now));
     }
 
-    /// Returns whether no message has arrived for the shortest timeout, even if the member was not watched meanwhile.
+    /// Returns whether a silence has lasted for the shortest timeout, and began while the member was not watched.
+    /// The timeout itself judges any other silence.
     boolean isSilent(Now now) {
-        return now.nanos() - lastMessageNanos > context.limits().unreachableMillis() * NANOS_PER_MILLI;
+        return !(isWatched && hasMessageSinceWatchBegan)
+                && now.nanos() - lastMessageNanos > context.limits().unreachableMillis() * NANOS_PER_MILLI;
     }
 
     /// Returns whether the known process must be assumed to run. Only heartbeats count. Other frames are recorded

@@ -183,6 +183,19 @@ class FailureDetectionTest {
         assertTrue(cluster.millisUntil(() -> !cluster.reaches(0, 1)) <= TIMEOUT_MILLIS);
     }
 
+    @Test
+    void grownTimeoutAlsoHoldsForALinkWithRequests() {
+        IdleCluster three = new IdleCluster(3, false, 1);
+        three.setLinks((from, _) -> from == 0 ? 1_000 - three.millis() % 1_000 : 1);
+        three.run(60_000);
+        three.setLinks(IdleCluster.Links.STEADY);
+        three.run(2_000);
+        three.tell(0, new MembershipInput.TrafficSent(IdleCluster.idOf(1)));
+        three.setLinks(without((from, to) -> from == 0 && to == 1));
+
+        assertTrue(three.millisUntil(() -> !three.reaches(0, 1)) > TIMEOUT_MILLIS + 750);
+    }
+
     /// With three nodes, all watch all, so only the adaptation can make a difference.
     @ParameterizedTest
     @EnumSource(names = {"JITTER", "SLOW_NODE"})

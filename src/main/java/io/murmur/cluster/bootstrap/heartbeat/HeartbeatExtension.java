@@ -15,8 +15,8 @@ import java.util.List;
 /// @param heldMillis the time since the sender received that heartbeat
 /// @param isProbe whether the sender watches the receiver, and so expects heartbeats from it
 /// @param isStopping whether the sender has begun an orderly shutdown
-/// @param isSilent whether the sender has had no message from the receiver for a whole timeout. If it still claims to
-///     hear the receiver, it has not watched it for that long, and only assumes so
+/// @param isSilent whether the sender has had no message from the receiver for a whole timeout, during which it did
+///     not always watch it. A claim to hear the receiver is then only an assumption
 /// @param suspicions the sender's newest suspicions, at most [#SUSPICIONS_MAX]
 /// @param refuted the members that the receiver suspects, and from which the sender has just had a heartbeat
 public record HeartbeatExtension(
