@@ -30,27 +30,24 @@ final class OldTables {
     OldTables(RocksDB rocks, int tablesMax) throws RocksDBException {
         this.rocks = rocks;
         this.tablesMax = tablesMax;
-        List<LiveFileMetaData> files = rocks.getLiveFilesMetaData();
-        if (files.size() > OPEN_MAX) {
-            findOld(files);
-        }
-        if (names.size() > OPEN_MAX) {
+        if (rocks.getLiveFilesMetaData().size() > OPEN_MAX && !areFewOld()) {
             limitOpenFiles(Math.min(OPEN_MAX, tablesMax));
         } else {
             names.clear();
         }
     }
 
-    private void findOld(List<LiveFileMetaData> files) {
+    private boolean areFewOld() {
         try {
             rocks.getPropertiesOfAllTables().forEach((path, properties) -> {
                 if (properties.getIndexPartitions() == 0) {
                     names.add(nameOf(path));
                 }
             });
+            return names.size() <= OPEN_MAX;
         } catch (RocksDBException _) {
-            // A damaged file must not prevent the start, after which the scrub reports it.
-            files.forEach(file -> names.add(nameOf(file.fileName())));
+            // A damaged file must not prevent the start. The scrub reports it, and nothing is rewritten meanwhile.
+            return false;
         }
     }
 
@@ -62,7 +59,7 @@ final class OldTables {
         rocks.setDBOptions(MutableDBOptions.builder().setMaxOpenFiles(count).build());
     }
 
-    /// Rewrites one old file if there are too many, and returns whether it did. Blocks.
+    /// Rewrites or skips one old file if there are too many, and returns whether it did. Blocks.
     boolean rewriteOne(LongPredicate hasSpaceFor) throws RocksDBException {
         if (names.isEmpty()) {
             return false;
@@ -77,9 +74,19 @@ final class OldTables {
         }
         for (LiveFileMetaData file : files) {
             if (file.level() > 0 && !file.beingCompacted() && hasSpaceFor.test(file.size())) {
-                return Compactions.rewrite(rocks, rocks.getDefaultColumnFamily(), file);
+                return rewrite(file);
             }
         }
         return false;
+    }
+
+    private boolean rewrite(LiveFileMetaData file) throws RocksDBException {
+        try {
+            TableFormat.verify(Path.of(file.path(), file.fileName()));
+        } catch (RocksDBException _) {
+            // A compaction of a damaged file would stop all writes, so it is left to the scrub.
+            return names.remove(nameOf(file.fileName()));
+        }
+        return Compactions.rewrite(rocks, rocks.getDefaultColumnFamily(), file);
     }
 }

@@ -118,6 +118,8 @@ public final class RocksRows implements StoredRows {
     /// The number of rows that were deleted since the last call of [#compactIfDue].
     private final AtomicLong recentDeletions = new AtomicLong();
     private int postponements;
+    /// Whether the disk was nearly full at the last inspection. It counts as full until the first one.
+    private boolean wasShortOfSpace = true;
     private final DeadSpace deadSpace;
     private final OldTables oldTables;
     /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
@@ -466,24 +468,26 @@ public final class RocksRows implements StoredRows {
 
     @Override
     public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
+        wasShortOfSpace = isShortOfSpace;
         freeSpace(() -> {
             deadSpace.inspect(isShortOfSpace, hasSpaceFor);
             return true;
         });
     }
 
-    /// Frees dead space, rewrites one of the [OldTables], or drops the deletions that slow down scans. The last
-    /// waits while rows are being deleted or a snapshot holds them, because it would compete with clients, and
-    /// would have to be repeated.
+    /// Frees dead space, or drops the deletions that slow down scans. The latter waits while rows are being deleted
+    /// or a snapshot holds them, because it would compete with clients, and would have to be repeated. Without such
+    /// work, it rewrites one of the [OldTables].
     @Override
     public boolean compactIfDue(LongPredicate hasSpaceFor) throws IOException {
         boolean shouldWait = recentDeletions.getAndSet(0) > 0 || !snapshots.isEmpty();
-        if (freeSpace(() -> deadSpace.compact(hasSpaceFor) || oldTables.rewriteOne(hasSpaceFor))) {
+        if (freeSpace(() -> deadSpace.compact(hasSpaceFor))) {
             return true;
         }
         if (!hasManyDeletions()) {
             postponements = 0;
-            return false;
+            // The rewrite frees nothing, so it must neither use the disk's reserve nor delay the work that does.
+            return !wasShortOfSpace && freeSpace(() -> oldTables.rewriteOne(hasSpaceFor));
         }
         return (!shouldWait || ++postponements > POSTPONEMENTS_MAX) && reclaim(hasSpaceFor);
     }

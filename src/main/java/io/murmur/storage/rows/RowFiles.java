@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -53,7 +54,9 @@ public final class RowFiles {
         if (Files.exists(directory)) {
             try (Options options = new Options().setMaxOpenFiles(OPEN_FILES_MAX);
                     RocksDB rocks = RocksDB.openReadOnly(options, directory.toString())) {
-                rocks.verifyChecksum();
+                for (LiveFileMetaData file : rocks.getLiveFilesMetaData()) {
+                    TableFormat.verify(Path.of(file.path(), file.fileName()));
+                }
             } catch (RocksDBException failed) {
                 throw new StorageFailure("the rows of raft namespaces cannot be read", failed);
             }

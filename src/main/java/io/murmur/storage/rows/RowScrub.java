@@ -10,8 +10,6 @@ import java.util.ArrayDeque;
 import java.util.concurrent.atomic.LongAdder;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractImmutableNativeReference;
-import org.rocksdb.BlockBasedTableConfig;
-import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.SstFileReader;
@@ -76,11 +74,8 @@ public final class RowScrub {
     }
 
     private void open(Path file) throws RocksDBException {
-        Options options =
-                closeLater(new Options().setTableFormatConfig(new BlockBasedTableConfig().setNoBlockCache(true)));
-        SstFileReader reader = closeLater(new SstFileReader(options));
         try {
-            reader.open(file.toString());
+            SstFileReader reader = TableFormat.open(file, nativeResources::push);
             currentFile = closeLater(reader.newIterator(closeLater(new ReadOptions().setVerifyChecksums(true))));
             currentFile.seekToFirst();
         } catch (RocksDBException failure) {

@@ -1,10 +1,18 @@
 package io.murmur.storage.rows;
 
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+import org.rocksdb.AbstractImmutableNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
 import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.SstFileReader;
 
 /// The format of the table files of [RocksRows], and their block cache.
 ///
@@ -25,7 +33,34 @@ final class TableFormat {
     /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
     private static final int CACHE_SHARD_BITS = 2;
 
+    private static final long READER_CACHE_BYTES = 1 << 20;
+
     private TableFormat() {}
+
+    /// Opens a file on its own, which verifies all blocks of its index and filter. RocksDB's own verification skips
+    /// the latter.
+    ///
+    /// @param closeLater receives the native objects, which must be closed in reverse order, also after a failure
+    static SstFileReader open(Path file, Consumer<AbstractImmutableNativeReference> closeLater)
+            throws RocksDBException {
+        Cache cache = newCache(READER_CACHE_BYTES);
+        BloomFilter filter = newFilter();
+        Options options = new Options().setTableFormatConfig(of(cache, filter));
+        SstFileReader reader = new SstFileReader(options);
+        List.of(cache, filter, options, reader).forEach(closeLater);
+        reader.open(file.toString());
+        return reader;
+    }
+
+    /// Reads every block of a file, and verifies its checksum.
+    static void verify(Path file) throws RocksDBException {
+        List<AbstractImmutableNativeReference> resources = new ArrayList<>();
+        try {
+            open(file, resources::add).verifyChecksum();
+        } finally {
+            resources.reversed().forEach(AbstractImmutableNativeReference::close);
+        }
+    }
 
     /// Returns a cache, which the caller must close.
     static Cache newCache(long bytes) {
