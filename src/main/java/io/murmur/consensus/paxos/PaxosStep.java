@@ -64,6 +64,6 @@ public interface PaxosStep extends PaxosMeter {
         return false;
     }
 
-    /// Counts a page against that rate limit. It is called for a replica that is moving to this node.
+    /// Counts a page against that rate limit. It is called only while the limit applies.
     void recordCopiedBytes(long bytes);
 }

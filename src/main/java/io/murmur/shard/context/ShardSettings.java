@@ -17,7 +17,7 @@ import io.murmur.machine.Safeguards;
 /// @param cacheBytes the memory for caching rows, which `RowCache` and RocksDB share
 /// @param bufferBytes the memory for RocksDB's write buffers. When half of it is used, the rows are flushed to disk
 ///     and their log records are released
-/// @param copyRate the rate limit for fetching the rows of groups that move to this node
+/// @param copyRate the rate limit for fetching the rows of groups from other nodes
 public record ShardSettings(
         RaftSettings raft,
         CallerSettings caller,

@@ -104,7 +104,9 @@ final class HostedRaftGroup implements HostedGroup, GroupStep {
             case GroupMessage.AskRows request -> replica.handleSnapshotRequest(from, request, this);
             case GroupMessage.Page page -> {
                 long bytes = bytesOf(page);
-                host.recordCopiedBytes(bytes);
+                if (replica.log().isBeingCopied() || limitsRepairs()) {
+                    host.recordCopiedBytes(bytes);
+                }
                 observer.onSnapshotPage(bytes);
                 replica.applySnapshotPage(page, this);
             }
