@@ -12,14 +12,14 @@ import java.util.stream.LongStream;
 
 /// Asserts that a seed which a test names still reaches its situation. Runs shift when a protocol changes, so a
 /// failure searches for a seed to name instead.
-final class PinnedSeed {
+public final class PinnedSeed {
 
     /// The number of seeds to search. `-Dmurmur.search` sets another.
     private static final int SEARCHED_SEEDS = Integer.parseInt(System.getProperty("murmur.search", "300"));
 
     private PinnedSeed() {}
 
-    static void assertReaches(String situation, long seed, LongPredicate reaches) {
+    public static void assertReaches(String situation, long seed, LongPredicate reaches) {
         if (reaches.test(seed)) {
             return;
         }
@@ -34,7 +34,8 @@ final class PinnedSeed {
     /// Asserts that the run keeps all guarantees with the safeguard, and breaks one without it.
     ///
     /// @param violations runs a seed and returns the guarantees that it has broken
-    static void assertNeeds(Safeguard safeguard, long seed, BiFunction<Long, Safeguards, List<String>> violations) {
+    public static void assertNeeds(
+            Safeguard safeguard, long seed, BiFunction<Long, Safeguards, List<String>> violations) {
         assertEquals(List.of(), violations.apply(seed, Safeguards.ALL), "seed " + seed);
         Safeguards without = Safeguards.without(safeguard);
         assertReaches(

@@ -55,7 +55,6 @@ public record RaftSeeds(
             Map.ofEntries(
                     Map.entry(PatchWorkload.WRITES, 4_000L),
                     Map.entry(PatchWorkload.APPLIED, 17_000L),
-                    Map.entry(PatchWorkload.SKIPPED, 1L),
                     Map.entry(PatchWorkload.INTERRUPTED, 12L)));
 
     static final RaftSeeds WITH_BULK_LOADS = new RaftSeeds(

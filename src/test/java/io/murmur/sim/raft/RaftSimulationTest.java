@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.PinnedSeed;
 import io.murmur.sim.SeedPool;
 import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
@@ -33,13 +34,22 @@ class RaftSimulationTest {
     }
 
     @Full
-    @ParameterizedTest
-    @EnumSource(names = {"SKIP_PATCH_BEHIND_SNAPSHOT", "WRONG_BASE_NEEDS_SNAPSHOT"})
-    void detectsDisabledSafeguardOfPatches(Safeguard off) {
+    @Test
+    void detectsPatchThatIsAppliedToWrongRows() {
+        Safeguards off = Safeguards.without(Safeguard.WRONG_BASE_NEEDS_SNAPSHOT);
         assertTrue(LongStream.range(0, SEEDS_TO_NOTICE)
-                .anyMatch(seed -> !RaftSimulation.runWithPatches(seed, Safeguards.without(off))
-                        .violations()
-                        .isEmpty()));
+                .anyMatch(seed ->
+                        !RaftSimulation.runWithPatches(seed, off).violations().isEmpty()));
+    }
+
+    /// Only about one run in a hundred needs this safeguard.
+    @Test
+    void detectsPatchThatIsAppliedBehindASnapshot() {
+        PinnedSeed.assertNeeds(
+                Safeguard.SKIP_PATCH_BEHIND_SNAPSHOT,
+                172,
+                (seed, safeguards) ->
+                        RaftSimulation.runWithPatches(seed, safeguards).violations());
     }
 
     @Test

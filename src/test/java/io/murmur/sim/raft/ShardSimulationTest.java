@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.sim.PinnedSeed;
 import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
+import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -34,6 +36,16 @@ final class ShardSimulationTest {
     @Test
     void keepsGuaranteesWithPatches() {
         RaftSeeds.WITH_PATCHES_ON_SHARDS.check();
+    }
+
+    /// Only about one run in thirty gets there.
+    @Test
+    void keepsGuaranteesWhenASnapshotOvertakesPatches() {
+        PinnedSeed.assertReaches("a snapshot overtakes a patch", 57, seed -> {
+            RaftResult result = ShardSimulation.runWithPatches(seed, Safeguards.ALL);
+            assertEquals(List.of(), result.violations(), result::report);
+            return result.verdicts().get(PatchWorkload.SKIPPED) > 0;
+        });
     }
 
     @Test
