@@ -64,7 +64,7 @@ public final class TuneCommand implements Callable<Integer> {
             description = "The duration from which a command counts as slow, such as 20ms.")
     private @Nullable String slowThreshold;
 
-    @Option(names = "--reset", description = "Return the other values to those with which each node has started.")
+    @Option(names = "--reset", description = "Restore the configured value of each setting that no option names.")
     private boolean resets;
 
     @Option(names = "--node", paramLabel = "NAME", split = ",", description = "Only these nodes. Default: all.")
@@ -108,7 +108,11 @@ public final class TuneCommand implements Callable<Integer> {
         if (repairRate != null) {
             changes.put(
                     LiveSettings.REPAIR_RATE,
-                    parse(repairRate.replaceFirst("/s$", ""), "--repair-rate", "64MiB", Config::getBytes));
+                    parse(
+                            repairRate.replaceFirst("/s$", ""),
+                            "--repair-rate",
+                            "64MiB. The units are KiB, MiB, GiB, kB, MB and GB",
+                            Config::getBytes));
         }
         if (slowThreshold != null) {
             changes.put(

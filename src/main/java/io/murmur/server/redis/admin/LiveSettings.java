@@ -96,7 +96,9 @@ public final class LiveSettings implements ByteRate {
                 return number;
             }
         } catch (NumberFormatException _) {
-            throw invalid(name, "a whole number without a unit");
+            throw invalid(
+                    name,
+                    "a whole number of " + (name.equals(REPAIR_RATE) ? "bytes" : "microseconds") + ", without a unit");
         }
         throw invalid(name, "between " + min + " and " + max + " inclusive");
     }

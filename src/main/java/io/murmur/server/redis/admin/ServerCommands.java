@@ -24,8 +24,8 @@ final class ServerCommands {
     private static final String EVENTS_SETTING = "notify-keyspace-events";
     private static final Reply UNSUPPORTED_SETTING = new Reply.Failure(
             "NOTSUPPORTED",
-            "CONFIG SET supports only " + EVENTS_SETTING + " by itself, and " + String.join(", ", LiveSettings.NAMES)
-                    + ". Change other settings in the node's configuration file or with bin/murmur.");
+            "CONFIG SET supports only " + String.join(", ", LiveSettings.NAMES) + " and, in a command of its own, "
+                    + EVENTS_SETTING + ". Change other settings in the node's configuration file or with bin/murmur.");
     private static final Reply UNSUPPORTED_LIMIT = new Reply.Failure(
             "NOTSUPPORTED",
             "CONFIG SET cannot change maxmemory or its policy. Set size-max and when-full for a namespace or a"
