@@ -173,7 +173,7 @@ final class LargeCollection implements LocalCollection.Source {
                 followedHead = head;
                 local.follow(head, namespace.conflict(), wallMillis);
             }
-            all.spend(rowsMax -> local.rebuild(this, rowsMax));
+            all.spend(rowsMax -> local.rebuild(this, rowsMax, context.rows().headElements()));
             local.updateTree(this, wallMillis);
         } catch (RowStore.Damaged _) {
             local.invalidateTree();

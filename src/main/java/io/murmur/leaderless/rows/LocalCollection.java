@@ -66,6 +66,7 @@ public final class LocalCollection {
     /// How far the rebuild and the sweep have come, or null if they are not running.
     private @Nullable VersionVector rebuilt;
 
+    private @Nullable VersionVector rebuiltInHead;
     private @Nullable VersionVector swept;
     private boolean isPending;
     private boolean hasLostSummary;
@@ -205,7 +206,7 @@ public final class LocalCollection {
             tree.clear(wallMillis);
             isTreeInvalid = false;
             rebuilt = next.type() == null ? null : VersionVector.EMPTY;
-            markChanged(head.siblings());
+            rebuiltInHead = rebuilt;
         }
         filter = next;
         if (tree.hasChangesDue(wallMillis)) {
@@ -230,7 +231,35 @@ public final class LocalCollection {
 
     /// Continues the rebuild for at most `rowsMax` rows, and returns how many it has used. [#updateTree] must
     /// follow.
-    public int rebuild(Source source, int rowsMax) {
+    ///
+    /// @param headElements the elements of the head that do not count. A collection from before rows existed can
+    ///     have thousands more
+    public int rebuild(Source source, int rowsMax, int headElements) {
+        int uncounted = VersionVector.EMPTY.equals(rebuiltInHead) ? headElements : 0;
+        int used = Math.max(0, rebuildHead(source, Math.max(0, rowsMax) + uncounted) - uncounted);
+        return rebuiltInHead == null ? used + rebuildRows(source, rowsMax - used) : used;
+    }
+
+    private int rebuildHead(Source source, int elementsMax) {
+        VersionVector position = rebuiltInHead;
+        if (position == null || elementsMax == 0) {
+            return 0;
+        }
+        List<Sibling> next = source.objectOf(owner).siblings().stream()
+                .filter(sibling -> sibling.elementName() != null && !position.covers(sibling.dot()))
+                .limit(elementsMax + 1L)
+                .toList();
+        List<Sibling> taken = next.subList(0, Math.min(next.size(), elementsMax));
+        markChanged(taken);
+        VersionVector reached = position;
+        for (Sibling sibling : taken) {
+            reached = reached.with(sibling.dot());
+        }
+        rebuiltInHead = taken.size() < next.size() ? reached : null;
+        return taken.size();
+    }
+
+    private int rebuildRows(Source source, int rowsMax) {
         VersionVector position = rebuilt;
         // The rows that this batch has written are in memory, so a new collection is ready at once.
         int inMemory = changedNames.size();
@@ -377,6 +406,7 @@ public final class LocalCollection {
         newest.writeTo(out);
         filter.writeTo(out);
         writePosition(rebuilt, out);
+        writePosition(rebuiltInHead, out);
         writePosition(swept, out);
         tree.writeTo(out);
         return out;
@@ -395,8 +425,13 @@ public final class LocalCollection {
         complete = VersionVector.readFrom(in);
         newest = VersionVector.readFrom(in);
         filter = RowFilter.readFrom(in);
-        rebuilt = in.u8() == 0 ? null : VersionVector.readFrom(in);
-        swept = in.u8() == 0 ? null : VersionVector.readFrom(in);
+        rebuilt = readPosition(in);
+        rebuiltInHead = readPosition(in);
+        swept = readPosition(in);
         tree.readFrom(in);
+    }
+
+    private static @Nullable VersionVector readPosition(BytesReader in) {
+        return in.u8() == 0 ? null : VersionVector.readFrom(in);
     }
 }

@@ -122,6 +122,25 @@ class LargeCollectionTest {
     }
 
     @Test
+    void addsTheElementsOfAReleasedCollectionToTheTreeInSteps() {
+        var released = new RowLane(3, RowLimits.above(0), Safeguards.ALL);
+        released.run("SADD k " + words("m#", 0, 1_000));
+        first.mergeFrom(released, KEY);
+        second.mergeFrom(released, KEY);
+        second.merge(KEY, first.write("SADD k new"));
+        int bytesAfterOneStep = bytesOf(second.local);
+        second.merge(KEY, first.write("SREM k m0 m999"));
+        second.maintain();
+        assertTrue(bytesAfterOneStep < bytesOf(second.local) / 5, bytesAfterOneStep + " bytes");
+        assertBoth(Reply.number(999), "SCARD k");
+        assertBoth(Reply.array(Reply.number(0), Reply.number(1), Reply.number(0)), "SMISMEMBER k m0 m998 m999");
+    }
+
+    private static int bytesOf(Map<Value, Value> rows) {
+        return rows.values().stream().mapToInt(Value::length).sum();
+    }
+
+    @Test
     void additionsSurviveAConcurrentDelete() {
         share("SADD k " + words("old#", 0, 200));
         second.run("DEL k");
