@@ -11,7 +11,7 @@ import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/// The production [NodeLauncher]. It also configures the JVM for the node, so a process may run only one node.
+/// The production [NodeLauncher]. It also configures the JVM for the node, so a process should serve only one node.
 public final class InProcessLauncher implements NodeLauncher {
 
     private static final Logger LOG = LoggerFactory.getLogger(InProcessLauncher.class);

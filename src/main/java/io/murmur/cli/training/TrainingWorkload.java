@@ -9,13 +9,21 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /// The workload of the training run: typical requests of clients, operators and metrics collectors.
 final class TrainingWorkload {
 
     /// One key prefix for each namespace of the training node, so that the code of each protocol runs.
-    private static final List<String> PREFIXES = List.of("key", "raft:", "paxos:");
-    private static final int ROUNDS = 1_500;
+    private static final List<String> PREFIXES = List.of("key", "passive:", "raft:", "paxos:");
+
+    private static final int ROUNDS = 600;
+
+    /// The rounds that use counters and collections. From the second one, a leaderless collection has rows.
+    private static final int COLLECTION_ROUNDS = 12;
+
+    private static final int ELEMENTS_PER_ROUND = 40;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -32,6 +40,11 @@ final class TrainingWorkload {
                 send(redis, "EXISTS " + key + " " + key + "-other");
                 send(redis, "DEL " + key);
             }
+            for (int round = 0; round < COLLECTION_ROUNDS; round++) {
+                for (String prefix : PREFIXES) {
+                    useCollections(redis, prefix, round * ELEMENTS_PER_ROUND);
+                }
+            }
             send(redis, "HELLO 3");
             send(redis, "CLUSTER SHARDS");
             send(redis, "CLUSTER NODES");
@@ -45,6 +58,26 @@ final class TrainingWorkload {
             try (Socket http = connect(httpPort)) {
                 send(http, "GET " + path + " HTTP/1.1\r\nHost: localhost\r\nConnection: close\r\n");
             }
+        }
+    }
+
+    private static void useCollections(Socket redis, String prefix, int first) throws IOException {
+        String pairs = IntStream.range(first, first + ELEMENTS_PER_ROUND)
+                .mapToObj(number -> " " + number + " " + number)
+                .collect(Collectors.joining());
+        for (String command : List.of(
+                "INCR %scounter",
+                "SADD %sset" + pairs,
+                "HSET %shash" + pairs,
+                "ZADD %szset" + pairs,
+                "SISMEMBER %sset " + first,
+                "HGET %shash " + first,
+                "ZRANGE %szset 0 9",
+                "SREM %sset " + first,
+                "HDEL %shash " + first,
+                "ZREM %szset " + first,
+                "EXPIRE %shash 100")) {
+            send(redis, command.formatted(prefix));
         }
     }
 
