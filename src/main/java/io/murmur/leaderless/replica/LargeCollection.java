@@ -89,6 +89,11 @@ final class LargeCollection implements LocalCollection.Source {
         return local;
     }
 
+    /// Returns the size of the elements. The tree knows only some of them while it is rebuilt.
+    long bytes() {
+        return local.isRebuilding() ? Math.max(local.bytes(), objectOf(owner).bytesWithRows()) : local.bytes();
+    }
+
     private boolean isReplica() {
         return context.batch().cluster().isReplica(partition);
     }

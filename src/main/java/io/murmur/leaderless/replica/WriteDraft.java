@@ -254,7 +254,7 @@ final class WriteDraft implements RowEdit.Draft {
         return collectionBytes.computeIfAbsent(
                 owner,
                 _ -> current(owner).hasRows()
-                        ? collectionOf(owner).local().bytes()
+                        ? collectionOf(owner).bytes()
                         : current(owner).valueBytes());
     }
 

@@ -74,6 +74,9 @@ public final class LocalCollection {
     /// The growth of the rows that is not in the tree yet.
     private long addedBytes;
 
+    /// The number of changes of rows that are not in the tree yet.
+    private int changedRows;
+
     /// Reads the summary of a collection. A key that is not large has an empty one.
     public LocalCollection(RowStore store, int partition, Key owner) {
         this.owner = owner;
@@ -126,6 +129,7 @@ public final class LocalCollection {
             invalidateTree();
         }
         addedBytes += after.valueBytes() - before.valueBytes();
+        changedRows++;
     }
 
     /// Follows a change of the head.
@@ -133,9 +137,9 @@ public final class LocalCollection {
     /// @param changed the siblings that were added or removed
     public void onHeadChanged(StoredObject before, StoredObject after, List<Sibling> changed) {
         markChanged(changed);
-        if (!before.superseded().equals(after.superseded())) {
-            markChanged(after.siblings());
-        }
+        changedNames.addAll(before.superseded()
+                .ofElements()
+                .namesThatDifferIn(after.superseded().ofElements()));
         for (Sibling span : before.rowSpans()) {
             ActorId writer = span.dot().actor();
             if (swept == null && RowSpan.deletedUpTo(before, writer) != RowSpan.deletedUpTo(after, writer)) {
@@ -204,6 +208,8 @@ public final class LocalCollection {
 
         if (!next.showsSameAs(filter) || isTreeInvalid) {
             tree.clear(wallMillis);
+            // The rebuild finds these elements again. They can be all elements of a large head.
+            changedNames.clear();
             isTreeInvalid = false;
             rebuilt = next.type() == null ? null : VersionVector.EMPTY;
             rebuiltInHead = rebuilt;
@@ -227,6 +233,7 @@ public final class LocalCollection {
         }
         changedNames.clear();
         addedBytes = 0;
+        changedRows = 0;
     }
 
     /// Continues the rebuild for at most `rowsMax` rows, and returns how many it has used. [#updateTree] must
@@ -262,17 +269,16 @@ public final class LocalCollection {
     private int rebuildRows(Source source, int rowsMax) {
         VersionVector position = rebuilt;
         // The rows that this batch has written are in memory, so a new collection is ready at once.
-        int inMemory = changedNames.size();
-        if (position == null || rowsMax + inMemory <= 0) {
+        if (position == null || rowsMax + changedRows <= 0) {
             return 0;
         }
         VersionVector end = source.objectOf(owner).context();
         for (int i = 0; i < end.size(); i++) {
             position = position.raisedTo(end.actorAt(i), filter.hiddenUpTo(end.actorAt(i)));
         }
-        Step step = visit(position, end, rowsMax + inMemory, source, (_, row) -> markChanged(row.siblings()));
+        Step step = visit(position, end, rowsMax + changedRows, source, (_, row) -> markChanged(row.siblings()));
         rebuilt = step.next();
-        return Math.max(0, step.rows() - inMemory);
+        return Math.max(0, step.rows() - changedRows);
     }
 
     /// Continues to free deleted values and old pages for at most `rowsMax` rows, and returns how many it has used.

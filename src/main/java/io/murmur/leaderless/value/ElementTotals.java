@@ -13,8 +13,10 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -90,6 +92,20 @@ public record ElementTotals(List<Entry> entries) {
     public boolean covers(Element element, Dot event) {
         Entry latest = latestOf(element, event.actor());
         return latest != null && latest.event.counter() >= event.counter();
+    }
+
+    /// Returns the names of the elements whose entries are different in `other`.
+    public List<Value> namesThatDifferIn(ElementTotals other) {
+        if (equals(other)) {
+            return List.of();
+        }
+        Set<Entry> different = new LinkedHashSet<>(entries);
+        for (Entry entry : other.entries) {
+            if (!different.remove(entry)) {
+                different.add(entry);
+            }
+        }
+        return different.stream().map(entry -> nameOf(entry.element())).toList();
     }
 
     private @Nullable Entry latestOf(Element element, ActorId actor) {

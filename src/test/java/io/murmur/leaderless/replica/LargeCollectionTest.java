@@ -121,12 +121,15 @@ class LargeCollectionTest {
         assertEquals(Map.of(), first.local);
     }
 
-    @Test
-    void addsTheElementsOfAReleasedCollectionToTheTreeInSteps() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void addsTheElementsOfAReleasedCollectionToTheTreeInSteps(boolean hasKey) {
         var released = new RowLane(3, RowLimits.above(0), Safeguards.ALL);
         released.run("SADD k " + words("m#", 0, 1_000));
         first.mergeFrom(released, KEY);
-        second.mergeFrom(released, KEY);
+        if (hasKey) {
+            second.mergeFrom(released, KEY);
+        }
         second.merge(KEY, first.write("SADD k new"));
         int bytesAfterOneStep = bytesOf(second.local);
         second.merge(KEY, first.write("SREM k m0 m999"));
@@ -134,6 +137,31 @@ class LargeCollectionTest {
         assertTrue(bytesAfterOneStep < bytesOf(second.local) / 5, bytesAfterOneStep + " bytes");
         assertBoth(Reply.number(999), "SCARD k");
         assertBoth(Reply.array(Reply.number(0), Reply.number(1), Reply.number(0)), "SMISMEMBER k m0 m998 m999");
+    }
+
+    @Test
+    void removingACountOfAReleasedCollectionReadsFewRows() {
+        var released = new RowLane(3, RowLimits.above(0), Safeguards.ALL);
+        IntStream.range(0, 1_000).forEach(number -> released.run("ZINCRBY k 1 m" + number));
+        first.mergeFrom(released, KEY);
+        first.run("ZADD k 1 new");
+        first.maintain();
+        first.reads = 0;
+        first.run("ZREM k m7");
+        assertTrue(first.reads < 20, first.reads + " objects read");
+        assertEquals(Reply.number(1_000), first.run("ZCARD k"));
+    }
+
+    @Test
+    void renamingMovesTheElementsOfAReleasedCollectionIntoRows() {
+        var released = new RowLane(3, RowLimits.above(0), Safeguards.ALL);
+        released.run("SADD {k}old " + words("m#", 0, 1_000));
+        first.mergeFrom(released, Key.of("{k}old"));
+        first.run("RENAME {k}old k");
+        first.maintain();
+        first.run("SADD k new");
+        assertTrue(first.writtenBytes() < 8 << 10, first.writtenBytes() + " bytes");
+        assertEquals(Reply.number(1_001), first.run("SCARD k"));
     }
 
     private static int bytesOf(Map<Value, Value> rows) {

@@ -54,6 +54,7 @@ public final class RowLane implements RowStore {
 
     final Map<Key, StoredObject> objects = new TreeMap<>();
     final NavigableMap<Value, Value> local = new TreeMap<>();
+    int reads;
     private final ClusterState cluster;
     private final LaneDecider decider;
     private final LaneState state;
@@ -206,6 +207,7 @@ public final class RowLane implements RowStore {
 
     @Override
     public StoredObject object(int partition, Key key) {
+        reads++;
         return objects.getOrDefault(key, StoredObject.ABSENT);
     }
 
