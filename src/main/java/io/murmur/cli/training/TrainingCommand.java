@@ -65,6 +65,7 @@ public final class TrainingCommand implements Callable<Integer> {
               ports { redis = %d, single = 0, http = %d, internal = %d }
               cluster { nodes = [%s], replicas = 2, partitions = 4 }
               formation.founder-wait = 0 s
+              storage.reserve = 16 MiB
               namespaces.passive { protocol = passive }
               namespaces.raft { protocol = raft }
               namespaces.paxos { protocol = paxos }

@@ -93,7 +93,12 @@ final class TrainingWorkload {
 
     private static boolean isServing(int port) {
         try (Socket redis = connect(port)) {
-            return send(redis, "SET key value").startsWith("+OK");
+            for (String prefix : PREFIXES) {
+                if (!send(redis, "SET " + prefix + " value").startsWith("+OK")) {
+                    return false;
+                }
+            }
+            return true;
         } catch (IOException notYet) {
             return false;
         }
