@@ -16,6 +16,11 @@
   <logger name="org.apache.pekko.remote.artery.Association" level="ERROR"/>
   <!-- A node that returns after it was declared lost logs that once. This logger would add a line for each message. -->
   <logger name="org.apache.pekko.remote.artery.ArteryTransport" level="ERROR"/>
+  <!-- A restarted node cannot join Pekko Cluster while a member is down. Pekko would log that every two seconds. -->
+  <turboFilter class="ch.qos.logback.classic.turbo.MarkerFilter">
+    <marker>pekkoJoinFailed</marker>
+    <onMatch>DENY</onMatch>
+  </turboFilter>
   <root level="WARN">
     <appender-ref ref="text"/>
   </root>

@@ -20,9 +20,11 @@ import io.murmur.node.settings.LogSettings.Format;
 import io.murmur.node.settings.LogSettings.Level;
 import java.io.File;
 import java.nio.charset.StandardCharsets;
+import org.apache.pekko.cluster.ClusterLogMarker;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.slf4j.MarkerFactory;
 
 /// Tests the format of log lines and the log levels.
 final class LogSetupTest {
@@ -56,6 +58,14 @@ final class LogSetupTest {
         assertFalse(context.getLogger("io.murmur.node").isDebugEnabled());
         assertFalse(context.getLogger("org.apache.pekko.cluster").isInfoEnabled());
         assertTrue(context.getLogger("org.apache.pekko.cluster").isWarnEnabled());
+    }
+
+    @Test
+    void omitsFailedAttemptsToJoinPekkoCluster() {
+        Logger cluster = context.getLogger("org.apache.pekko.cluster.Cluster");
+        assertFalse(cluster.isWarnEnabled(
+                MarkerFactory.getMarker(ClusterLogMarker.joinFailed().name())));
+        assertTrue(cluster.isWarnEnabled(MarkerFactory.getMarker("pekkoUnreachable")));
     }
 
     @Test
