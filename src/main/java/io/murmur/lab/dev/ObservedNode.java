@@ -5,16 +5,18 @@ import java.util.Locale;
 
 /// The state of a node as the [Supervisor] observes it.
 ///
-/// @param state one of: starting, forming, recovering, ready, stopping, refused, ended, away
+/// @param state one of: starting, forming, recovering, ready, silent, stopping, refused, ended, away
 /// @param isReady whether the node serves clients
 /// @param detail an explanation of the state; may be empty
 record ObservedNode(String state, boolean isReady, String detail) {
 
-    static final String STARTING = "starting";
-
-    /// Returns the state of a node whose process is running but whose HTTP server does not respond yet.
-    static ObservedNode starting() {
-        return new ObservedNode(STARTING, false, "");
+    /// Returns the state of a node whose process is running but whose HTTP server does not respond.
+    ///
+    /// @param hasResponded whether this process has responded before
+    static ObservedNode unresponsive(boolean hasResponded) {
+        return hasResponded
+                ? new ObservedNode("silent", false, "the process runs, but does not respond")
+                : new ObservedNode("starting", false, "");
     }
 
     /// Returns the state of a node whose process has exited.

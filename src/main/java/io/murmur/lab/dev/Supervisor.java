@@ -6,7 +6,9 @@ import io.murmur.lab.local.LocalCluster;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
@@ -44,6 +46,7 @@ public final class Supervisor {
     private final Messages messages;
     private final LocalCluster cluster;
     private final List<ChildNode> reportedExits = new ArrayList<>();
+    private final Set<ChildNode> responded = new HashSet<>();
     private final CountDownLatch stop = new CountDownLatch(1);
     private final FutureTask<String> setUp;
     private boolean hasStartedSetUp;
@@ -121,8 +124,13 @@ public final class Supervisor {
             throws InterruptedException {
         ObservedNode reported = probe.poll(node);
         if (child == null || child.isAlive()) {
-            ObservedNode fallback = child == null ? ObservedNode.away() : ObservedNode.starting();
-            return reported == null ? fallback : reported;
+            if (reported == null) {
+                return child == null ? ObservedNode.away() : ObservedNode.unresponsive(responded.contains(child));
+            }
+            if (child != null) {
+                responded.add(child);
+            }
+            return reported;
         }
         // The child has exited. If the node still responds, the user has started it from another terminal.
         return reported == null

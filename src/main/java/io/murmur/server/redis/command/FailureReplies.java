@@ -17,7 +17,8 @@ public final class FailureReplies {
             "the replicas did not answer in time, or the partition map just changed; not executed, try again");
     private static final Reply UNKNOWN = error(
             "UNKNOWN",
-            "the write may or may not have been applied; a retry with the same ID takes effect at most once");
+            "the write may or may not have been applied; a retry can apply it twice, unless both have the same ID"
+                    + " option");
     private static final Reply TOO_MANY_SIBLINGS =
             error("TOOMANYSIBLINGS", "the key has too many concurrent values; write it with the CONTEXT of a KV.GET");
     private static final Reply DISK_FULL =
