@@ -45,6 +45,9 @@ final class TrainingWorkload {
                     useCollections(redis, prefix, round * ELEMENTS_PER_ROUND);
                 }
             }
+            for (String prefix : PREFIXES) {
+                send(redis, "DEL " + prefix + "zset");
+            }
             send(redis, "HELLO 3");
             send(redis, "CLUSTER SHARDS");
             send(redis, "CLUSTER NODES");
