@@ -29,6 +29,6 @@ public final class Timeout {
             }
         }
         throw new IllegalArgumentException(
-                "the timeout is \"" + text + "\"; it must be from 1ms to 10m, such as 500ms or 2s");
+                "the timeout is \"" + text + "\"; it must be from 1ms to 10m, with a unit, such as 500ms or 2s");
     }
 }

@@ -60,8 +60,8 @@ final class ExplanationText {
         line("asked " + explanation.node() + ", " + explanation.at());
         line("");
         String valueText = explanation.shown() == null ? "nothing" : "\"" + explanation.shown() + "\"";
-        String subject = isCollection(explanation) ? "A read of a single value" : "A read";
-        line(subject + " returns " + valueText + ": " + explanation.why() + ".");
+        String subject = isCollection(explanation) ? "The key holds a collection" : "A read returns " + valueText;
+        line(subject + ": " + explanation.why() + ".");
         explanation.versions().forEach(this::write);
         if (explanation.more() > 0) {
             line("");

@@ -179,7 +179,7 @@ final class ExplainCommandTest {
                 List.of(),
                 new Sibling(DOT, 0, OPERATION, Value.of("rome"), null, new Element(KeyType.HASH, Value.of("city"))));
         assertEquals(0, run("user:1"));
-        assertTells("A read of a single value returns nothing: it is a hash of 1 field, because the"
+        assertTells("The key holds a collection: it is a hash of 1 field, because the"
                 + " latest write determines the type.");
         assertTells("b/5: field city: \"rome\", 4 bytes -- visible");
         Value score = Value.ofOwned(new byte[] {0x3F, (byte) 0xF8, 0, 0, 0, 0, 0, 0});
@@ -190,7 +190,7 @@ final class ExplainCommandTest {
         Element item = new Element(KeyType.LIST, ListNames.ofPush(1, DOT, false));
         know(List.of(), new Sibling(DOT, 0, OPERATION, Value.of("login"), null, item));
         assertEquals(0, run("user:1"));
-        assertTells("A read of a single value returns nothing: it is a list of 1 element, because the"
+        assertTells("The key holds a collection: it is a list of 1 element, because the"
                 + " latest write determines the type.");
         assertTells("b/5: list element: \"login\", 5 bytes -- visible");
         know(List.of(), new Sibling(DOT, 0, OPERATION, null, null, new Element(KeyType.SET, Value.of("ann"))));

@@ -17,8 +17,8 @@ public final class FailureReplies {
             "the replicas did not answer in time, or the partition map just changed; not executed, try again");
     private static final Reply UNKNOWN = error(
             "UNKNOWN",
-            "the write may or may not have been applied; a retry can apply it twice, unless both have the same ID"
-                    + " option");
+            "the replicas did not confirm the write in time, so it may or may not have been applied; retry it only if"
+                    + " it is safe to apply twice, or has an ID");
     private static final Reply TOO_MANY_SIBLINGS =
             error("TOOMANYSIBLINGS", "the key has too many concurrent values; write it with the CONTEXT of a KV.GET");
     private static final Reply DISK_FULL =
@@ -36,8 +36,9 @@ public final class FailureReplies {
             error("WRONGTYPE", "Operation against a key holding the wrong kind of value");
     private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
-            "the key would have more elements than murmur.replica.elements-max, or the command would change more than"
-                    + " 50000 elements or 24 MiB; nothing was done. Use several keys or several commands");
+            "the key would exceed murmur.replica.elements-max, which limits lists to 10000 elements, or the command"
+                    + " would change more than 50000 elements or 24 MiB; nothing was done. Trim the list, or split"
+                    + " the command");
     private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");
