@@ -68,8 +68,10 @@ public final class MembershipCost implements Callable<Integer> {
     public Integer call() throws IOException {
         report.add(options.checked(this::title) + Machine.description() + "\n");
         Path folder = options.newFolder().toAbsolutePath();
-        report.add("| system | nodes | kB/s per node | CPU ms/s per node | pause detected, s | kill detected, s |");
-        report.add("|---|--:|--:|--:|--:|--:|");
+        if (parts.contains(Part.IDLE) || parts.contains(Part.PEKKO)) {
+            report.add("| system | nodes | kB/s per node | CPU ms/s per node | pause detected, s | kill detected, s |");
+            report.add("|---|--:|--:|--:|--:|--:|");
+        }
         boolean isLevel = true;
         if (parts.contains(Part.IDLE)) {
             isLevel = measureIdle("Murmur", folder, (size, at) -> IdleNodes.ofMurmur(size, options.program(), at));
