@@ -676,6 +676,8 @@ public enum Safeguard {
     FETCH_DELETED_SUMS,
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
+    /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.
+    KEEP_EXPIRY_OF_HELD_VALUE,
     /// An expiry time that finds a missed one which has passed begins a new series. Protects: expired values stay gone.
     END_SERIES_AT_MISSED_EXPIRY
 }

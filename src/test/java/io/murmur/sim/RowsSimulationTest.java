@@ -49,7 +49,8 @@ class RowsSimulationTest {
         "RELEASE_ROWS_BEFORE_HEAD, 701492",
         "EXPIRE_KEEPS_VISIBLE_VALUES, 714167",
         "DELETE_ELEMENTS_BEHIND_MISSING_ROWS, 731207",
-        "RESTORE_DELETED_SUMS, 905621"
+        "RESTORE_DELETED_SUMS, 905621",
+        "KEEP_EXPIRY_OF_HELD_VALUE, 2004324"
     })
     void needsSafeguardInARareSchedule(Safeguard safeguard, long seed) {
         PinnedSeed.assertNeeds(

@@ -388,9 +388,15 @@ final class MergeStep {
     /// node asked for the object after its last purge, because such an object may bring them back.
     private List<Sibling> seenBefore(ReplicaDraft replica, StoredObject current, StoredObject received, long askedAt) {
         boolean mayRestorePurged = askedAt == replica.purgeEpoch() || !safeguards.has(Safeguard.REFUSE_SEEN_BEFORE);
-        return mayRestorePurged
-                ? List.of()
-                : PurgeRule.seenBefore(current, received, replica.state().clock());
+        if (mayRestorePurged) {
+            return List.of();
+        }
+        List<Sibling> seen =
+                PurgeRule.seenBefore(current, received, replica.state().clock());
+        if (safeguards.has(Safeguard.KEEP_EXPIRY_OF_HELD_VALUE)) {
+            seen.removeIf(sibling -> !sibling.isValue() && PurgeRule.expiresValueOf(current, sibling));
+        }
+        return seen;
     }
 
     /// Returns true only in tests that switch the safeguard off, to show that merges must not be deduplicated.

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
@@ -86,6 +87,16 @@ public final class PurgeRule {
             }
         }
         return purgedSiblings;
+    }
+
+    /// Returns whether `event` sets the expiry time of a value that `current` holds. It then was not purged, even if
+    /// it was seen before: the replica has handed the key off, and has since got an older copy back.
+    static boolean expiresValueOf(StoredObject current, Sibling event) {
+        return current.siblings().stream()
+                .anyMatch(value -> value.isValue()
+                        && (event.part() instanceof FieldLifetime lifetime
+                                ? lifetime.appliesTo().covers(value.dot())
+                                : event.expiryCovers(value.dot())));
     }
 
     /// Returns whether merging `object` would bring back a value that was seen before. This applies to a value that
