@@ -307,6 +307,7 @@ class ActiveReplicationSimulationTest {
                     AWAIT_WHOLE_WRITES,
                     FETCH_DELETED_SUMS,
                     RESTORE_DELETED_SUMS,
+                    KEEP_EXPIRY_OF_HELD_VALUE,
                     END_SERIES_AT_MISSED_EXPIRY,
                     EXPIRE_KEEPS_VISIBLE_VALUES,
                     DROP_PURGED_WITH_QUORUM,
