@@ -242,7 +242,7 @@ public final class LocalCollection {
     /// @param headElements the elements of the head that do not count. A collection from before rows existed can
     ///     have thousands more
     public int rebuild(Source source, int rowsMax, int headElements) {
-        int uncounted = VersionVector.EMPTY.equals(rebuiltInHead) ? headElements : 0;
+        int uncounted = rebuiltInHead != null && rebuiltInHead.isEmpty() ? headElements : 0;
         int used = Math.max(0, rebuildHead(source, Math.max(0, rowsMax) + uncounted) - uncounted);
         return rebuiltInHead == null ? used + rebuildRows(source, rowsMax - used) : used;
     }
