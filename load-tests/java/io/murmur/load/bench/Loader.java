@@ -25,6 +25,7 @@ final class Loader {
     private final KeySpace space;
     private final Deque<byte[]> inFlight = new ArrayDeque<>();
     private int retries;
+    private long longestWaitNanos;
 
     Loader(Target target, KeySpace space) {
         this.target = target;
@@ -50,7 +51,9 @@ final class Loader {
     }
 
     private void send(RespClient client, byte[] command) throws IOException {
+        long startNanos = System.nanoTime();
         client.sendEncoded(command);
+        longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - startNanos);
         inFlight.add(command);
     }
 
@@ -58,7 +61,9 @@ final class Loader {
         while (inFlight.size() > leftInFlight) {
             byte[] command = inFlight.remove();
             try {
+                long startNanos = System.nanoTime();
                 client.expectNext("OK", "MSET");
+                longestWaitNanos = Math.max(longestWaitNanos, System.nanoTime() - startNanos);
             } catch (RespClient.RefusedException e) {
                 if (++retries > RETRIES_MAX) {
                     throw e;
@@ -73,11 +78,12 @@ final class Loader {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         return String.format(
                 Locale.ROOT,
-                "%s loaded %,d keys in %.1f s (%,.0f/s), and refused %d commands that were retried",
+                "%s loaded %,d keys in %.1f s (%,.0f/s), paused for up to %.1f s, and refused %d commands that were retried",
                 target.name(),
                 keys,
                 seconds,
                 keys / seconds,
+                longestWaitNanos / 1e9,
                 retries);
     }
 }

@@ -23,7 +23,7 @@ import io.murmur.shard.hosting.ShardThread;
 ///
 /// On a slow disk, another thread writes and syncs the record (`LogWriter`). Batches go on meanwhile, so reads do not
 /// wait for the disk. These batches skip step 3, and their changes combine into one record. The end of the sync opens
-/// a batch, which appends that record.
+/// a batch, which appends that record. The same happens while the log pauses for compactions (`LogAppender`).
 ///
 /// | state | next state |
 /// |---|---|
@@ -134,7 +134,7 @@ final class BatchLoop {
         processMessages();
         batch.endWork();
         batch.sendAll();
-        if (!batch.hasRecord() || files.isSyncing()) {
+        if (!batch.hasRecord() || files.isLogBusy()) {
             if (batch.hasWorkLeft() && batch.hasRecordSpace()) {
                 runBatchAfterReading(State.OPEN);
             }

@@ -15,10 +15,18 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The write may run on another thread, see `LogWriter`. Only one record is written at a time. Meanwhile the shard
 /// runs further batches, and their changes combine into the next record.
+///
+/// While compactions lag, a pause follows each record, as if the disk were slower. Writers thus slow down evenly, and
+/// reads go on. Delaying a checkpoint instead would stop the whole shard for seconds.
 final class LogAppender {
 
     /// The most that one write adds to [#diskNanos].
     private static final long DISK_NANOS_RISE = 100_000;
+
+    /// The longest pause after a record. Followers seek another leader if a commit stalls for 1.5 s.
+    private static final long PAUSE_NANOS_MAX = 400_000_000;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// A record that is being written.
     private static final class Appending implements Runnable {
@@ -59,6 +67,11 @@ final class LogAppender {
     private @Nullable Appending appending;
     private long diskNanos;
 
+    /// The time until which the appended records have used up the pace.
+    private long pacedUntilNanos;
+
+    private boolean isPaused;
+
     LogAppender(ShardDependencies dependencies, ShardThread thread, Batch batch, ShardFiles files) {
         this.dependencies = dependencies;
         this.thread = thread;
@@ -66,11 +79,12 @@ final class LogAppender {
         this.files = files;
         this.log = files.log();
         this.decisions = files.decisions();
+        this.pacedUntilNanos = thread.now().nanos();
     }
 
-    /// Returns whether another thread is writing a record.
-    boolean isSyncing() {
-        return appending != null;
+    /// Returns whether another thread is writing a record, or the pause after a record has not ended.
+    boolean isBusy() {
+        return appending != null || isPaused;
     }
 
     /// Returns how long the current write has been running, or 0 if there is none.
@@ -93,8 +107,21 @@ final class LogAppender {
         decisions.appended();
         Appending started = new Appending(log.beginWrite(record), hosts, record.remaining(), thread);
         appending = started;
+        pace(started);
         if (dependencies.logWriter().start(started, () -> thread.runLater(() -> end(started, 0)))) {
             end(started, started.endNanos - started.startNanos);
+        }
+    }
+
+    /// Pauses for as long as the record exceeds the pace. Times below a millisecond add up over several records.
+    private void pace(Appending record) {
+        long owedNanos = Math.max(0, pacedUntilNanos - record.startNanos)
+                + record.bytes * files.stored().paceNanosPerByte();
+        long pauseNanos = Math.min(owedNanos, PAUSE_NANOS_MAX);
+        pacedUntilNanos = record.startNanos + pauseNanos;
+        isPaused = pauseNanos >= NANOS_PER_MILLI;
+        if (isPaused) {
+            thread.runAfter(pauseNanos / NANOS_PER_MILLI, () -> isPaused = false);
         }
     }
 

@@ -222,7 +222,7 @@ public final class ShardFiles {
     // Writing.
 
     /// Appends the record of the batch to the log, and syncs the log. The sync may go on after this method has
-    /// returned, see [#isSyncing]. The record stays in the batch if it has outgrown the space that the log has now.
+    /// returned, see [#isLogBusy]. The record stays in the batch if it has outgrown the space that the log has now.
     public void append() {
         if (!isInUse || !hasSpaceForRecord()) {
             return;
@@ -235,9 +235,9 @@ public final class ShardFiles {
         }
     }
 
-    /// Returns whether another thread is writing and syncing a record. The next record has to wait for it.
-    public boolean isSyncing() {
-        return appender.isSyncing();
+    /// Returns whether the next record has to wait, for a running sync or for compactions. A batch opens afterwards.
+    public boolean isLogBusy() {
+        return appender.isBusy();
     }
 
     /// Returns how long another thread has been writing and syncing a record, or 0 if none is.

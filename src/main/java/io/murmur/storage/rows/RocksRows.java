@@ -51,6 +51,8 @@ import org.rocksdb.Status;
 import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBatchWithIndex;
 import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Stores the rows of all Raft and Paxos groups of a shard in RocksDB. [RowKeys] defines the layout. Thread-safe.
 ///
@@ -63,6 +65,9 @@ public final class RocksRows implements StoredRows {
 
     /// The number of table files that stay open if the process has descriptors to spare. They hold about 250 GiB.
     public static final int OPEN_TABLES_MAX = 4_096;
+
+    private static final Logger LOG = LoggerFactory.getLogger(RocksRows.class);
+    private static final long WARNING_INTERVAL_NANOS = 60_000_000_000L;
 
     /// A table file goes to the disk in pieces of this size. Otherwise its sync would delay those of the log.
     private static final long WRITE_BACK_BYTES = 2 << 20;
@@ -118,6 +123,8 @@ public final class RocksRows implements StoredRows {
     /// The number of rows that were deleted since the last call of [#compactIfDue].
     private final AtomicLong recentDeletions = new AtomicLong();
     private int postponements;
+    private volatile long paceNanosPerByte;
+    private long nextWarningNanos = System.nanoTime();
     /// Whether the disk was nearly full at the last inspection. It counts as full until the first one.
     private boolean wasShortOfSpace = true;
     private final DeadSpace deadSpace;
@@ -172,7 +179,9 @@ public final class RocksRows implements StoredRows {
                 // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
-                .setLevel0SlowdownWritesTrigger(3 * LEVEL_0_FILES)
+                // These limits hold up whole checkpoints, and so reads too. They apply only if pacing is not enough.
+                .setLevel0SlowdownWritesTrigger(CompactionBacklog.FILES_MAX)
+                .setLevel0StopWritesTrigger(CompactionBacklog.FILES_MAX + 2 * LEVEL_0_FILES)
                 .setMaxOpenFiles(tablesMax)
                 .setBytesPerSync(WRITE_BACK_BYTES)
                 .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
@@ -239,6 +248,7 @@ public final class RocksRows implements StoredRows {
             writes.incrementAndGet();
             countWritten(survey);
             pagedKeys.rebuildIfDue();
+            updatePace();
         } catch (RocksDBException | UncheckedIOException failure) {
             throw new IOException("rows cannot be written: " + failure.getMessage(), failure);
         } finally {
@@ -248,6 +258,25 @@ public final class RocksRows implements StoredRows {
             }
             checkpointBatch.clear();
         }
+    }
+
+    private synchronized void updatePace() throws RocksDBException {
+        long normalBytes = 2 * options.maxBytesForLevelBase();
+        var backlog = CompactionBacklog.of(rocks, directory.toFile().getUsableSpace(), normalBytes);
+        paceNanosPerByte = backlog.nanosPerByte();
+        long nowNanos = System.nanoTime();
+        if (backlog.nanosPerByte() > 0 && nowNanos - nextWarningNanos >= 0) {
+            nextWarningNanos = nowNanos + WARNING_INTERVAL_NANOS;
+            LOG.warn(
+                    "Compactions lag behind, so raft and paxos writes are slowed down. If this lasts, the node"
+                            + " needs {}",
+                    backlog.remedy());
+        }
+    }
+
+    @Override
+    public long paceNanosPerByte() {
+        return paceNanosPerByte;
     }
 
     private void countWritten(RowSurvey survey) {
@@ -470,6 +499,8 @@ public final class RocksRows implements StoredRows {
     public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
         wasShortOfSpace = isShortOfSpace;
         freeSpace(() -> {
+            // Without writes, no checkpoint would notice that the compactions have caught up.
+            updatePace();
             deadSpace.inspect(isShortOfSpace, hasSpaceFor);
             return true;
         });

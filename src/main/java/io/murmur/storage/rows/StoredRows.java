@@ -123,6 +123,9 @@ public interface StoredRows extends Reclaimable, AutoCloseable {
     /// Returns whether enough rows were written or deleted that a flush is due, or whether one would cost little.
     boolean isFlushDue();
 
+    /// Returns the time that each logged byte must take so that compactions keep up, or 0 if they do. Never blocks.
+    long paceNanosPerByte();
+
     /// Makes all written rows durable.
     void flush() throws IOException;
 

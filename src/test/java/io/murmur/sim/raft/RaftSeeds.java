@@ -63,6 +63,12 @@ public record RaftSeeds(
             4,
             Map.of(PatchWorkload.WRITES, 1_800L, PatchWorkload.BUFFERED, 12L));
 
+    static final RaftSeeds WITH_LAGGING_COMPACTIONS = new RaftSeeds(
+            Seeds.of(2, 12),
+            seed -> ShardSimulation.runWithLaggingCompactions(seed, Safeguards.ALL),
+            4,
+            Map.of(PatchWorkload.WRITES, 1_000L));
+
     public static final RaftSeeds WITH_MOVES = new RaftSeeds(
             Seeds.of(12, 60),
             seed -> RaftSimulation.runWithMoves(seed, Safeguards.ALL),

@@ -21,8 +21,11 @@ import io.murmur.sim.Verdicts;
 import io.murmur.sim.World;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Runs the clients of one Raft group and checks their replies.
@@ -130,12 +133,25 @@ final class RaftWorkload {
         for (NavigableMap<Key, Row> other : replicas.subList(1, replicas.size())) {
             judged(EQUAL_ROWS, other.size());
             if (!other.equals(rows)) {
-                violations.add("rows differ at the end: " + rows + " and " + other);
+                violations.add("rows differ at the end: " + differences(rows, other));
             }
         }
         judgeHistory();
         judgeCounters(rows);
         queue.judge(rows, violations::add);
+    }
+
+    /// Lists the keys whose rows differ, each with the indexes of the entries that wrote its two rows.
+    private static List<String> differences(Map<Key, Row> first, Map<Key, Row> second) {
+        return Stream.concat(first.keySet().stream(), second.keySet().stream())
+                .distinct()
+                .filter(key -> !Objects.equals(first.get(key), second.get(key)))
+                .map(key -> key + ": " + indexOf(first.get(key)) + " and " + indexOf(second.get(key)))
+                .toList();
+    }
+
+    private static String indexOf(@Nullable Row row) {
+        return row == null ? "no row" : Long.toString(row.index());
     }
 
     private void judgeCounters(NavigableMap<Key, Row> rows) {

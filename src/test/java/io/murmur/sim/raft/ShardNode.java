@@ -68,6 +68,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     private static final int CHECKPOINT_MILLIS = 200;
     private static final long BACKGROUND_NANOS_MAX = 20 * World.MILLI;
 
+    /// The slowest pace per byte. Records are tiny, so it is far slower than that of a real node.
+    private static final int PACE_NANOS_MAX = 80_000;
+
     private static final CommandTable COMMANDS = CommandTables.ALL;
     /// Paxos settings with short pages and early purges, so that a run has many of both.
     private static final PaxosSettings PAXOS = new PaxosSettings(40, 300, 4);
@@ -128,6 +131,10 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
         }
         hasRareCheckpoints = simulation.hasPatches() && place % 3 == 1 && !simulation.isQuiet();
         simulation.verdicts.add(PatchWorkload.INTERRUPTED, hasStoredPartOfSnapshot() ? 1 : 0);
+        if (simulation.hasLaggingCompactions) {
+            disk.rows().setPace(random.nextInt(PACE_NANOS_MAX));
+        }
+        disk.rows().scalePages(simulation.membersPerWrite);
         disk.rows().onPageRead(() -> simulation.interruptTransfer(this));
         SimProcess threads = new SimProcess(world, random, failed -> stopped(failed.toString()));
         process = threads;

@@ -122,6 +122,8 @@ final class ShardSimulation {
     /// The members that one command of a [PatchWorkload] adds.
     int membersPerWrite = 1;
 
+    boolean hasLaggingCompactions;
+
     private boolean isQuiet;
     private boolean mayLoseDisk;
 
@@ -254,6 +256,14 @@ final class ShardSimulation {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, true);
         simulation.cache = new EvictionWorkload(simulation);
         return simulation.run("EvictionSimulationTest#keepsGuaranteesInPaxos");
+    }
+
+    /// Like [#runWithPatches], while each node pauses after its log records at a pace of its own.
+    static RaftResult runWithLaggingCompactions(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
+        simulation.hasPatches = true;
+        simulation.hasLaggingCompactions = true;
+        return simulation.run("ShardSimulationTest#keepsGuaranteesWhileCompactionsLag");
     }
 
     /// Like [#runWithPatches], with commands that are large enough to leave elements in inner pages.

@@ -54,6 +54,19 @@ final class ShardSimulationTest {
     }
 
     @Test
+    void keepsGuaranteesWhileCompactionsLag() {
+        RaftSeeds.WITH_LAGGING_COMPACTIONS.check();
+    }
+
+    @Test
+    void writesSlowDownWhileCompactionsLag() {
+        long paced = ShardSimulation.runWithLaggingCompactions(1, Safeguards.ALL).verdicts().get(PatchWorkload.WRITES);
+        long free = ShardSimulation.runWithPatches(1, Safeguards.ALL).verdicts().get(PatchWorkload.WRITES);
+
+        assertTrue(paced > 0 && 2 * paced < free, paced + " and " + free);
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));

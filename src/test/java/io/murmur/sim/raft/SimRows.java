@@ -58,6 +58,8 @@ final class SimRows implements StoredRows {
     /// Every write that has not been lost, in order.
     private final List<Write> writes = new ArrayList<>();
 
+    private long paceNanosPerByte;
+    private int pageFactor = 1;
     private int flushed;
     private int unflushedRows;
     private Table table = new Table();
@@ -135,6 +137,20 @@ final class SimRows implements StoredRows {
         });
     }
 
+    /// Lengthens the pages for a run that has more rows, so that its snapshots take as many round trips as others.
+    void scalePages(int factor) {
+        pageFactor = factor;
+    }
+
+    void setPace(long nanosPerByte) {
+        paceNanosPerByte = nanosPerByte;
+    }
+
+    @Override
+    public long paceNanosPerByte() {
+        return paceNanosPerByte;
+    }
+
     @Override
     public boolean isFlushDue() {
         return unflushedRows >= UNFLUSHED_ROWS_MAX;
@@ -182,7 +198,7 @@ final class SimRows implements StoredRows {
         onPageRead.run();
         Key key = page.key();
         NavigableMap<Key, Row> rows = table.of(group);
-        int limit = Math.min(page.limit(), 1 + random.nextInt(10));
+        int limit = Math.min(page.limit(), 1 + random.nextInt(10 * pageFactor));
         List<KeyedRow> found = new ArrayList<>();
         for (Map.Entry<Key, Row> row : (key == null ? rows : rows.tailMap(key, false)).entrySet()) {
             if (found.size() == limit) {
