@@ -1,9 +1,11 @@
 package io.murmur.engine.keyspace;
 
+import java.util.Arrays;
+
 /// Lets the inner pages of a collection hold new elements, as in a B-epsilon tree (Brodal and Fagerberg, 2003).
 ///
 /// Without buffers, each element of a bulk load rewrites another leaf. With them, it is added to a child of the root.
-/// A full buffer passes its largest share on to one child, so each row that is written moves about ten elements.
+/// A full buffer passes its largest shares on to their children, so each row that is written moves many elements.
 ///
 /// Unlike in a B-epsilon tree, a buffer holds no messages. **Every element is in exactly one page**, on the path to
 /// the leaf for its name. So counts stay exact, and a removal takes effect where the element is. A page counts its
@@ -12,7 +14,12 @@ package io.murmur.engine.keyspace;
 /// The root holds no elements, because every command on the key reads it and every change writes it.
 record Buffers(Elements tree) {
 
-    static final int BYTES_MAX = 4_096;
+    /// The size of a buffer. It sets the size of the shares, and so how often the pages below it are rewritten.
+    static final int BYTES_MAX = 8_192;
+
+    /// The size of a buffer just above the leaves. There are too many of those pages to stay in the cache, so nearly
+    /// every change of one goes to the log and to the disk in full.
+    private static final int LOWEST_BYTES_MAX = 2_048;
 
     /// Longer elements gain too little, because a share would have only one or two of them.
     static final int ELEMENT_BYTES_MAX = 96;
@@ -32,34 +39,54 @@ record Buffers(Elements tree) {
         tree.splitIfOverfull(root, at);
     }
 
-    /// Moves elements of a changed page to its children until its buffer fits. The page may get too many children.
+    static int bytesMax(int height) {
+        return height == 1 ? LOWEST_BYTES_MAX : BYTES_MAX;
+    }
+
+    /// Moves the largest shares of a changed page to its children until its buffer fits. The page may get too many
+    /// children.
     private void passDown(Page page) {
-        while (page.bufferedBytes() > BYTES_MAX) {
-            Entries buffer = page.elementsToChange();
-            int at = childWithLargestShare(page, buffer);
-            int from = page.shareBefore(at, buffer);
-            int to = page.shareBefore(at + 1, buffer);
-            Page child = tree.markChanged(tree.read(page, at));
-            child.elementsToChange().insertAll(buffer.slice(from, to));
-            child.count += to - from;
-            buffer.remove(from, to);
-            passDown(child);
-            tree.splitIfOverfull(page, at);
+        int excessBytes = page.bufferedBytes() - bytesMax(page.height);
+        if (excessBytes <= 0) {
+            return;
+        }
+        Entries buffer = page.elementsToChange();
+        int[] starts = new int[page.size() + 1];
+        Arrays.setAll(starts, at -> page.shareBefore(at, buffer));
+        boolean[] moves = largestShares(buffer, starts, excessBytes);
+        Entries all = buffer.slice(0, buffer.size());
+        // Go from right to left, so that neither a removal nor a split shifts the shares that are still to move.
+        for (int at = moves.length - 1; at >= 0; at--) {
+            if (moves[at]) {
+                Page child = tree.markChanged(tree.read(page, at));
+                child.elementsToChange().insertAll(all.slice(starts[at], starts[at + 1]));
+                child.count += starts[at + 1] - starts[at];
+                buffer.remove(starts[at], starts[at + 1]);
+                passDown(child);
+                tree.splitIfOverfull(page, at);
+            }
         }
     }
 
-    private static int childWithLargestShare(Page page, Entries buffer) {
-        int best = 0;
-        int bestShare = 0;
-        for (int at = 0, from = 0; at < page.size(); at++) {
-            int to = page.shareBefore(at + 1, buffer);
-            if (to - from > bestShare) {
-                best = at;
-                bestShare = to - from;
+    /// Chooses the fewest children whose shares have at least `bytes` together.
+    ///
+    /// @param starts the index in `buffer` at which the share of each child begins, and the end of the last share
+    private static boolean[] largestShares(Entries buffer, int[] starts, int bytes) {
+        boolean[] isChosen = new boolean[starts.length - 1];
+        for (int missingBytes = bytes; missingBytes > 0; ) {
+            int best = 0;
+            int bestBytes = 0;
+            for (int at = 0; at < isChosen.length; at++) {
+                int shareBytes = isChosen[at] ? 0 : buffer.bytesBetween(starts[at], starts[at + 1]);
+                if (shareBytes > bestBytes) {
+                    best = at;
+                    bestBytes = shareBytes;
+                }
             }
-            from = to;
+            isChosen[best] = true;
+            missingBytes -= bestBytes;
         }
-        return best;
+        return isChosen;
     }
 
     /// Returns whether the leaf for a name will be written anyway.

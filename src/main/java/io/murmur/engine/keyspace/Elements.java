@@ -52,7 +52,7 @@ public final class Elements {
     private static final int UNBUFFERED_ADDITIONS = 32;
 
     /// The memory of attached pages from which a page with a buffer is attached only when it changes. Buffers can hold
-    /// a third of a collection.
+    /// a quarter of a collection.
     private static final long ATTACHED_BYTES_MAX = 8 << 20;
 
     /// A page that is no longer part of the tree. Its row is freed in [#save].

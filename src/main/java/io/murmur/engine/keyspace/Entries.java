@@ -84,6 +84,11 @@ final class Entries {
         return offsets[size] - offsets[0];
     }
 
+    /// Returns the encoded length of the entries from `from` (inclusive) to `to` (exclusive).
+    int bytesBetween(int from, int to) {
+        return offsets[to] - offsets[from];
+    }
+
     /// Returns the size of the arrays that this list keeps in memory, unless they are `row`.
     @SuppressWarnings("ReferenceEquality")
     long memoryBytesBesides(byte[] row) {

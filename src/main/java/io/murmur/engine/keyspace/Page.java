@@ -206,7 +206,7 @@ final class Page {
     boolean canMergeWith(Page other) {
         return size() + other.size() <= sizeMax()
                 && (long) bytes() + other.bytes() <= LEAF_BYTES_MAX
-                && bufferedBytes() + other.bufferedBytes() <= Buffers.BYTES_MAX;
+                && bufferedBytes() + other.bufferedBytes() <= Buffers.bytesMax(height);
     }
 
     boolean hasLongElement() {
