@@ -26,6 +26,9 @@ import org.jspecify.annotations.Nullable;
 /// | the one with the same distance from the end | the last insertion or removal |
 /// | the one that a hash table of the base names | any other insertion or removal |
 ///
+/// A page of a bulk load has dozens of insertions, too close together for the hash table. After a few bytes without a
+/// match, a quick scan therefore looks for the place where the result continues the base ([#endOfInsertion]).
+///
 /// Most patches have one short change. The search therefore ends shortly before the bytes with which both arrays end,
 /// and the hash table is filled only when it is needed.
 final class BytePatch {
@@ -52,6 +55,8 @@ final class BytePatch {
     /// The number of bytes without a match after which the hash table is filled. A changed count is shorter.
     private static final int UNHASHED_BYTES = 4;
 
+    private static final int INSERTION_BYTES_MAX = 192;
+
     /// Positions in the base, by hash. Positions of earlier bases may remain, because every match is verified.
     private final short[] positions = new short[1 << HASH_BITS];
 
@@ -74,6 +79,13 @@ final class BytePatch {
         int shift = 0;
         int at = 0;
         while (at <= searchEnd && out.size() + at - encoded <= bytesMax) {
+            int resumed = at - encoded == UNHASHED_BYTES ? endOfInsertion(base, encoded + shift, result, at) : -1;
+            if (resumed >= 0) {
+                shift -= resumed - encoded;
+                at = resumed + matchLength(base, resumed + shift, result, resumed);
+                encoded = writeSplice(base, result, encoded, resumed, at, shift);
+                continue;
+            }
             if (!isHashed && at - encoded >= UNHASHED_BYTES) {
                 hashPositions(base, encoded + shift, commonEnd + endShift);
                 isHashed = true;
@@ -111,6 +123,22 @@ final class BytePatch {
         return out.size() > bytesMax
                 ? null
                 : out.i32At(checksumPosition, checksumOf(result)).toByteArray();
+    }
+
+    /// Returns a position of the result shortly after `at` that has the bytes of the base at `from`, or -1.
+    private static int endOfInsertion(byte[] base, int from, byte[] result, int at) {
+        if (from > base.length - HASHED_BYTES) {
+            return -1;
+        }
+        long first = word(base, from);
+        long second = word(base, from + Long.BYTES);
+        int last = Math.min(at + INSERTION_BYTES_MAX, result.length - HASHED_BYTES);
+        for (int end = at; end <= last; end++) {
+            if (word(result, end) == first && word(result, end + Long.BYTES) == second) {
+                return end;
+            }
+        }
+        return -1;
     }
 
     /// Returns whether any sampled word is at the same distance from the start or the end of both arrays. This

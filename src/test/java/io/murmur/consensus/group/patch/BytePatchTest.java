@@ -90,6 +90,21 @@ class BytePatchTest {
     }
 
     @Test
+    void manyInsertionsCostLittleMoreThanTheirBytes() {
+        SplittableRandom random = new SplittableRandom(1);
+        byte[] base = randomBytes(random, 8_000, 256);
+        BytesWriter result = new BytesWriter(base.length);
+        for (int from = 0; from < base.length; from += 50) {
+            result.raw(base, from, 25).raw(randomBytes(random, 25, 256)).raw(base, from + 25, 25);
+        }
+
+        byte[] patch = patch(base, result.toByteArray());
+
+        assertArrayEquals(result.toByteArray(), BytePatch.apply(base, patch));
+        assertTrue(patch.length < 160 * 30, patch.length + " bytes");
+    }
+
+    @Test
     void reproducesResultWithinLimit() {
         int patches = 0;
         for (long seed : SEEDS.stream().toArray()) {
