@@ -15,6 +15,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.storage.rows.StoredRows;
 import io.murmur.storage.rows.StoredRows.ExpiryMark;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -118,6 +119,11 @@ public final class RecentRows implements Rows {
             return cache.use(address);
         }
         return hasRecentChange(key) ? recent(key) : stored.find(group, key);
+    }
+
+    @Override
+    public void prefetch(Collection<Key> keys) {
+        cache.prefetch(owner, keys);
     }
 
     private boolean hasRecentChange(Key key) {

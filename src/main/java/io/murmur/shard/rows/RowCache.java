@@ -6,6 +6,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
@@ -123,6 +124,11 @@ public final class RowCache implements AutoCloseable {
     /// Returns the address of the current entry of a key, or [#NONE]. It is valid until the cache changes.
     long search(int owner, Key key) {
         return slots.find(owner, key);
+    }
+
+    /// See [SlotTable#prefetch].
+    void prefetch(int owner, Collection<Key> keys) {
+        slots.prefetch(owner, keys);
     }
 
     /// Returns the row at an address that [#search] has just returned, or null if the key has no row.

@@ -2,6 +2,8 @@ package io.murmur.shard.rows;
 
 import io.murmur.machine.Key;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Collection;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -22,10 +24,16 @@ final class SlotTable {
     /// An odd number that spreads the equal keys of different owners over the sets.
     private static final int OWNER_FACTOR = 0x9E3779B9;
 
+    /// The number of keys from which a prefetch saves more than it costs.
+    private static final int PREFETCHED_KEYS_MIN = 16;
+
     private final Chunks chunks;
     /// The sets, in pages of the size of a chunk. A page is allocated when it gets its first key.
     private final @Nullable ByteBuffer[] pages;
     private final int pageBytes;
+
+    /// Keeps the compiler from dropping the reads of [#prefetch].
+    private long prefetchedSum;
 
     /// @param pageBytes the size of a chunk, which is a power of two
     SlotTable(Chunks chunks, int pageCount, int pageBytes) {
@@ -36,7 +44,11 @@ final class SlotTable {
 
     /// Returns the number that selects the set of a key.
     static int setHashOf(int owner, Key key) {
-        return (int) key.hash() + owner * OWNER_FACTOR;
+        return setHashOf(owner, key.hash());
+    }
+
+    private static int setHashOf(int owner, long hash) {
+        return (int) hash + owner * OWNER_FACTOR;
     }
 
     private int pageOf(int setHash) {
@@ -61,6 +73,45 @@ final class SlotTable {
                 if (chunk.ownerAt(address) == owner && chunk.hasKeyAt(address, key)) {
                     return address;
                 }
+            }
+        }
+        return RowCache.NONE;
+    }
+
+    /// Loads the sets and entries of many keys into the CPU's cache. Each [#find] waits for main memory twice in a row.
+    /// The reads in each loop here do not depend on each other, so the CPU waits for many of them at once.
+    void prefetch(int owner, Collection<Key> keys) {
+        if (keys.size() < PREFETCHED_KEYS_MIN) {
+            return;
+        }
+        long[] hashes = new long[keys.size()];
+        int count = 0;
+        for (Key key : keys) {
+            hashes[count++] = key.hash();
+        }
+        long sum = prefetchedSum;
+        for (long hash : hashes) {
+            int setHash = setHashOf(owner, hash);
+            ByteBuffer page = pages[pageOf(setHash)];
+            sum += page == null ? 0 : page.getLong(setOf(setHash));
+        }
+        long[] addresses = new long[count];
+        Arrays.setAll(addresses, index -> likelyAddress(owner, hashes[index]));
+        for (long address : addresses) {
+            sum += address == RowCache.NONE ? 0 : chunks.of(address).ownerAt(address);
+        }
+        prefetchedSum = sum;
+    }
+
+    /// Like [#find], but does not compare the key.
+    private long likelyAddress(int owner, long hash) {
+        int setHash = setHashOf(owner, hash);
+        ByteBuffer page = pages[pageOf(setHash)];
+        int set = setOf(setHash);
+        for (int offset = set; page != null && offset < set + SET_BYTES; offset += Long.BYTES) {
+            long slot = page.getLong(offset);
+            if (((slot ^ hash) & ~ADDRESS_MASK) == 0) {
+                return slot & ADDRESS_MASK;
             }
         }
         return RowCache.NONE;

@@ -840,6 +840,9 @@ public final class LeaderTerm {
     public Change takeCommitted(LogEntry entry, GroupStep step) {
         isResumeDue |= entry.index() <= lastAwaitedIndex;
         Change cached = uncommittedEntries.remove(entry.index());
+        if (cached != null) {
+            rows.prefetch(cached.items().keySet());
+        }
         Change change = cached != null ? cached : patchReader.decode(entry);
         if (!change.notices().isEmpty() && (entry.term() == term || isRecent(change, step))) {
             step.announce(new GroupMessage.Announced(entry.index(), entry.term(), change.notices()));

@@ -1,6 +1,5 @@
 package io.murmur.consensus.group.patch;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.consensus.group.message.GroupMessage;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.Rows;
@@ -12,6 +11,8 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -103,15 +104,27 @@ public final class PatchReader {
     /// @param bases returns the row of a key after the previous entry, or null if there is none
     /// @throws WrongBase if a patch does not fit its row
     public Change decode(LogEntry entry, Function<Key, @Nullable Row> bases) {
-        return Change.decode(entry.payload(), (key, in) -> read(key, in, entry, bases));
+        List<Key> patchedKeys = new ArrayList<>();
+        List<RowPatch> patches = new ArrayList<>();
+        Change change = Change.decode(entry.payload(), (key, in) -> {
+            if (in.peek() != RowPatch.TAG) {
+                return Item.readFrom(in);
+            }
+            patchedKeys.add(key);
+            patches.add(RowPatch.readFrom(in));
+            // This keeps the place of the key until the bases have been fetched together.
+            return patches.getLast().item();
+        });
+        rows.prefetch(change.items().keySet());
+        for (int at = 0; at < patches.size(); at++) {
+            RowPatch patch = patches.get(at);
+            change.items().compute(patchedKeys.get(at), (key, _) -> apply(patch, key, bases.apply(key), entry));
+        }
+        return change;
     }
 
-    private @Nullable Item read(Key key, BytesReader in, LogEntry entry, Function<Key, @Nullable Row> bases) {
-        if (in.peek() != RowPatch.TAG) {
-            return Item.readFrom(in);
-        }
-        RowPatch patch = RowPatch.readFrom(in);
-        Row base = bases.apply(key);
+    /// Returns the new item, or null if the patch is skipped.
+    private @Nullable Item apply(RowPatch patch, Key key, @Nullable Row base, LogEntry entry) {
         Item item = base == null ? null : patch.applyTo(base);
         if (item == null) {
             if (!isAhead(base, entry)) {

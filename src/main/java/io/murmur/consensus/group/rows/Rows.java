@@ -1,6 +1,7 @@
 package io.murmur.consensus.group.rows;
 
 import io.murmur.machine.Key;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,9 @@ public interface Rows {
 
     /// The size of a page in bytes. A page ends after the row with which it reaches this size.
     int PAGE_BYTES = 1 << 20;
+
+    /// Announces that the rows of these keys will be used at once. This only affects speed.
+    default void prefetch(Collection<Key> keys) {}
 
     /// Returns the row of a key, or null if there is none.
     @Nullable

@@ -36,8 +36,6 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
     @FunctionalInterface
     public interface ItemReader {
 
-        /// Returns the new item of a key, or null if its row must stay as it is.
-        @Nullable
         Item read(Key key, BytesReader in);
     }
 
@@ -82,6 +80,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
         return decode(payload, (_, in) -> Item.readFrom(in));
     }
 
+    /// Decodes a payload. The caller may replace or remove the items of the result.
     public static Change decode(Value payload, ItemReader reader) {
         if (payload.length() == 0) {
             return EMPTY;
@@ -96,10 +95,7 @@ public record Change(long wallMillis, Map<Key, @Nullable Item> items, List<Resul
                 in.skip(1);
                 items.put(key, null);
             } else {
-                Item item = reader.read(key, in);
-                if (item != null) {
-                    items.put(key, item);
-                }
+                items.put(key, reader.read(key, in));
             }
         }
         int resultCount = in.count(in.remaining());
