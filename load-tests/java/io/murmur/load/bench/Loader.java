@@ -78,7 +78,8 @@ final class Loader {
         double seconds = (System.nanoTime() - startNanos) / 1e9;
         return String.format(
                 Locale.ROOT,
-                "%s loaded %,d keys in %.1f s (%,.0f/s), paused for up to %.1f s, and refused %d commands that were retried",
+                "%s loaded %,d keys in %.1f s (%,.0f/s), paused for up to %.1f s, and refused %d commands that were"
+                        + " retried",
                 target.name(),
                 keys,
                 seconds,

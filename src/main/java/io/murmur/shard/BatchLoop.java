@@ -135,7 +135,7 @@ final class BatchLoop {
         batch.endWork();
         batch.sendAll();
         if (!batch.hasRecord() || files.isLogBusy()) {
-            if (batch.hasWorkLeft() && batch.hasRecordSpace()) {
+            if (batch.hasWorkLeft() && batch.hasRecordSpace() && files.admitsCommands()) {
                 runBatchAfterReading(State.OPEN);
             }
             finishBatch();
@@ -189,8 +189,8 @@ final class BatchLoop {
 
     private void deliverMessages() {
         while (batch.hasRecordSpace()) {
-            // Once the time budget is used up, commands stay queued, and only other messages are taken.
-            Arrivals.AddressedMessage item = batch.arrived.poll(!isOutOfTime);
+            // Once the time budget or the pace is used up, commands stay queued, and only other messages are taken.
+            Arrivals.AddressedMessage item = batch.arrived.poll(!isOutOfTime && files.admitsCommands());
             // With no message left, deliver the replies to the transaction coordinator, which may produce new
             // messages.
             if (item == null && !groups.transactions.deliverReplies()) {

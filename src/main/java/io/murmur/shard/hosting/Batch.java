@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The shard's current batch. It holds the messages that have arrived, the groups that have work to finish, the
 /// outgoing messages, and the log record that the groups are writing. `BatchLoop` decides when the batch ends.
-/// While an earlier record is being synced, consecutive batches write to the same record.
+/// While the log is busy with an earlier record, consecutive batches write to the same record.
 ///
 /// Used only on the shard's thread.
 public final class Batch {
@@ -47,6 +47,9 @@ public final class Batch {
 
     /// The estimated size that the record will have when all groups have ended their batches.
     private long expectedBytes;
+
+    /// The part of `expectedBytes` that commands have caused.
+    private long commandBytes;
 
     private long workDeadlineNanos;
 
@@ -132,11 +135,17 @@ public final class Batch {
     public void dropRecord() {
         record.reset();
         expectedBytes = 0;
+        commandBytes = 0;
     }
 
     /// Adds to the estimate of what the groups will write when they end their batches.
     public void expectBytes(long bytes) {
         expectedBytes += bytes;
+        commandBytes += currentMessage != null && currentMessage.isCommand() ? bytes : 0;
+    }
+
+    long commandBytes() {
+        return commandBytes;
     }
 
     /// Returns whether the record has space for another command.
@@ -161,6 +170,7 @@ public final class Batch {
     public void endWork() {
         // All groups have ended their batches, so the record has its real size.
         expectedBytes = record.size();
+        commandBytes = Math.min(commandBytes, expectedBytes);
         workEndedNanos = thread.nanos();
         // The deadline minus the budget is the time at which the work began.
         lastWorkDurationNanos = workEndedNanos - (workDeadlineNanos - WORK_BUDGET_NANOS);

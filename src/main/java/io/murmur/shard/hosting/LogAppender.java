@@ -16,15 +16,20 @@ import org.jspecify.annotations.Nullable;
 /// The write may run on another thread, see `LogWriter`. Only one record is written at a time. Meanwhile the shard
 /// runs further batches, and their changes combine into the next record.
 ///
-/// While compactions lag, a pause follows each record, as if the disk were slower. Writers thus slow down evenly, and
-/// reads go on. Delaying a checkpoint instead would stop the whole shard for seconds.
+/// While compactions lag, a pause follows each record, as if the disk were slower. Followers can commit without their
+/// leader, so the shard also defers commands once the next record has used up a short pause. Delaying a checkpoint
+/// instead would stop the whole shard for seconds, and cause elections.
 final class LogAppender {
 
     /// The most that one write adds to [#diskNanos].
     private static final long DISK_NANOS_RISE = 100_000;
 
-    /// The longest pause after a record. Followers seek another leader if a commit stalls for 1.5 s.
-    private static final long PAUSE_NANOS_MAX = 400_000_000;
+    /// The longest pause is the election timeout divided by this number, because a probe or a vote can wait for two
+    /// pauses. A very large record thus exceeds the pace.
+    private static final int LONGEST_PAUSE_DIVISOR = 5;
+
+    /// Commands fill a record until its pause reaches the longest one divided by this number.
+    private static final int USUAL_PAUSE_DIVISOR = 5;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
 
@@ -60,6 +65,7 @@ final class LogAppender {
     private final ShardFiles files;
     private final Log log;
     private final Decisions decisions;
+    private final long pauseNanosMax;
 
     /// The background tasks that wait until the record is on disk.
     private final List<Runnable> waitingTasks = new ArrayList<>();
@@ -79,12 +85,19 @@ final class LogAppender {
         this.files = files;
         this.log = files.log();
         this.decisions = files.decisions();
+        this.pauseNanosMax = files.settings().raft().electionTimeoutMillis() * NANOS_PER_MILLI / LONGEST_PAUSE_DIVISOR;
         this.pacedUntilNanos = thread.now().nanos();
     }
 
     /// Returns whether another thread is writing a record, or the pause after a record has not ended.
     boolean isBusy() {
         return appending != null || isPaused;
+    }
+
+    /// Returns whether the pace leaves room for another command in the next record. The entries of other leaders do
+    /// not count, or they could starve this node's commands.
+    boolean admitsCommands() {
+        return batch.commandBytes() * files.stored().paceNanosPerByte() <= pauseNanosMax / USUAL_PAUSE_DIVISOR;
     }
 
     /// Returns how long the current write has been running, or 0 if there is none.
@@ -117,7 +130,7 @@ final class LogAppender {
     private void pace(Appending record) {
         long owedNanos = Math.max(0, pacedUntilNanos - record.startNanos)
                 + record.bytes * files.stored().paceNanosPerByte();
-        long pauseNanos = Math.min(owedNanos, PAUSE_NANOS_MAX);
+        long pauseNanos = Math.min(owedNanos, pauseNanosMax);
         pacedUntilNanos = record.startNanos + pauseNanos;
         isPaused = pauseNanos >= NANOS_PER_MILLI;
         if (isPaused) {

@@ -240,6 +240,11 @@ public final class ShardFiles {
         return appender.isBusy();
     }
 
+    /// See [LogAppender#admitsCommands].
+    public boolean admitsCommands() {
+        return appender.admitsCommands();
+    }
+
     /// Returns how long another thread has been writing and syncing a record, or 0 if none is.
     public long syncingNanos() {
         return appender.syncingNanos();

@@ -13,7 +13,7 @@ import org.rocksdb.RocksDBException;
 ///
 /// @param files the files of level 0, which every read must check. A few more make RocksDB stop all writes
 /// @param disk the bytes above the last level, which a compaction may have to copy at once
-/// @param memory the indexes and filters of level 0, which the block cache cannot evict
+/// @param memory the filters of level 0, which must stay in the block cache
 record CompactionBacklog(double files, double disk, double memory) {
 
     /// The allowance for the files of level 0.
@@ -45,11 +45,14 @@ record CompactionBacklog(double files, double disk, double memory) {
         for (LiveFileMetaData table : tables) {
             excessBytes += table.level() == lastLevel ? -table.size() / UPPER_LEVELS_DIVISOR : table.size();
         }
+        List<LiveFileMetaData> level0 =
+                tables.stream().filter(table -> table.level() == 0).toList();
+        double filterBits =
+                level0.stream().mapToDouble(LiveFileMetaData::numEntries).sum() * TableFormat.FILTER_BITS_PER_KEY;
         return new CompactionBacklog(
-                (double) tables.stream().filter(table -> table.level() == 0).count() / FILES_MAX,
+                (double) level0.size() / FILES_MAX,
                 (double) excessBytes * FREE_SPACE_DIVISOR / Math.max(1, freeBytes),
-                (double) rocks.getLongProperty("rocksdb.block-cache-pinned-usage")
-                        / Math.max(1, rocks.getLongProperty("rocksdb.block-cache-capacity")));
+                filterBits / Byte.SIZE / Math.max(1, rocks.getLongProperty("rocksdb.block-cache-capacity")));
     }
 
     /// Returns the time that a written byte must take, or 0 if writes may run at full speed. It rises exponentially,

@@ -179,7 +179,7 @@ public final class RocksRows implements StoredRows {
                 // A compaction merges level 0 with the whole base level, and must fit into the disk's reserve.
                 .setMaxBytesForLevelBase(2 * bufferBytes)
                 .setLevel0FileNumCompactionTrigger(LEVEL_0_FILES)
-                // These limits hold up whole checkpoints, and so reads too. They apply only if pacing is not enough.
+                // These limits hold up whole checkpoints. They apply only if pacing the log is not enough.
                 .setLevel0SlowdownWritesTrigger(CompactionBacklog.FILES_MAX)
                 .setLevel0StopWritesTrigger(CompactionBacklog.FILES_MAX + 2 * LEVEL_0_FILES)
                 .setMaxOpenFiles(tablesMax)

@@ -21,7 +21,7 @@ import org.rocksdb.SstFileReader;
 /// indexes of [OldTables], which would displace each other.
 final class TableFormat {
 
-    private static final int FILTER_BITS_PER_KEY = 10;
+    static final int FILTER_BITS_PER_KEY = 10;
 
     /// The index entries between two full keys store only differences, which shrinks the index to a third.
     private static final int INDEX_RESTART_INTERVAL = 16;

@@ -258,10 +258,11 @@ final class ShardSimulation {
         return simulation.run("EvictionSimulationTest#keepsGuaranteesInPaxos");
     }
 
-    /// Like [#runWithPatches], while each node pauses after its log records at a pace of its own.
+    /// Like [#runWithPatches] or [#runWithPaxos], while each node writes its log at a pace of its own.
     static RaftResult runWithLaggingCompactions(long seed, Safeguards safeguards) {
-        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, false);
-        simulation.hasPatches = true;
+        boolean hasPaxos = seed % 4 == 0;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, null, hasPaxos);
+        simulation.hasPatches = !hasPaxos;
         simulation.hasLaggingCompactions = true;
         return simulation.run("ShardSimulationTest#keepsGuaranteesWhileCompactionsLag");
     }

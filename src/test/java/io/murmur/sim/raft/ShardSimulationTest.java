@@ -41,7 +41,7 @@ final class ShardSimulationTest {
     /// Only about one run in thirty gets there.
     @Test
     void keepsGuaranteesWhenASnapshotOvertakesPatches() {
-        PinnedSeed.assertReaches("a snapshot overtakes a patch", 57, seed -> {
+        PinnedSeed.assertReaches("a snapshot overtakes a patch", 10, seed -> {
             RaftResult result = ShardSimulation.runWithPatches(seed, Safeguards.ALL);
             assertEquals(List.of(), result.violations(), result::report);
             return result.verdicts().get(PatchWorkload.SKIPPED) > 0;
@@ -60,7 +60,9 @@ final class ShardSimulationTest {
 
     @Test
     void writesSlowDownWhileCompactionsLag() {
-        long paced = ShardSimulation.runWithLaggingCompactions(1, Safeguards.ALL).verdicts().get(PatchWorkload.WRITES);
+        long paced = ShardSimulation.runWithLaggingCompactions(1, Safeguards.ALL)
+                .verdicts()
+                .get(PatchWorkload.WRITES);
         long free = ShardSimulation.runWithPatches(1, Safeguards.ALL).verdicts().get(PatchWorkload.WRITES);
 
         assertTrue(paced > 0 && 2 * paced < free, paced + " and " + free);

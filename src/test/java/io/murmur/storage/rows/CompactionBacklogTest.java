@@ -89,7 +89,8 @@ final class CompactionBacklogTest {
                 RocksDB rocks = RocksDB.open(options, folder.toString())) {
             assertEquals(0, CompactionBacklog.of(rocks, 5 * MIB, 0).nanosPerByte());
             assertTrue(CompactionBacklog.of(rocks, 3 * MIB, 0).nanosPerByte() > 0);
-            assertEquals("more free disk space", CompactionBacklog.of(rocks, MIB, 0).remedy());
+            assertEquals(
+                    "more free disk space", CompactionBacklog.of(rocks, MIB, 0).remedy());
             assertEquals(1_000, CompactionBacklog.of(rocks, 0, 0).nanosPerByte());
             assertEquals(0, CompactionBacklog.of(rocks, 0, 2 * MIB).nanosPerByte(), "a normal size is no backlog");
         }

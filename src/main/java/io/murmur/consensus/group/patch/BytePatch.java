@@ -52,9 +52,10 @@ final class BytePatch {
     /// The search ends at this distance from the common end. A match could save only a few bytes there.
     private static final int UNSEARCHED_BYTES = 40;
 
-    /// The number of bytes without a match after which the hash table is filled. A changed count is shorter.
+    /// The number of bytes without a match after which the search widens. A changed count is shorter.
     private static final int UNHASHED_BYTES = 4;
 
+    /// The length of the quick scan, which covers a few elements.
     private static final int INSERTION_BYTES_MAX = 192;
 
     /// Positions in the base, by hash. Positions of earlier bases may remain, because every match is verified.
