@@ -9,6 +9,7 @@ import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.PreferredLeaders;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.plan.Viewpoint;
+import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
@@ -16,6 +17,7 @@ import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.DiskDemand;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.Texts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -253,6 +255,8 @@ final class PlanReport {
         PartitionMap partitionMap = formed.partitionMap();
         int remainingMoves = Moves.remainingMoves(partitionMap, plan.target());
         double movesPerSecond = host.moveRate().movesPerSecond();
+        boolean isRateOutdated = host.moveRate().isOutdated(System.nanoTime());
+        List<String> waits = describeWaits(plan, remainingMoves);
         return new PlanDocument.Progress(
                 descriptionsOf(plan.changes()),
                 Math.max(remainingMoves, plan.moves()),
@@ -263,9 +267,20 @@ final class PlanReport {
                 plan.isPaused(),
                 Math.max(0, viewpoint.wallMillis() - plan.begunMillis()) / MILLIS_PER_SECOND,
                 host.moveRate().bytesPerSecond(),
-                movesPerSecond > 0 ? remainingMoves / movesPerSecond : null,
+                movesPerSecond > 0 && !isRateOutdated ? remainingMoves / movesPerSecond : null,
                 minAliveReplicas(partitionMap, viewpoint.isReachable()),
-                describeWaits(plan, remainingMoves));
+                waits.isEmpty() && isRateOutdated ? describeCopies() : waits);
+    }
+
+    /// Describes the nodes that copy data. Their sizes show the progress within a long move.
+    private List<String> describeCopies() {
+        return formed.partitionMap().replicaSets().stream()
+                .filter(replicaSet -> replicaSet.isInStage(Move.Stage.COPYING))
+                .flatMap(replicaSet -> Stream.ofNullable(replicaSet.nodeToCatchUp()))
+                .distinct()
+                .map(node -> "a long copy to " + formed.nameOf(node) + ", which stores "
+                        + Texts.bytes(host.storedBytesOf(node)) + " so far")
+                .toList();
     }
 
     private List<String> describeWaits(Planning.Plan plan, int remainingMoves) {

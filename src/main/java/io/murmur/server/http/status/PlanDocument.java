@@ -77,7 +77,7 @@ public record PlanDocument(
 
     /// The progress of a running plan.
     ///
-    /// @param secondsLeft the estimated remaining time; null until some data has been moved
+    /// @param secondsLeft the estimated remaining time; null until some data has been moved, and during a long copy
     /// @param copies the smallest number of reachable replicas that any partition has
     public record Progress(
             List<String> changes,
