@@ -135,7 +135,7 @@ public final class TuneCommand implements Callable<Integer> {
     private String parse(String text, String option, String example, ToLongBiFunction<Config, String> reader) {
         var invalid = new ParameterException(
                 spec.commandLine(),
-                option + " is \"" + text + "\"; it must be a number with a unit, such as " + example);
+                option + " is \"" + text + "\"; it must be a number with a case-sensitive unit, such as " + example);
         try {
             if (text.matches("0|[0-9.]+ ?[a-zA-Z]+")) {
                 return Long.toString(reader.applyAsLong(ConfigFactory.parseMap(Map.of("value", text)), "value"));
@@ -150,7 +150,9 @@ public final class TuneCommand implements Callable<Integer> {
         List<String> known =
                 status.members().stream().map(NodeStatus.Member::name).toList();
         if (!known.containsAll(names)) {
-            throw new ParameterException(spec.commandLine(), "--node must name some of " + String.join(", ", known));
+            throw new ParameterException(
+                    spec.commandLine(),
+                    "--node is \"" + String.join(",", names) + "\"; it must name some of " + String.join(", ", known));
         }
         return status.members().stream()
                 .filter(member -> names.isEmpty() || names.contains(member.name()))

@@ -3,7 +3,10 @@ package io.murmur.node.epochs;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.Moves;
+import java.util.List;
+import java.util.stream.Stream;
 
 /// Measures how fast replicas move. The rate is the one that this process has observed in the running plan, or
 /// otherwise in the last plan. Thread-safe.
@@ -11,15 +14,17 @@ final class MoveRate {
 
     private static final double NANOS_PER_SECOND = 1e9;
 
-    // The rate is outdated if no move has ended for this time, and for the time of this number of average moves.
-    private static final double OUTDATED_SECONDS = 15;
-    private static final double OUTDATED_MOVES = 20;
+    // A move is long if it has been the oldest for this time, and for this multiple of the time of an average move.
+    private static final double LONG_SECONDS = 15;
+    private static final double LONG_FACTOR = 2;
 
     private boolean isRunning;
     private int remainingAtStart;
     private long startNanos;
     private int lastRemaining;
-    private long lastMoveNanos;
+    private long oldestMoveEpoch;
+    private long oldestSinceNanos;
+    private int concurrentMoves;
     private double movesPerSecond;
     private double bytesPerSecond;
 
@@ -36,6 +41,11 @@ final class MoveRate {
             isRunning = false;
         } else {
             update(Moves.remainingMoves(formed.partitionMap(), plan.target()), replicaBytes, nowNanos);
+            List<Long> startEpochs = formed.partitionMap().replicaSets().stream()
+                    .flatMap(replicaSet -> Stream.ofNullable(replicaSet.move()))
+                    .map(Move::startEpoch)
+                    .toList();
+            watchMoves(startEpochs, nowNanos);
         }
     }
 
@@ -44,26 +54,36 @@ final class MoveRate {
             return;
         }
         lastRemaining = remaining;
-        lastMoveNanos = nowNanos;
         // Start a new measurement when the plan starts or resumes, or when it has gained moves.
         if (!isRunning || remaining > remainingAtStart) {
             isRunning = true;
             remainingAtStart = remaining;
             startNanos = nowNanos;
+            oldestSinceNanos = nowNanos;
+            concurrentMoves = 0;
         } else if (remaining < remainingAtStart) {
             movesPerSecond = (remainingAtStart - remaining) * NANOS_PER_SECOND / Math.max(1, nowNanos - startNanos);
             bytesPerSecond = movesPerSecond * replicaBytes;
         }
     }
 
-    /// Returns whether the running moves take far longer than the rate predicts. A `raft` namespace with one group
-    /// does that, because all its data belongs to a single move.
-    synchronized boolean isOutdated(long nowNanos) {
-        double seconds = (nowNanos - lastMoveNanos) / NANOS_PER_SECOND;
+    /// Records the moves that are under way, by the epochs in which they began.
+    synchronized void watchMoves(List<Long> startEpochs, long nowNanos) {
+        long oldest = startEpochs.stream().min(Long::compare).orElse(0L);
+        oldestSinceNanos = oldest == oldestMoveEpoch ? oldestSinceNanos : nowNanos;
+        oldestMoveEpoch = oldest;
+        concurrentMoves = Math.max(concurrentMoves, startEpochs.size());
+    }
+
+    /// Returns whether a move takes far longer than the others, so that the rate predicts nothing. A `raft` namespace
+    /// with one group does that, because all its data belongs to a single move.
+    synchronized boolean hasLongMove(long nowNanos) {
+        double seconds = (nowNanos - oldestSinceNanos) / NANOS_PER_SECOND;
+        // By Little's law, an average move lasts concurrentMoves / movesPerSecond.
         return isRunning
-                && lastRemaining > 0
-                && seconds > OUTDATED_SECONDS
-                && seconds * movesPerSecond > OUTDATED_MOVES;
+                && oldestMoveEpoch > 0
+                && seconds > LONG_SECONDS
+                && seconds * movesPerSecond > LONG_FACTOR * concurrentMoves;
     }
 
     /// Returns the completed moves per second, or 0 if no move has been observed yet.

@@ -255,7 +255,7 @@ final class PlanReport {
         PartitionMap partitionMap = formed.partitionMap();
         int remainingMoves = Moves.remainingMoves(partitionMap, plan.target());
         double movesPerSecond = host.moveRate().movesPerSecond();
-        boolean isRateOutdated = host.moveRate().isOutdated(System.nanoTime());
+        boolean hasLongMove = host.moveRate().hasLongMove(System.nanoTime());
         List<String> waits = describeWaits(plan, remainingMoves);
         return new PlanDocument.Progress(
                 descriptionsOf(plan.changes()),
@@ -267,9 +267,9 @@ final class PlanReport {
                 plan.isPaused(),
                 Math.max(0, viewpoint.wallMillis() - plan.begunMillis()) / MILLIS_PER_SECOND,
                 host.moveRate().bytesPerSecond(),
-                movesPerSecond > 0 && !isRateOutdated ? remainingMoves / movesPerSecond : null,
+                movesPerSecond > 0 && !hasLongMove ? remainingMoves / movesPerSecond : null,
                 minAliveReplicas(partitionMap, viewpoint.isReachable()),
-                waits.isEmpty() && isRateOutdated ? describeCopies() : waits);
+                waits.isEmpty() && hasLongMove ? describeCopies() : waits);
     }
 
     /// Describes the nodes that copy data. Their sizes show the progress within a long move.

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 final class MoveRateTest {
@@ -13,26 +15,31 @@ final class MoveRateTest {
     private final MoveRate rate = new MoveRate();
 
     @Test
-    void oneLongMoveOutdatesTheRateAndCountsWhenItEnds() {
+    void noticesOneLongMoveAmongQuickOnesAndCountsItWhenItEnds() {
         rate.update(256, 1_000, 0);
-        rate.update(1, 1_000, 85 * SECOND);
+        rate.watchMoves(List.of(5L, 5L), 0);
+        rate.update(226, 1_000, 10 * SECOND);
         assertEquals(3_000, rate.bytesPerSecond());
-        assertFalse(rate.isOutdated(95 * SECOND));
+        assertFalse(rate.hasLongMove(10 * SECOND));
 
-        rate.update(1, 1_000, 100 * SECOND);
-        assertTrue(rate.isOutdated(105 * SECOND));
+        rate.update(196, 1_000, 20 * SECOND);
+        rate.watchMoves(List.of(5L, 60L), 20 * SECOND);
+        assertTrue(rate.hasLongMove(20 * SECOND));
 
+        rate.watchMoves(List.of(), 512 * SECOND);
         rate.update(0, 1_000, 512 * SECOND);
         rate.update(0, 1_000, 900 * SECOND);
         assertEquals(500, rate.bytesPerSecond());
-        assertFalse(rate.isOutdated(1_000 * SECOND));
+        assertFalse(rate.hasLongMove(1_000 * SECOND));
     }
 
     @Test
     void evenlySlowMovesKeepTheirEstimate() {
         rate.update(256, 1_000, 0);
-        rate.update(250, 1_000, 360 * SECOND);
+        rate.watchMoves(Collections.nCopies(16, 5L), 0);
+        rate.update(241, 1_000, 900 * SECOND);
+        rate.watchMoves(List.of(5L), 900 * SECOND);
 
-        assertFalse(rate.isOutdated(600 * SECOND));
+        assertFalse(rate.hasLongMove(950 * SECOND));
     }
 }
