@@ -111,7 +111,7 @@ public final class TuneCommand implements Callable<Integer> {
                     parse(
                             repairRate.replaceFirst("/s$", ""),
                             "--repair-rate",
-                            "64MiB. The units are KiB, MiB, GiB, kB, MB and GB",
+                            "64MiB. The units are case-sensitive: KiB, MiB, GiB, kB, MB and GB",
                             Config::getBytes));
         }
         if (slowThreshold != null) {
@@ -135,7 +135,7 @@ public final class TuneCommand implements Callable<Integer> {
     private String parse(String text, String option, String example, ToLongBiFunction<Config, String> reader) {
         var invalid = new ParameterException(
                 spec.commandLine(),
-                option + " is \"" + text + "\"; it must be a number with a case-sensitive unit, such as " + example);
+                option + " is \"" + text + "\"; it must be a number with a unit, such as " + example);
         try {
             if (text.matches("0|[0-9.]+ ?[a-zA-Z]+")) {
                 return Long.toString(reader.applyAsLong(ConfigFactory.parseMap(Map.of("value", text)), "value"));
