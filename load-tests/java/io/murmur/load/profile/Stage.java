@@ -44,11 +44,11 @@ enum Stage {
             case SHARD -> List.of("io.murmur.shard.");
             case CONSENSUS -> List.of("io.murmur.consensus.");
             case ENGINE -> List.of("io.murmur.engine.");
-            case LOG -> List.of("io.murmur.log.");
-            case LINK -> List.of("io.murmur.link.");
+            case LOG -> List.of("io.murmur.storage.log.");
+            case LINK -> List.of("io.murmur.transport.link.");
             case METRICS -> List.of("io.murmur.metrics.");
             case STORAGE -> List.of("io.murmur.storage.", "org.rocksdb.");
-            case FRAMES -> List.of("io.murmur.wire.", "org.apache.pekko.remote.", "io.aeron.");
+            case FRAMES -> List.of("io.murmur.transport.wire.", "org.apache.pekko.remote.", "io.aeron.");
             case PEKKO -> List.of("org.apache.pekko.");
             case NETTY -> List.of("io.netty.");
             case MURMUR -> List.of("io.murmur.");

@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.murmur.linear.Operation;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.murmur.load.raft;
 
-import io.murmur.linear.Operation;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.resp.Request;
 import java.util.Comparator;
 import java.util.HashMap;

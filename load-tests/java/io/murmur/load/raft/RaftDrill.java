@@ -1,6 +1,6 @@
 package io.murmur.load.raft;
 
-import io.murmur.linear.HistoryFile;
+import io.murmur.lab.linear.HistoryFile;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.linear.HistoryFile;
-import io.murmur.linear.LinearizabilityChecker;
-import io.murmur.linear.Verdict;
+import io.murmur.lab.linear.HistoryFile;
+import io.murmur.lab.linear.LinearizabilityChecker;
+import io.murmur.lab.linear.Verdict;
 import io.murmur.load.fake.EngineFleet;
 import io.murmur.load.fake.EngineFleet.Defect;
 import io.murmur.testing.Full;

@@ -1,9 +1,9 @@
 package io.murmur.load.raft;
 
-import io.murmur.linear.LinearizabilityChecker;
-import io.murmur.linear.Operation;
-import io.murmur.linear.Operation.Outcome;
-import io.murmur.linear.Verdict;
+import io.murmur.lab.linear.LinearizabilityChecker;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Operation.Outcome;
+import io.murmur.lab.linear.Verdict;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

@@ -4,7 +4,7 @@
 ///
 /// Start reading at [RaftFaults]. [RaftDrill] injects one [NodeFault] after another, while [RecordingClient]s send
 /// [RandomSteps] and record their history. [StageResult] checks the history with
-/// [io.murmur.linear.LinearizabilityChecker].
+/// [io.murmur.lab.linear.LinearizabilityChecker].
 @NullMarked
 package io.murmur.load.raft;
 

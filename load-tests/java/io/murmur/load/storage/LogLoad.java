@@ -1,8 +1,8 @@
 package io.murmur.load.storage;
 
-import io.murmur.log.Log;
-import io.murmur.log.LogSettings;
 import io.murmur.machine.Safeguards;
+import io.murmur.storage.log.Log;
+import io.murmur.storage.log.LogSettings;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

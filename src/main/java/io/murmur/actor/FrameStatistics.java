@@ -1,6 +1,6 @@
 package io.murmur.actor;
 
-import io.murmur.wire.DropReason;
+import io.murmur.transport.wire.DropReason;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.concurrent.atomic.LongAdder;

@@ -1,7 +1,7 @@
 package io.murmur.actor;
 
 import io.murmur.machine.NodeId;
-import io.murmur.wire.FramedMessage;
+import io.murmur.transport.wire.FramedMessage;
 
 /// Sends messages that are too large for a frame, in pieces. Safe to call from any thread.
 @FunctionalInterface

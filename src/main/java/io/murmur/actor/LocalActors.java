@@ -2,7 +2,7 @@ package io.murmur.actor;
 
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.wire.Timing;
+import io.murmur.transport.wire.Timing;
 
 /// Delivers messages to this node's own actors. Safe to call from any thread.
 public interface LocalActors {

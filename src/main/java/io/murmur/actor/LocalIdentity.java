@@ -4,7 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
-import io.murmur.wire.FrameHeader;
+import io.murmur.transport.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
 /// The identity of this process, which is part of every frame that it sends. The cluster id is known only after the

@@ -2,7 +2,7 @@ package io.murmur.actor;
 
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
-import io.murmur.wire.Frame;
+import io.murmur.transport.wire.Frame;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;

@@ -2,11 +2,11 @@ package io.murmur.node;
 
 import io.murmur.actor.Outbox;
 import io.murmur.leaderless.operation.message.ShardFrame;
-import io.murmur.link.LoopDispatcher;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.node.watch.ShardWatch;
 import io.murmur.shard.peers.BusyNodes;
+import io.murmur.transport.link.LoopDispatcher;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -29,7 +29,7 @@ import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.ClusterSnapshot;
 import io.murmur.server.redis.cluster.ClusterView;
-import io.murmur.wire.Frame;
+import io.murmur.transport.wire.Frame;
 import java.net.InetSocketAddress;
 import java.util.Collections;
 import java.util.HexFormat;

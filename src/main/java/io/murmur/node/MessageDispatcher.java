@@ -30,9 +30,9 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.ServiceTime;
 import io.murmur.machine.transfer.message.ChunkMessage;
-import io.murmur.pubsub.Broker;
+import io.murmur.messaging.pubsub.Broker;
 import io.murmur.server.redis.statistics.KeyStatistics;
-import io.murmur.wire.Timing;
+import io.murmur.transport.wire.Timing;
 import java.util.List;
 import java.util.function.BiConsumer;
 

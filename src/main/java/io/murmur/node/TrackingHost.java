@@ -5,9 +5,9 @@ import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.pubsub.Broker;
-import io.murmur.pubsub.RelayedService;
-import io.murmur.tracking.Tracking;
+import io.murmur.messaging.pubsub.Broker;
+import io.murmur.messaging.pubsub.RelayedService;
+import io.murmur.messaging.tracking.Tracking;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

@@ -1,7 +1,7 @@
 package io.murmur.tool;
 
-import io.murmur.tls.Certificates;
 import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.tls.Certificates;
 import java.io.EOFException;
 import java.net.ProtocolException;
 import java.net.URI;

@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
-import io.murmur.tls.CertificateAuthority;
-import io.murmur.tls.OwnKey;
+import io.murmur.transport.tls.CertificateAuthority;
+import io.murmur.transport.tls.OwnKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

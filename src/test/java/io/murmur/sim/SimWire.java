@@ -8,14 +8,14 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
-import io.murmur.wire.EncodedBatch;
-import io.murmur.wire.Frame;
-import io.murmur.wire.FrameDecoder;
-import io.murmur.wire.FrameEncoder;
-import io.murmur.wire.FrameHeader;
-import io.murmur.wire.FrameLimits;
-import io.murmur.wire.FramedMessage;
-import io.murmur.wire.Timing;
+import io.murmur.transport.wire.EncodedBatch;
+import io.murmur.transport.wire.Frame;
+import io.murmur.transport.wire.FrameDecoder;
+import io.murmur.transport.wire.FrameEncoder;
+import io.murmur.transport.wire.FrameHeader;
+import io.murmur.transport.wire.FrameLimits;
+import io.murmur.transport.wire.FramedMessage;
+import io.murmur.transport.wire.Timing;
 import java.util.List;
 
 /// Simulates the wire between nodes. Each message is encoded to a frame and decoded again, and its bytes become part

@@ -3,7 +3,7 @@ package io.murmur.actor.membership;
 import io.murmur.machine.Message;
 
 /// Sends messages to an address instead of a node id, before identities are known. Only messages for
-/// [io.murmur.wire.message.Audience#ANYONE] may be sent like this.
+/// [io.murmur.transport.wire.message.Audience#ANYONE] may be sent like this.
 @FunctionalInterface
 public interface AddressSender {
 

@@ -10,7 +10,7 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.storage.DataDirectory;
-import io.murmur.wire.FrameLimits;
+import io.murmur.transport.wire.FrameLimits;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;

@@ -1,6 +1,6 @@
 package io.murmur.actor.transport;
 
-import io.murmur.wire.Frame;
+import io.murmur.transport.wire.Frame;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.javadsl.AbstractMatchingBehavior;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;

@@ -13,12 +13,12 @@ import io.murmur.leaderless.operation.message.EnvelopeCheck;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
-import io.murmur.wire.Frame;
-import io.murmur.wire.FrameDecoder;
-import io.murmur.wire.FrameLimits;
-import io.murmur.wire.FramedMessage;
-import io.murmur.wire.message.Audience;
-import io.murmur.wire.message.MessageKind;
+import io.murmur.transport.wire.Frame;
+import io.murmur.transport.wire.FrameDecoder;
+import io.murmur.transport.wire.FrameLimits;
+import io.murmur.transport.wire.FramedMessage;
+import io.murmur.transport.wire.message.Audience;
+import io.murmur.transport.wire.message.MessageKind;
 
 /// Checks and decodes frames of other nodes, and delivers their messages in order. Not thread-safe: each source of
 /// frames has its own instance.

@@ -2,7 +2,7 @@ package io.murmur.actor.transport;
 
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.wire.FrameHeader;
+import io.murmur.transport.wire.FrameHeader;
 import org.jspecify.annotations.Nullable;
 
 /// Notifies the membership code of a node about received frames. Thread-safe.

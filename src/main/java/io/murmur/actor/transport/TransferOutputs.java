@@ -15,9 +15,9 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.transfer.GiveUpReason;
 import io.murmur.machine.transfer.Subject;
 import io.murmur.machine.transfer.TransferResult;
-import io.murmur.wire.FramedMessage;
-import io.murmur.wire.LargeMessages;
-import io.murmur.wire.message.MessageKind;
+import io.murmur.transport.wire.FramedMessage;
+import io.murmur.transport.wire.LargeMessages;
+import io.murmur.transport.wire.message.MessageKind;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 

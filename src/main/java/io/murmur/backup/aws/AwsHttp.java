@@ -1,8 +1,8 @@
 package io.murmur.backup.aws;
 
 import io.murmur.storage.failure.FileErrors;
-import io.murmur.tls.Certificates;
-import io.murmur.tls.TlsFiles;
+import io.murmur.transport.tls.Certificates;
+import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.net.ConnectException;

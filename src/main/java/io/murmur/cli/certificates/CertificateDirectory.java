@@ -1,8 +1,8 @@
 package io.murmur.cli.certificates;
 
-import io.murmur.tls.OwnKey;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
+import io.murmur.transport.tls.OwnKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,10 +1,10 @@
 package io.murmur.cli.certificates;
 
-import io.murmur.tls.CertificateAuthority;
-import io.murmur.tls.OwnKey;
-import io.murmur.tls.node.NodeHosts;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
+import io.murmur.transport.tls.CertificateAuthority;
+import io.murmur.transport.tls.OwnKey;
+import io.murmur.transport.tls.node.NodeHosts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,7 +1,7 @@
 package io.murmur.cli.config;
 
 import io.murmur.node.configuration.EffectiveValue;
-import io.murmur.tls.TlsFiles;
+import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

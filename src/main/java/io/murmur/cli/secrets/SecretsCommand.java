@@ -2,11 +2,11 @@ package io.murmur.cli.secrets;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.typesafe.config.ConfigUtil;
-import io.murmur.tls.CertificateAuthority;
-import io.murmur.tls.OwnKey;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.KubernetesApi;
+import io.murmur.transport.tls.CertificateAuthority;
+import io.murmur.transport.tls.OwnKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,7 +2,7 @@ package io.murmur.lab.playground;
 
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.proxy.Transit;
-import io.murmur.wire.message.MessageKind;
+import io.murmur.transport.wire.message.MessageKind;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

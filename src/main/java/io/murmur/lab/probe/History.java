@@ -1,9 +1,9 @@
 package io.murmur.lab.probe;
 
 import com.fasterxml.jackson.annotation.JsonValue;
-import io.murmur.linear.LinearizabilityChecker;
-import io.murmur.linear.Operation;
-import io.murmur.linear.Verdict;
+import io.murmur.lab.linear.LinearizabilityChecker;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Verdict;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.Collection;

@@ -1,7 +1,7 @@
 package io.murmur.lab.proxy;
 
-import io.murmur.wire.FrameOutline;
-import io.murmur.wire.FrameSerializer;
+import io.murmur.transport.wire.FrameOutline;
+import io.murmur.transport.wire.FrameSerializer;
 import java.io.DataInputStream;
 import java.io.IOException;
 import java.nio.ByteBuffer;

@@ -1,6 +1,6 @@
 package io.murmur.lab.proxy;
 
-import io.murmur.wire.FrameOutline;
+import io.murmur.transport.wire.FrameOutline;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;

@@ -1,7 +1,7 @@
 package io.murmur.lab.proxy;
 
 import io.murmur.machine.NodeId;
-import io.murmur.wire.FrameOutline;
+import io.murmur.transport.wire.FrameOutline;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;

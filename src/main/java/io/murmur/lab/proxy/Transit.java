@@ -1,6 +1,6 @@
 package io.murmur.lab.proxy;
 
-import io.murmur.wire.message.MessageKind;
+import io.murmur.transport.wire.message.MessageKind;
 import java.util.List;
 
 /// A frame that the proxy has forwarded. Nodes are identified by their index, counted from 0.

@@ -21,7 +21,7 @@
 /// Later it may be received twice, like a message in a frame. Merges, write requests and replies all tolerate
 /// duplicates.
 ///
-/// Start with [ChunkSender] and [ChunkReceiver]. Each node has one of each. `io.murmur.wire.LargeMessages` encodes
+/// Start with [ChunkSender] and [ChunkReceiver]. Each node has one of each. `transport.wire.LargeMessages` encodes
 /// the messages that are too large for a frame, and passes them to these classes.
 @NullMarked
 package io.murmur.machine.transfer;

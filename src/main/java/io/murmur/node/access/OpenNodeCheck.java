@@ -6,7 +6,7 @@ import io.murmur.node.settings.DataLocation;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.Network;
 import io.murmur.storage.DataDirectory;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.TlsMode;
 import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;

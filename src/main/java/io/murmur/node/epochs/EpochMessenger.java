@@ -19,7 +19,7 @@ import io.murmur.node.settings.NodeAddress;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.AddressBook;
 import io.murmur.node.transport.FrameGreeter;
-import io.murmur.wire.FrameHeader;
+import io.murmur.transport.wire.FrameHeader;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;

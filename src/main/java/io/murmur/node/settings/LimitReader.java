@@ -21,7 +21,7 @@ import io.murmur.node.configuration.MemoryPlan;
 import io.murmur.node.configuration.Sizes;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.wire.FrameLimits;
+import io.murmur.transport.wire.FrameLimits;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

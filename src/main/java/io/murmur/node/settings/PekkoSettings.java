@@ -3,8 +3,8 @@ package io.murmur.node.settings;
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
 import com.typesafe.config.ConfigValueFactory;
-import io.murmur.tls.TlsMode;
-import io.murmur.wire.FrameLimits;
+import io.murmur.transport.tls.TlsMode;
+import io.murmur.transport.wire.FrameLimits;
 import java.util.LinkedHashMap;
 import java.util.Map;
 

@@ -3,8 +3,8 @@ package io.murmur.node.settings;
 import io.murmur.access.AccessSettings;
 import io.murmur.access.rules.User;
 import io.murmur.node.configuration.ConfigReader;
-import io.murmur.tls.TlsMode;
-import io.murmur.tls.TlsSettings;
+import io.murmur.transport.tls.TlsMode;
+import io.murmur.transport.tls.TlsSettings;
 import java.util.EnumSet;
 import java.util.Set;
 

@@ -1,9 +1,9 @@
 package io.murmur.node.settings;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.messaging.pubsub.BrokerSettings;
+import io.murmur.messaging.pubsub.EventClasses;
 import io.murmur.node.configuration.ConfigReader;
-import io.murmur.pubsub.BrokerSettings;
-import io.murmur.pubsub.EventClasses;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.RedisServerSettings.ArgumentLimit;
 import io.murmur.server.redis.RedisServerSettings.ValueLimit;

@@ -1,10 +1,10 @@
 package io.murmur.node.settings;
 
 import io.murmur.node.configuration.ConfigReader;
-import io.murmur.tls.KeyPassword;
-import io.murmur.tls.TlsFiles;
-import io.murmur.tls.TlsMode;
-import io.murmur.tls.TlsSettings;
+import io.murmur.transport.tls.KeyPassword;
+import io.murmur.transport.tls.TlsFiles;
+import io.murmur.transport.tls.TlsMode;
+import io.murmur.transport.tls.TlsSettings;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.time.Duration;

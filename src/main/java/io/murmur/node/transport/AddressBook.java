@@ -8,7 +8,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterSettings;
 import io.murmur.node.settings.HostName;
 import io.murmur.node.settings.NodeAddress;
-import io.murmur.tls.node.NodeTls;
+import io.murmur.transport.tls.node.NodeTls;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

@@ -20,7 +20,7 @@ import io.murmur.storage.DirectoryLevel;
 import io.murmur.storage.StateFile;
 import io.murmur.storage.failure.FileErrors;
 import io.murmur.storage.failure.ProblemLogLimiter;
-import io.murmur.wire.FrameHeader;
+import io.murmur.transport.wire.FrameHeader;
 import java.io.IOException;
 import java.util.List;
 import org.slf4j.Logger;

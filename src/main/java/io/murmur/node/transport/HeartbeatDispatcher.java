@@ -22,7 +22,7 @@ import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.node.recovery.RecoveryState;
-import io.murmur.wire.FrameHeader;
+import io.murmur.transport.wire.FrameHeader;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;

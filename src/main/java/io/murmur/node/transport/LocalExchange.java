@@ -3,7 +3,7 @@ package io.murmur.node.transport;
 import io.murmur.actor.LocalActors;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.wire.Timing;
+import io.murmur.transport.wire.Timing;
 import org.jspecify.annotations.Nullable;
 
 /// Forwards messages to the node's actors, and stands in for them until they exist. A message that arrives before

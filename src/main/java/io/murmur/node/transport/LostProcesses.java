@@ -1,10 +1,10 @@
 package io.murmur.node.transport;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
-import io.murmur.link.FrameLinks;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.NodeAddress;
+import io.murmur.transport.link.FrameLinks;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -3,7 +3,7 @@ package io.murmur.node.transport;
 import io.murmur.server.http.HttpServer;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
-import io.murmur.tls.ServerTls;
+import io.murmur.transport.tls.ServerTls;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;

@@ -2,7 +2,7 @@ package io.murmur.node.transport;
 
 import io.murmur.actor.PeerDirectory;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
-import io.murmur.link.FrameLinks;
+import io.murmur.transport.link.FrameLinks;
 
 /// Decides to which process of another node this node opens its link. Thread-safe.
 public record PeerLinks(FrameLinks links, PeerDirectory peers) {

@@ -1,7 +1,7 @@
 package io.murmur.node.transport;
 
 import com.typesafe.config.Config;
-import io.murmur.tls.node.NodeTls;
+import io.murmur.transport.tls.node.NodeTls;
 import javax.net.ssl.SSLEngine;
 import javax.net.ssl.SSLSession;
 import org.apache.pekko.actor.BootstrapSetup;

@@ -1,6 +1,6 @@
 package io.murmur.node.transport;
 
-import io.murmur.tls.node.NodeTls;
+import io.murmur.transport.tls.node.NodeTls;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

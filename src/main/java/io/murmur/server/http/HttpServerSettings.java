@@ -1,6 +1,6 @@
 package io.murmur.server.http;
 
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.TlsMode;
 import java.util.List;
 
 /// The settings of the HTTP server, which are under `murmur.http` in the configuration.

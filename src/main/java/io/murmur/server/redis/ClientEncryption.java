@@ -1,9 +1,9 @@
 package io.murmur.server.redis;
 
 import io.murmur.access.Audit;
-import io.murmur.tls.HandshakeFailure;
-import io.murmur.tls.ServerTls;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.HandshakeFailure;
+import io.murmur.transport.tls.ServerTls;
+import io.murmur.transport.tls.TlsMode;
 import io.netty.buffer.ByteBuf;
 import io.netty.channel.ChannelHandler;
 import io.netty.channel.ChannelHandlerContext;

@@ -1,6 +1,6 @@
 package io.murmur.server.redis;
 
-import io.murmur.pubsub.BrokerSettings;
+import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.resp.RequestLimits;
 import io.murmur.server.redis.connection.ConnectionLimits;
 import io.murmur.server.redis.sentinel.SentinelSettings;

@@ -5,7 +5,7 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.keys.ListingCommands;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
-import io.murmur.pubsub.RelayedService;
+import io.murmur.messaging.pubsub.RelayedService;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.backup.GroupQueries;

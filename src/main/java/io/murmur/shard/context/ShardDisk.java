@@ -1,7 +1,7 @@
 package io.murmur.shard.context;
 
-import io.murmur.log.Log;
-import io.murmur.log.LogSettings;
+import io.murmur.storage.log.Log;
+import io.murmur.storage.log.LogSettings;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;

@@ -2,9 +2,9 @@ package io.murmur.shard.context;
 
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.raft.RaftSettings;
-import io.murmur.log.LogSettings;
 import io.murmur.machine.ByteRate;
 import io.murmur.machine.Safeguards;
+import io.murmur.storage.log.LogSettings;
 
 /// The settings of a shard.
 ///

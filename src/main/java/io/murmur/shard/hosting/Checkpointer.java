@@ -1,9 +1,9 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.log.Log;
 import io.murmur.machine.Safeguard;
 import io.murmur.shard.rows.RowCache;
 import io.murmur.storage.FreeSpace;
+import io.murmur.storage.log.Log;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.util.ArrayList;

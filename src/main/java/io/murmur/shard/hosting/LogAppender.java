@@ -1,9 +1,9 @@
 package io.murmur.shard.hosting;
 
 import io.murmur.consensus.commit.Decisions;
-import io.murmur.log.Log;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
+import io.murmur.storage.log.Log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

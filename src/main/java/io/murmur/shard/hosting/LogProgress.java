@@ -1,7 +1,7 @@
 package io.murmur.shard.hosting;
 
-import io.murmur.log.Log;
 import io.murmur.machine.Invariant;
+import io.murmur.storage.log.Log;
 import io.murmur.storage.rows.StoredRows;
 
 /// Counts the records that this node has synced to its log. Other nodes remember the count, which lets them detect a

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.tls.OpenSsl;
-import io.murmur.tls.OwnKey;
 import io.murmur.tool.ExitCode;
+import io.murmur.transport.tls.OpenSsl;
+import io.murmur.transport.tls.OwnKey;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

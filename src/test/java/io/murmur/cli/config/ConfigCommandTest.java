@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.cli.command.ErrorMessages;
-import io.murmur.tls.TestCertificates;
-import io.murmur.tls.TlsFiles;
 import io.murmur.tool.ExitCode;
+import io.murmur.transport.tls.TestCertificates;
+import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

@@ -19,7 +19,7 @@ import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.server.http.HttpServerSettings;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.wire.FrameLimits;
+import io.murmur.transport.wire.FrameLimits;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.Config;
 import io.murmur.load.target.Ports;
-import io.murmur.wire.Frame;
-import io.murmur.wire.FrameSerializer;
+import io.murmur.transport.wire.Frame;
+import io.murmur.transport.wire.FrameSerializer;
 import java.time.Duration;
 import org.apache.pekko.actor.ActorSystem;
 import org.apache.pekko.actor.ExtendedActorSystem;

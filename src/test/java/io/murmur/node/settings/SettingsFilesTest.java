@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.node.configuration.BadSettings;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.TlsMode;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;

@@ -9,8 +9,8 @@ import ch.qos.logback.core.read.ListAppender;
 import io.murmur.node.OperatedNodes;
 import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
-import io.murmur.tls.TestCertificates;
-import io.murmur.tls.TlsFiles;
+import io.murmur.transport.tls.TestCertificates;
+import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +54,7 @@ final class NodeTlsPathTest {
     }
 
     private static Logger refusals() {
-        return (Logger) LoggerFactory.getLogger("io.murmur.tls.node.RefusalLog");
+        return (Logger) LoggerFactory.getLogger("io.murmur.transport.tls.node.RefusalLog");
     }
 
     private boolean isLogged(String part) {

@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.actor.PeerDirectory;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
-import io.murmur.link.FrameLinks;
 import io.murmur.machine.NodeId;
-import io.murmur.wire.Frame;
+import io.murmur.transport.link.FrameLinks;
+import io.murmur.transport.wire.Frame;
 import java.io.IOException;
 import java.util.Map;
 import java.util.concurrent.BlockingQueue;

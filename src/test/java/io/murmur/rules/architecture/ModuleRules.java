@@ -50,7 +50,7 @@ final class ModuleRules {
     }
 
     static ArchRule nettyStaysInConnectionModules(String root) {
-        return libraryStaysIn(root, "io.netty", "server.redis", "link", "client");
+        return libraryStaysIn(root, "io.netty", "server.redis", "transport.link", "client");
     }
 
     static ArchRule pekkoHttpStaysInItsServer(String root) {

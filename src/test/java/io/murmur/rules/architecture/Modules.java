@@ -26,6 +26,9 @@ final class Modules {
     /// The modules that [#ANYTHING] does not include. A row must name them to use them.
     private static final List<String> TOP = List.of("node", "tool", "backup", "lab", "cli");
 
+    /// The modules that include their other subpackages, although one subpackage is a module of its own.
+    private static final List<String> UNDIVIDED = List.of("storage", "lab");
+
     private static final Map<String, List<String>> ALLOWED = new LinkedHashMap<>();
 
     static {
@@ -63,29 +66,29 @@ final class Modules {
         leaderless("leaderless.eviction");
         leaderless("leaderless.execution", "resp", "engine");
 
-        module("tls", "bytes");
+        module("transport.tls", "bytes");
         module("storage", ANY_CORE, "engine", "consensus");
-        module("log", "machine");
-        module("wire", ANY_CORE);
-        module("link", "wire", "tls");
-        module("actor", ANY_CORE, "wire");
-        module("actor.membership", ANY_CORE, "consensus", "wire", "storage", ANY_ACTOR);
-        module("actor.transport", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.access", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.gossip", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.capacity", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.background", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.replica", ANY_CORE, "wire", "storage", ANY_ACTOR);
-        module("actor.coordinator", ANY_CORE, "wire", ANY_ACTOR);
-        module("actor.consensus", ANY_CORE, "wire", ANY_ACTOR);
+        module("storage.log", "machine");
+        module("transport.wire", ANY_CORE);
+        module("transport.link", "transport.wire", "transport.tls");
+        module("actor", ANY_CORE, "transport.wire");
+        module("actor.membership", ANY_CORE, "consensus", "transport.wire", "storage", ANY_ACTOR);
+        module("actor.transport", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.access", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.gossip", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.capacity", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.background", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.replica", ANY_CORE, "transport.wire", "storage", ANY_ACTOR);
+        module("actor.coordinator", ANY_CORE, "transport.wire", ANY_ACTOR);
+        module("actor.consensus", ANY_CORE, "transport.wire", ANY_ACTOR);
 
         module("resp", "bytes");
         module("engine", "bytes", "machine", "encoding", "capacity", "resp");
         // Scripting is separate from the engine, because the engine uses only the JDK.
         module("script", "bytes", "machine", "encoding", "access.rules", "resp", "engine");
-        module("pubsub", ANY_CORE, "resp");
-        module("tracking", ANY_CORE);
-        module("monitor", "bytes", "machine", "resp");
+        module("messaging.pubsub", ANY_CORE, "resp");
+        module("messaging.tracking", ANY_CORE);
+        module("messaging.monitor", "bytes", "machine", "resp");
         module(
                 "consensus",
                 "bytes",
@@ -112,10 +115,10 @@ final class Modules {
         module("access", "access.rules", "bytes", "machine", "resp");
         module(
                 "server.redis",
-                "link",
-                "pubsub",
-                "monitor",
-                "tracking",
+                "transport.link",
+                "messaging.pubsub",
+                "messaging.monitor",
+                "messaging.tracking",
                 "resp",
                 "engine",
                 "script",
@@ -125,13 +128,13 @@ final class Modules {
                 "access",
                 ANY_CORE,
                 "actor.coordinator",
-                "tls");
-        module("server.http", "access", ANY_CORE, "consensus", "actor.coordinator", "tls");
+                "transport.tls");
+        module("server.http", "access", ANY_CORE, "consensus", "actor.coordinator", "transport.tls");
         // The metrics module reads the statistics of every module that it measures.
         module(
                 "metrics",
                 ANY_CORE,
-                "wire",
+                "transport.wire",
                 "actor",
                 "actor.background",
                 "actor.coordinator",
@@ -141,16 +144,16 @@ final class Modules {
                 "shard.hosting",
                 "shard.raft",
                 "shard.paxos",
-                "tracking",
+                "messaging.tracking",
                 "server.redis");
         // Users get the client without the server.
         module("client");
         module("examples", "client");
-        module("linear", "machine", "resp", "engine", "access");
+        module("lab.linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
         module("node", ANYTHING);
         // These modules run in the process of a command, as clients of the nodes.
-        module("tool", "machine", "resp", "tls", "server.http", "node");
+        module("tool", "machine", "resp", "transport.tls", "server.http", "node");
         module(
                 "backup",
                 "tool",
@@ -166,7 +169,7 @@ final class Modules {
                 "consensus",
                 "access",
                 "storage",
-                "tls",
+                "transport.tls",
                 "server.http",
                 "server.redis");
         module(
@@ -177,8 +180,8 @@ final class Modules {
                 "machine.trace",
                 "resp",
                 "cluster.ring",
-                "linear",
-                "wire",
+                "lab.linear",
+                "transport.wire",
                 "storage",
                 "server.http",
                 "node");
@@ -221,7 +224,7 @@ final class Modules {
     /// Adds a part of the shard, which may also use the consensus protocols, the log and the storage.
     private static void shard(String name, String... seen) {
         Stream<String> below =
-                Stream.of("cluster.ring", "cluster.namespace", "resp", "engine", "consensus", "log", "storage");
+                Stream.of("cluster.ring", "cluster.namespace", "resp", "engine", "consensus", "storage.log", "storage");
         protocol(name, Stream.concat(below, Stream.of(seen)).toArray(String[]::new));
     }
 
@@ -253,7 +256,7 @@ final class Modules {
             String module = name.substring(root.length() + 1);
             if (ALLOWED.containsKey(module)) {
                 boolean below = !name.equals(type.getPackageName());
-                return below && hasModulesInside(module) ? null : module;
+                return below && hasModulesInside(module) && !UNDIVIDED.contains(module) ? null : module;
             }
             name = name.substring(0, name.lastIndexOf('.'));
         }

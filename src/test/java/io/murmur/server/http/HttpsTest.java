@@ -4,11 +4,11 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
-import io.murmur.tls.Certificates;
-import io.murmur.tls.ServerTls;
-import io.murmur.tls.TestCertificates;
-import io.murmur.tls.TlsFiles;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.Certificates;
+import io.murmur.transport.tls.ServerTls;
+import io.murmur.transport.tls.TestCertificates;
+import io.murmur.transport.tls.TlsFiles;
+import io.murmur.transport.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;

@@ -13,7 +13,7 @@ import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.StatusJson;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.TlsMode;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;

@@ -4,7 +4,7 @@ import com.typesafe.config.ConfigFactory;
 import io.murmur.access.ConfiguredUser;
 import io.murmur.access.TestUsers;
 import io.murmur.access.Users;
-import io.murmur.tls.ServerTls;
+import io.murmur.transport.tls.ServerTls;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;

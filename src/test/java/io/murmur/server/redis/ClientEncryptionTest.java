@@ -7,8 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
-import io.murmur.tls.TestCertificates;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.TestCertificates;
+import io.murmur.transport.tls.TlsMode;
 import java.io.IOException;
 import java.math.BigInteger;
 import java.nio.file.Files;

@@ -10,7 +10,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.ServiceTime;
 import io.murmur.machine.trace.Turn;
-import io.murmur.pubsub.BrokerSettings;
+import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.RaftServer;

@@ -2,11 +2,11 @@ package io.murmur.server.redis;
 
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
-import io.murmur.tls.Certificates;
-import io.murmur.tls.ServerTls;
-import io.murmur.tls.TestCertificates;
-import io.murmur.tls.TlsFiles;
-import io.murmur.tls.TlsMode;
+import io.murmur.transport.tls.Certificates;
+import io.murmur.transport.tls.ServerTls;
+import io.murmur.transport.tls.TestCertificates;
+import io.murmur.transport.tls.TlsFiles;
+import io.murmur.transport.tls.TlsMode;
 import io.netty.handler.ssl.JdkSslContext;
 import io.netty.handler.ssl.SslContext;
 import io.netty.handler.ssl.SslContextBuilder;

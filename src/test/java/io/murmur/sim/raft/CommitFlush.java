@@ -3,7 +3,7 @@ package io.murmur.sim.raft;
 import io.murmur.consensus.commit.FlushCoordinator;
 import io.murmur.consensus.group.message.FlushStep;
 import io.murmur.consensus.group.message.GroupId;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

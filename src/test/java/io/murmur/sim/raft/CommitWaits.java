@@ -2,7 +2,7 @@ package io.murmur.sim.raft;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.World;

@@ -6,7 +6,7 @@ import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.rows.Row;
 import io.murmur.engine.keyspace.HiddenKeys;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;

@@ -1,10 +1,10 @@
 package io.murmur.sim.raft;
 
 import io.murmur.cluster.namespace.CommitProtocol;
-import io.murmur.linear.LinearizabilityChecker;
-import io.murmur.linear.Operation;
-import io.murmur.linear.Operation.Outcome;
-import io.murmur.linear.Verdict;
+import io.murmur.lab.linear.LinearizabilityChecker;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Operation.Outcome;
+import io.murmur.lab.linear.Verdict;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -12,7 +12,7 @@ import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;

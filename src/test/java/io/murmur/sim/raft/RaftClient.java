@@ -2,8 +2,8 @@ package io.murmur.sim.raft;
 
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.message.GroupOperation;
-import io.murmur.linear.Operation;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.sim.World;

@@ -5,7 +5,7 @@ import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
-import io.murmur.linear.Operation.Outcome;
+import io.murmur.lab.linear.Operation.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;

@@ -1,9 +1,9 @@
 package io.murmur.sim.raft;
 
-import io.murmur.log.Log;
-import io.murmur.log.LogSettings;
-import io.murmur.log.TornDisk;
 import io.murmur.shard.context.ShardDisk;
+import io.murmur.storage.log.Log;
+import io.murmur.storage.log.LogSettings;
+import io.murmur.storage.log.TornDisk;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.nio.file.Path;

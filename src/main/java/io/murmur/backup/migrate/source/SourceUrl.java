@@ -1,11 +1,11 @@
 package io.murmur.backup.migrate.source;
 
-import io.murmur.tls.Certificates;
-import io.murmur.tls.TlsFiles;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.tls.Certificates;
+import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;

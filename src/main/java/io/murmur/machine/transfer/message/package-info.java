@@ -1,4 +1,4 @@
-/// The messages for transferring a large message in pieces. Start with [ChunkMessage]. `io.murmur.wire.message`
+/// The messages for transferring a large message in pieces. Start with [ChunkMessage]. `transport.wire.message`
 /// encodes them.
 @NullMarked
 package io.murmur.machine.transfer.message;

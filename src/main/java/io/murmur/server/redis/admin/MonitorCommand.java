@@ -1,6 +1,6 @@
 package io.murmur.server.redis.admin;
 
-import io.murmur.monitor.Monitors;
+import io.murmur.messaging.monitor.Monitors;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ServerMode;

@@ -2,7 +2,7 @@ package io.murmur.server.redis.admin;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.LookupTable;
-import io.murmur.pubsub.EventClasses;
+import io.murmur.messaging.pubsub.EventClasses;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Replies;

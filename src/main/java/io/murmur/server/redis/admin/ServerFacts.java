@@ -3,14 +3,14 @@ package io.murmur.server.redis.admin;
 import io.murmur.access.Audit;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.SizeSummary;
-import io.murmur.pubsub.Broker;
+import io.murmur.messaging.pubsub.Broker;
+import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.cluster.RoleView;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.TopologyView;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.NodeStatistics;
-import io.murmur.tracking.Tracking;
 import java.time.InstantSource;
 
 /// The settings and components of this node that `INFO` and similar commands report on.

@@ -2,12 +2,12 @@ package io.murmur.server.redis.admin;
 
 import io.murmur.access.Audit;
 import io.murmur.capacity.Capacities;
-import io.murmur.pubsub.Broker;
-import io.murmur.pubsub.BrokerStatistics;
-import io.murmur.pubsub.Topic;
+import io.murmur.messaging.pubsub.Broker;
+import io.murmur.messaging.pubsub.BrokerStatistics;
+import io.murmur.messaging.pubsub.Topic;
+import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
-import io.murmur.tracking.Tracking;
 import java.util.Locale;
 
 /// Builds the `Stats` section of `INFO`.

@@ -1,6 +1,10 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.machine.Value;
+import io.murmur.messaging.tracking.Reader;
+import io.murmur.messaging.tracking.Tracking;
+import io.murmur.messaging.tracking.TrackingOptions;
+import io.murmur.messaging.tracking.TrackingOptions.Mode;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -10,10 +14,6 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionDirectory;
-import io.murmur.tracking.Reader;
-import io.murmur.tracking.Tracking;
-import io.murmur.tracking.TrackingOptions;
-import io.murmur.tracking.TrackingOptions.Mode;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

@@ -2,7 +2,8 @@ package io.murmur.server.redis.connection;
 
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.machine.NodeId;
-import io.murmur.monitor.Monitors;
+import io.murmur.messaging.monitor.Monitors;
+import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.pubsub.KeyEvents;
@@ -11,7 +12,6 @@ import io.murmur.server.redis.session.SessionDirectory;
 import io.murmur.server.redis.statistics.LookupCounter;
 import io.murmur.server.redis.trace.CommandSampler;
 import io.murmur.server.redis.trace.SlowLog;
-import io.murmur.tracking.Tracking;
 import io.netty.channel.EventLoopGroup;
 import java.time.InstantSource;
 

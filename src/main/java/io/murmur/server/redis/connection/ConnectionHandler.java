@@ -1,6 +1,6 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.pubsub.Subscriber;
+import io.murmur.messaging.pubsub.Subscriber;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.SessionLink;

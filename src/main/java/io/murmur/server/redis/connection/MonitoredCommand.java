@@ -1,8 +1,8 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.monitor.MonitorLines;
-import io.murmur.monitor.Monitors;
-import io.murmur.monitor.Secrets;
+import io.murmur.messaging.monitor.MonitorLines;
+import io.murmur.messaging.monitor.Monitors;
+import io.murmur.messaging.monitor.Secrets;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

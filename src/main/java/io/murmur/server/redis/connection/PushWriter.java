@@ -1,13 +1,13 @@
 package io.murmur.server.redis.connection;
 
-import io.murmur.monitor.MonitorReader;
-import io.murmur.pubsub.Mailbox;
-import io.murmur.pubsub.Subscriber;
+import io.murmur.messaging.monitor.MonitorReader;
+import io.murmur.messaging.pubsub.Mailbox;
+import io.murmur.messaging.pubsub.Subscriber;
+import io.murmur.messaging.tracking.Invalidations;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.session.Session;
-import io.murmur.tracking.Invalidations;
 import java.util.ArrayDeque;
 
 /// Writes pushes between the replies of a connection. A push is data that the client did not request: a published

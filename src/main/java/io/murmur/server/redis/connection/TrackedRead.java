@@ -1,13 +1,13 @@
 package io.murmur.server.redis.connection;
 
 import io.murmur.machine.Value;
+import io.murmur.messaging.tracking.Reader;
+import io.murmur.messaging.tracking.TrackedKey;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
-import io.murmur.tracking.Reader;
-import io.murmur.tracking.TrackedKey;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

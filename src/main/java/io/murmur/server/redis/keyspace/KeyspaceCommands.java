@@ -2,6 +2,7 @@ package io.murmur.server.redis.keyspace;
 
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.messaging.tracking.Tracking;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.MapReader;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -16,7 +17,6 @@ import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
-import io.murmur.tracking.Tracking;
 import java.util.List;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.pubsub;
 
 import io.murmur.machine.Value;
-import io.murmur.pubsub.Broker;
-import io.murmur.pubsub.Subscriber;
-import io.murmur.pubsub.Topic;
+import io.murmur.messaging.pubsub.Broker;
+import io.murmur.messaging.pubsub.Subscriber;
+import io.murmur.messaging.pubsub.Topic;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.Reply;

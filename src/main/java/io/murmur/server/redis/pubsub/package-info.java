@@ -1,5 +1,5 @@
 /// The commands for publish and subscribe ([PubSubCommands]), and the keyspace events of leaderless namespaces
-/// ([KeyEvents]). [io.murmur.pubsub.Broker] delivers the messages.
+/// ([KeyEvents]). [io.murmur.messaging.pubsub.Broker] delivers the messages.
 @NullMarked
 package io.murmur.server.redis.pubsub;
 

@@ -1,6 +1,6 @@
 package io.murmur.server.redis.sentinel;
 
-import io.murmur.pubsub.Broker;
+import io.murmur.messaging.pubsub.Broker;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.cluster.TopologyView;

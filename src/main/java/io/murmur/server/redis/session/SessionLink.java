@@ -1,6 +1,6 @@
 package io.murmur.server.redis.session;
 
-import io.murmur.pubsub.Subscriber;
+import io.murmur.messaging.pubsub.Subscriber;
 import java.util.concurrent.CompletionStage;
 
 /// Controls the connection of a [Session] from outside, for example to close it for `CLIENT KILL`. Thread-safe.

@@ -1,0 +1,17 @@
+/// The write-ahead log of a node. Each batch of the shard becomes one record of opaque bytes, with one sync.
+///
+/// [Log] is the entry point. It writes records into [Segment]s, which are files of fixed size that [SegmentSupply]
+/// prepares in advance and reuses. [Recovery] reads them at startup, and distinguishes an unsynced end from damage.
+/// The file format is in [Sector], [Segment] and [SegmentList] (`src/docs/formats.md`, "Log").
+///
+/// Invariants:
+///
+/// - A record is reported as durable only after all files that hold it or earlier records have been synced.
+/// - After a failed write or sync, nothing more is written.
+/// - Damage is never mistaken for the end of the log.
+///
+/// This package does not interpret records. It also does not lock its files, because the data directory has a lock.
+@NullMarked
+package io.murmur.storage.log;
+
+import org.jspecify.annotations.NullMarked;

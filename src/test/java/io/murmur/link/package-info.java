@@ -1,5 +1,0 @@
-/// Tests of the connections between nodes.
-@NullMarked
-package io.murmur.link;
-
-import org.jspecify.annotations.NullMarked;

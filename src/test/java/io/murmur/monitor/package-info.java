@@ -1,5 +1,0 @@
-/// Tests of the lines of `MONITOR`, and of their way between nodes.
-@NullMarked
-package io.murmur.monitor;
-
-import org.jspecify.annotations.NullMarked;

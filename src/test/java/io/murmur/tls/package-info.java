@@ -1,5 +1,0 @@
-/// Tests of certificates, and of detecting whether a connection uses TLS.
-@NullMarked
-package io.murmur.tls;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,5 @@
+/// Tests of mutual TLS between nodes.
+@NullMarked
+package io.murmur.transport.tls.node;
+
+import org.jspecify.annotations.NullMarked;

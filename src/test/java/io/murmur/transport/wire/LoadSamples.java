@@ -1,0 +1,33 @@
+package io.murmur.transport.wire;
+
+import io.murmur.cluster.load.Interval;
+import io.murmur.cluster.load.LoadMessage;
+import io.murmur.cluster.load.NodeSummary;
+import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.load.Samples;
+import io.murmur.cluster.load.Tally;
+import io.murmur.machine.Message;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+
+/// The messages about the load of nodes in the golden frames.
+final class LoadSamples {
+
+    private LoadSamples() {}
+
+    static Map<String, Message> golden() {
+        Tally tally = new Tally(new TreeMap<>(Map.of(2, 300L, 15, 1L)), 1, new Tally.Parts(300, 4_000, 50_000, 6));
+        var samples =
+                new Samples(2_000, List.of(new Samples.Row("carts", false, tally), new Samples.Row(null, true, tally)));
+        var series = new LoadMessage.Series(
+                "n1",
+                List.of(
+                        Interval.of(-12_000, 10_020, 3, new RequestCounts(tally, Tally.NONE)),
+                        Interval.of(-2_000, 10_000, 3, RequestCounts.NONE)));
+        var summary = new NodeSummary("0.1.0", "520e539+", 7, 1_700_000_000_000L);
+        return Map.of(
+                "load-request", new LoadMessage.Request(-5, 14_000, true),
+                "load-reply", new LoadMessage.Reply(-5, summary, samples, List.of(series)));
+    }
+}

@@ -1,6 +1,0 @@
-/// Tests of the binary format of messages between nodes: reading what was written, compatibility with earlier
-/// versions, and malformed bytes.
-@NullMarked
-package io.murmur.wire;
-
-import org.jspecify.annotations.NullMarked;
