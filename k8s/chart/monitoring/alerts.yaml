@@ -1,5 +1,5 @@
-# Alerts that need an operator's attention. For their causes and remedies, see src/docs/metrics.md,
-# src/docs/runbooks.md and src/docs/operations.md.
+# Alerts that need an operator's attention. For their causes and remedies, see src/docs/reference/metrics.md,
+# src/docs/operate/runbooks.md and src/docs/operate/operations.md.
 apiVersion: monitoring.coreos.com/v1
 kind: PrometheusRule
 metadata:
@@ -108,14 +108,14 @@ spec:
             severity: critical
           annotations:
             summary: "a node is missing, and the cluster cannot repair itself. Run bin/murmur status for the reason"
-            runbook: src/docs/self-repair.md#when-it-needs-an-operator
+            runbook: src/docs/operate/self-repair.md#when-it-needs-an-operator
         - alert: MurmurNodeRefilled
           expr: max by (namespace) (murmur_self_repair_refilled) > 0
           labels:
             severity: warning
           annotations:
             summary: "self-repair has refilled a node that came back empty. Check that its volume is mounted; bin/murmur status names it"
-            runbook: src/docs/self-repair.md#unmounted-volumes
+            runbook: src/docs/operate/self-repair.md#unmounted-volumes
         - alert: MurmurDataSetAside
           expr: murmur_disk_set_aside_bytes > 0
           for: 1h
@@ -123,7 +123,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} keeps {{ $value | humanize1024 }}B from before it was declared lost: delete them"
-            runbook: src/docs/self-repair.md#old-data
+            runbook: src/docs/operate/self-repair.md#old-data
     - name: murmur-sizes
       rules:
         - alert: MurmurSizeNearLimit
@@ -133,7 +133,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.scope }} {{ $labels.name }} will soon refuse writes: {{ $value | humanizePercentage }} of its limit cannot be evicted"
-            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+            runbook: src/docs/operate/runbooks.md#a-size-limit-is-reached
         - alert: MurmurSizeLimitRefuses
           # The counter catches a limit that was reached only between two scrapes.
           expr: >-
@@ -143,7 +143,7 @@ spec:
             severity: critical
           annotations:
             summary: "writes to {{ $labels.scope }} {{ $labels.name }} fail with OOM because a size limit is reached"
-            runbook: src/docs/runbooks.md#a-size-limit-is-reached
+            runbook: src/docs/operate/runbooks.md#a-size-limit-is-reached
         - alert: MurmurTombstonesPileUp
           expr: murmur_tombstones >= 1000000
           for: 10m
@@ -151,7 +151,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} stores {{ $value | humanize }} tombstones of deleted or evicted keys"
-            runbook: src/docs/runbooks.md#tombstones-pile-up
+            runbook: src/docs/operate/runbooks.md#tombstones-pile-up
     - name: murmur-raft
       rules:
         - alert: MurmurRaftNoLeader
@@ -161,7 +161,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $labels.raft_namespace }} cannot elect a leader: its commands fail"
-            runbook: src/docs/runbooks.md#no-leader
+            runbook: src/docs/operate/runbooks.md#no-leader
         - alert: MurmurRaftLeaderChangesOften
           expr: >-
             sum by (namespace, raft_namespace) (increase(murmur_raft_leader_changes_total{reason!~"start|handover|moved"}[15m]))
@@ -170,7 +170,7 @@ spec:
             severity: warning
           annotations:
             summary: "the groups of {{ $labels.raft_namespace }} lost their leader {{ $value | humanize }} times each in 15 minutes"
-            runbook: src/docs/runbooks.md#frequent-leader-changes
+            runbook: src/docs/operate/runbooks.md#frequent-leader-changes
         - alert: MurmurRaftFollowerLags
           expr: max by (namespace, raft_namespace, follower) (murmur_raft_follower_lag_seconds) > 30
           for: 5m
@@ -178,7 +178,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ $labels.follower }} is {{ $value | humanizeDuration }} behind in {{ $labels.raft_namespace }}"
-            runbook: src/docs/runbooks.md#a-follower-lags
+            runbook: src/docs/operate/runbooks.md#a-follower-lags
         - alert: MurmurRaftCatchUpStalled
           expr: murmur_raft_replicas_catching_up > 0 and rate(murmur_raft_snapshot_received_bytes_total[5m]) == 0
           for: 10m
@@ -186,7 +186,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} needs a snapshot of {{ $labels.raft_namespace }} but is not receiving one"
-            runbook: src/docs/runbooks.md#a-replica-does-not-catch-up
+            runbook: src/docs/operate/runbooks.md#a-replica-does-not-catch-up
         - alert: MurmurRaftReplicasPaused
           expr: murmur_raft_paused > 0
           for: 1m
@@ -194,7 +194,7 @@ spec:
             severity: critical
           annotations:
             summary: "the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} are paused because its disk is full or corrupt"
-            runbook: src/docs/runbooks.md#replicas-are-paused
+            runbook: src/docs/operate/runbooks.md#replicas-are-paused
         - alert: MurmurRaftLogLarge
           expr: murmur_raft_log_bytes > 2 * 1024 * 1024 * 1024
           for: 15m
@@ -202,7 +202,7 @@ spec:
             severity: warning
           annotations:
             summary: "the log of the Raft and Paxos replicas of {{ or $labels.pod $labels.instance }} takes {{ $value | humanize1024 }}B"
-            runbook: src/docs/runbooks.md#the-raft-log-is-large
+            runbook: src/docs/operate/runbooks.md#the-raft-log-is-large
         - alert: MurmurRaftSyncSlow
           expr: histogram_quantile(0.99, rate(murmur_raft_log_sync_seconds_bucket[5m])) > 0.2
           for: 10m
@@ -210,7 +210,7 @@ spec:
             severity: warning
           annotations:
             summary: "the disk of {{ or $labels.pod $labels.instance }} takes {{ $value | humanizeDuration }} to sync the log of its Raft and Paxos replicas"
-            runbook: src/docs/runbooks.md#slow-log-syncs
+            runbook: src/docs/operate/runbooks.md#slow-log-syncs
         - alert: MurmurTransactionsBlocked
           expr: max by (namespace) (murmur_transactions_blocked) > 0
           for: 1m
@@ -218,7 +218,7 @@ spec:
             severity: critical
           annotations:
             summary: "{{ $value }} two-phase transactions wait for their coordinator, and their keys are locked"
-            runbook: src/docs/runbooks.md#a-transaction-is-blocked
+            runbook: src/docs/operate/runbooks.md#a-transaction-is-blocked
     - name: murmur-paxos
       rules:
         - alert: MurmurPaxosCatchUpStalled
@@ -228,7 +228,7 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} must fill {{ $value }} Paxos replicas but is not receiving any keys"
-            runbook: src/docs/runbooks.md#a-paxos-replica-is-not-filled
+            runbook: src/docs/operate/runbooks.md#a-paxos-replica-is-not-filled
     - name: murmur-backup
       rules:
         - alert: MurmurBackupOld
@@ -238,7 +238,7 @@ spec:
             severity: warning
           annotations:
             summary: "the last complete backup is {{ $value | humanizeDuration }} old"
-            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup
+            runbook: src/docs/operate/backup.md#watch-the-age-of-the-last-backup
         - alert: MurmurBackupMissing
           expr: count by (namespace) (murmur_ready) unless count by (namespace) (murmur_backup_age_seconds)
           for: 1d
@@ -246,4 +246,4 @@ spec:
             severity: warning
           annotations:
             summary: "the cluster has no online backup"
-            runbook: src/docs/backup.md#watch-the-age-of-the-last-backup
+            runbook: src/docs/operate/backup.md#watch-the-age-of-the-last-backup

@@ -34,7 +34,7 @@ tests:
           - exp_labels: { severity: warning }
             exp_annotations:
               summary: self-repair has refilled a node that came back empty. Check that its volume is mounted; bin/murmur status names it
-              runbook: src/docs/self-repair.md#unmounted-volumes
+              runbook: src/docs/operate/self-repair.md#unmounted-volumes
       - { alertname: MurmurNodeRefilled, eval_time: 26m }
   - name: old data that an operator deletes after 90 minutes
     interval: 1m
@@ -68,7 +68,7 @@ tests:
           - exp_labels: { namespace: prod, severity: critical }
             exp_annotations:
               summary: a node is missing, and the cluster cannot repair itself. Run bin/murmur status for the reason
-              runbook: src/docs/self-repair.md#when-it-needs-an-operator
+              runbook: src/docs/operate/self-repair.md#when-it-needs-an-operator
       - { alertname: MurmurDataSetAside, eval_time: 59m }
       - alertname: MurmurDataSetAside
         eval_time: 60m
@@ -76,4 +76,4 @@ tests:
           - exp_labels: { namespace: prod, pod: murmur-1, severity: warning }
             exp_annotations:
               summary: "murmur-1 keeps 3MiB from before it was declared lost: delete them"
-              runbook: src/docs/self-repair.md#old-data
+              runbook: src/docs/operate/self-repair.md#old-data

@@ -13,14 +13,14 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Examples of `src/docs/clients.md` are excerpts of tested programs: `ClientsIT` in the build, and the client
+/// Examples of `src/docs/develop/clients.md` are excerpts of tested programs: `ClientsIT` in the build, and the client
 /// programs in `load-tests/checks/clients.d`. This test fails if an example is changed without its program.
 final class ClientsDocumentTest {
 
     private static final Pattern EXCERPT =
             Pattern.compile("<!-- excerpt of (\\S+) -->\\s*\n```\\w*\n(.*?)\n```", Pattern.DOTALL);
 
-    private final String document = Files.readString(Path.of("src/docs/clients.md"));
+    private final String document = Files.readString(Path.of("src/docs/develop/clients.md"));
 
     ClientsDocumentTest() throws IOException {}
 

@@ -17,8 +17,8 @@ public final class Findings {
     /// The exit code of a run that found no violation, but did not show all that it was meant to show.
     public static final int INCOMPLETE = 3;
 
-    /// The errors that clients must expect when a node stops (`src/docs/clients.md`, "Errors"). "no answer" stands
-    /// for a lost connection.
+    /// The errors that clients must expect when a node stops (`src/docs/develop/clients.md`, "Errors"). "no answer"
+    /// stands for a lost connection.
     private static final Set<String> DOCUMENTED =
             Set.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "UNKNOWN", "no answer");
 

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.random.RandomGenerator;
 import java.util.stream.Stream;
 
-/// The actions in which disks lose data, with the repairs that `src/docs/recovery.md` describes. Each action needs a
-/// healthy cluster at its start, and records in the ledgers which writes may be lost.
+/// The actions in which disks lose data, with the repairs that `src/docs/operate/recovery.md` describes. Each action
+/// needs a healthy cluster at its start, and records in the ledgers which writes may be lost.
 final class DiskLosses {
 
     private static final int WRITES = 10;

@@ -10,7 +10,7 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/// Forms the cluster and changes it with `murmur plan`, as `src/docs/membership.md` describes.
+/// Forms the cluster and changes it with `murmur plan`, as `src/docs/operate/membership.md` describes.
 final class Plans {
 
     private static final int WRITES = 5;

@@ -32,7 +32,7 @@ import java.util.stream.IntStream;
 /// Every call must work before and during a fault. After each fault, `verify` must agree, and both clients must read
 /// the same values, which the [StoreLedger] must allow.
 final class LeaderlessDrill {
-    private static final Path MANUAL = Path.of("src/docs/clients.md");
+    private static final Path MANUAL = Path.of("src/docs/develop/clients.md");
     private static final Pattern CODE = Pattern.compile("`([^`]+)`");
     private static final String EVENTS = "events";
     private static final List<String> BRIEF_USER = List.of("brief");

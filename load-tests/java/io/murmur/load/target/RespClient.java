@@ -24,7 +24,7 @@ public final class RespClient implements AutoCloseable {
 
         private static final long serialVersionUID = 1;
 
-        /// The error codes that mean that the command was not executed (`src/docs/clients.md`, "Errors").
+        /// The error codes that mean that the command was not executed (`src/docs/develop/clients.md`, "Errors").
         private static final List<String> NOT_EXECUTED =
                 List.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "NOTSUPPORTED", "DISKFULL", "CLOCKAHEAD", "LOADING");
 

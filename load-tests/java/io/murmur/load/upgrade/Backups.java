@@ -11,7 +11,8 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 
-/// Backs up all nodes, and restores a cluster of this build from the backups, as `src/docs/restore.md` describes.
+/// Backs up all nodes, and restores a cluster of this build from the backups, as `src/docs/operate/restore.md`
+/// describes.
 final class Backups {
 
     /// The number of marker keys for each prefix. A restored cluster must return all of them.

@@ -22,7 +22,7 @@
 /// 4. [io.murmur.cluster.plan.Orders] and [io.murmur.cluster.plan.Steps] propose later epochs. The stewards in
 ///    `io.murmur.consensus.steward` decide on them.
 ///
-/// The design is explained in `src/docs/design-membership.md`, and the terms in `src/docs/glossary.md`.
+/// The design is explained in `src/docs/internals/membership.md`, and the terms in `src/docs/reference/glossary.md`.
 @NullMarked
 package io.murmur.cluster;
 

@@ -17,8 +17,8 @@
 /// replies. They start no threads and do no I/O. In a node, `io.murmur.shard` runs the Raft and Paxos groups on one
 /// thread, and an actor runs the stewards' protocol. In tests, simulators run the same classes under faults.
 ///
-/// The design is explained in `src/docs/design-consensus.md`, `src/docs/design-transactions.md`,
-/// `src/docs/design-paxos.md` and `src/docs/design-membership.md`.
+/// The design is explained in `src/docs/internals/consensus.md`, `src/docs/internals/transactions.md`,
+/// `src/docs/internals/paxos.md` and `src/docs/internals/membership.md`.
 @NullMarked
 package io.murmur.consensus;
 

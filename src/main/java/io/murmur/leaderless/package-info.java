@@ -27,8 +27,8 @@
 /// 3. [io.murmur.leaderless.replica.LaneDecider] creates or merges the event on each replica.
 /// 4. [io.murmur.leaderless.value.StoredObject] is the resulting state of the key.
 ///
-/// The design is explained in `src/docs/design-replication.md` and `src/docs/design-types.md`, and the terms in
-/// `src/docs/glossary.md`.
+/// The design is explained in `src/docs/internals/replication.md` and `src/docs/internals/types.md`, and the terms in
+/// `src/docs/reference/glossary.md`.
 @NullMarked
 package io.murmur.leaderless;
 

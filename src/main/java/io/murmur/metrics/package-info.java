@@ -6,7 +6,7 @@
 /// keep their own statistics and do not depend on this package, which only reads them.
 ///
 /// This package starts no threads: the node calls it periodically and passes the time. Every metric is documented in
-/// `src/docs/metrics.md`, and a test checks that the page matches the code.
+/// `src/docs/reference/metrics.md`, and a test checks that the page matches the code.
 @NullMarked
 package io.murmur.metrics;
 

@@ -12,7 +12,7 @@ import java.util.stream.IntStream;
 /// @param arity the number of arguments, including the name; a negative number `-n` means at least `n`
 /// @param flags the flags that `COMMAND` reports
 /// @param categories the ACL categories of the command, without `@`
-/// @param group the section of `src/docs/commands.md` that lists the command
+/// @param group the section of `src/docs/reference/commands.md` that lists the command
 /// @param summary what the command does, in one sentence; empty if it is unsupported
 /// @param meaning how the command differs from Redis. If some or all namespaces do not support the command, this text
 ///     says why, and what to use instead.

@@ -154,7 +154,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
 
     /// Returns whether data may still be missing after the operator accepted a loss, at this start or an earlier one.
     /// A rebuilding node applies the writes that it receives, but does not reply to reads or acknowledge writes
-    /// (`src/docs/design-repair.md`, "A node that lost data").
+    /// (`src/docs/internals/repair.md`, "A node that lost data").
     public boolean isRebuilding() {
         return rebuilding;
     }

@@ -38,8 +38,8 @@ import org.jspecify.annotations.Nullable;
 /// An interrupted copy is therefore never mistaken for a complete one, and the next attempt overwrites it.
 ///
 /// A node starts from a restored copy only if the operator accepts the loss of all later writes
-/// (`src/docs/recovery.md`, "Restore one node"). The reason is that the copy does not know which dots (ids of writes)
-/// the node used after the copy was made.
+/// (`src/docs/operate/recovery.md`, "Restore one node"). The reason is that the copy does not know which dots (ids of
+/// writes) the node used after the copy was made.
 public final class OfflineCopy {
 
     static final String MANIFEST = "backup";

@@ -248,6 +248,7 @@ final class JobQueueTest {
 
         List<String> printed = bytes.toString(StandardCharsets.UTF_8).lines().toList();
         assertEquals(3, printed.size());
-        assertTrue(Files.readAllLines(Path.of("src/docs/job-queue.md")).containsAll(printed), printed::toString);
+        assertTrue(
+                Files.readAllLines(Path.of("src/docs/develop/job-queue.md")).containsAll(printed), printed::toString);
     }
 }

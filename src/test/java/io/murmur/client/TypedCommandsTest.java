@@ -374,8 +374,9 @@ final class TypedCommandsTest {
     /// Runs the examples that use an open client. The comment `// is 7` asserts the value of a variable.
     @Test
     void examplesInTheManualRun(@TempDir Path directory) throws Exception {
-        String pages = Files.readString(Path.of("src/docs/java-tutorial.md")).replaceFirst("(?s)\n## Part 2.*", "")
-                + Files.readString(Path.of("src/docs/java-client.md"));
+        String pages =
+                Files.readString(Path.of("src/docs/develop/java-tutorial.md")).replaceFirst("(?s)\n## Part 2.*", "")
+                        + Files.readString(Path.of("src/docs/develop/java-client.md"));
         List<String> examples = Pattern.compile("(?ms)^```java\\n(.*?)^```$")
                 .matcher(pages)
                 .results()

@@ -82,7 +82,7 @@ final class ArchiveIT {
     void installationPageProducesValidSecureConfiguration() throws Exception {
         Path etc = Files.createDirectory(folder.resolve("etc"));
         String lines = Pattern.compile("(?ms)^   ```\n(.*?)^   ```$")
-                .matcher(Files.readString(home.resolve("src/docs/installation.md")))
+                .matcher(Files.readString(home.resolve("src/docs/operate/installation.md")))
                 .results()
                 .skip(1)
                 .limit(2)

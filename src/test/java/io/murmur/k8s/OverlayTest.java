@@ -34,7 +34,7 @@ final class OverlayTest {
 
     private static final Path BACKUP = Path.of("k8s/backup");
     private static final Path MONITORING = Path.of("k8s/components/monitoring");
-    private static final String RUNBOOKS = "src/docs/runbooks.md";
+    private static final String RUNBOOKS = "src/docs/operate/runbooks.md";
     /// The resource kinds of the Prometheus operator, which the client library does not know.
     private static final Set<String> OPERATOR_KINDS = Set.of("ServiceMonitor", "PrometheusRule");
     private static final Pattern METRIC = Pattern.compile("(?:murmur|jvm|process|system)_[a-z0-9_]+");
@@ -189,7 +189,7 @@ final class OverlayTest {
     /// Runs the documented command for users who run Prometheus without the operator.
     @Test
     void documentedCommandExtractsPlainAlertRules() throws Exception {
-        String command = Files.readString(Path.of("src/docs/metrics.md"))
+        String command = Files.readString(Path.of("src/docs/reference/metrics.md"))
                 .lines()
                 .filter(line -> line.startsWith("sed ") && line.endsWith(" > murmur-alerts.yml"))
                 .findFirst()
@@ -205,7 +205,7 @@ final class OverlayTest {
     @ParameterizedTest
     @ValueSource(strings = {"alerts.yaml", "murmur.json"})
     void queriesOnlyDocumentedMetrics(String file) throws IOException {
-        Set<String> documented = metricsIn(Files.readString(Path.of("src/docs/metrics.md")));
+        Set<String> documented = metricsIn(Files.readString(Path.of("src/docs/reference/metrics.md")));
         Set<String> asked = metricsIn(Files.readString(MONITORING.resolve(file)));
         assertTrue(asked.size() > 5, asked::toString);
         asked.removeIf(metric ->

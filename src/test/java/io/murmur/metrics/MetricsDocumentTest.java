@@ -18,10 +18,10 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/// Compares `src/docs/metrics.md` with the metrics that a node exports.
+/// Compares `src/docs/reference/metrics.md` with the metrics that a node exports.
 final class MetricsDocumentTest {
 
-    private static final Path DOCUMENT = Path.of("src/docs/metrics.md");
+    private static final Path DOCUMENT = Path.of("src/docs/reference/metrics.md");
     private static final String OPTIONAL_FROM = "### After the first collection";
     private static final Pattern ROW = Pattern.compile("\\| `([a-z0-9_]+)` \\| (\\w+) \\| ([a-z_, ]*)\\|.*\\|.*\\|");
     private static final Pattern REASON = Pattern.compile("reason=\"([^\"]+)\"");

@@ -14,8 +14,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Restores backups with every kind of namespace, both in the ways that `src/docs/restore.md` recommends and in the
-/// ways that it warns against.
+/// Restores backups with every kind of namespace, both in the ways that `src/docs/operate/restore.md` recommends and in
+/// the ways that it warns against.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 @Full

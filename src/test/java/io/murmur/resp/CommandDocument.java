@@ -7,14 +7,16 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.function.Predicate;
 
-/// Generates `src/docs/commands.md` from the command table.
+/// Generates `src/docs/reference/commands.md` from the command table.
 final class CommandDocument {
 
     private static final String HEAD = """
         # Commands
 
-        Any Redis or Redis Cluster client can send these commands to any node. See also [errors](clients.md#errors),
-        [collections](collections.md) for `raft` namespaces, and [data types](data-types.md) for leaderless ones.
+        Any Redis or Redis Cluster client can send these commands to any node. See also
+        [errors](../develop/clients.md#errors),
+        [collections](../develop/collections.md) for `raft` namespaces, and
+        [data types](../develop/data-types.md) for leaderless ones.
 
         The first tables list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
         [need a setting](#commands-that-decide-on-a-value). Streams, blocking commands and locks
@@ -39,7 +41,8 @@ final class CommandDocument {
             ## Commands of `raft` namespaces only
 
             In `raft` namespaces, these commands work as in Redis, with [a few differences](redis-differences.md).
-            They also work on one key of a [`paxos` namespace](paxos.md). The `KV.` commands are for [locks](locks.md).
+            They also work on one key of a [`paxos` namespace](../concepts/paxos.md). The `KV.` commands are for
+            [locks](../develop/locks.md).
             Leaderless namespaces have no leader to order commands. There, these commands fail with `NOTSUPPORTED` and
             the message below, and change nothing.
 
@@ -76,7 +79,7 @@ final class CommandDocument {
             ## Commands that decide on a value
 
             In leaderless namespaces, these commands and the options marked "conditional" need
-            [`conditions = best-effort`](conditional-writes.md#without-a-leader).
+            [`conditions = best-effort`](../develop/conditional-writes.md#without-a-leader).
 
             | commands | |
             |---|---|

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 /// Tests that the command table is complete, has no duplicates, and matches the documentation page.
 class CommandTableTest {
 
-    private static final Path DOCUMENT = Path.of("src/docs/commands.md");
+    private static final Path DOCUMENT = Path.of("src/docs/reference/commands.md");
 
     static CommandTable table() throws IOException {
         try (InputStream in = CommandTable.class.getResourceAsStream(CommandTable.RESOURCE)) {

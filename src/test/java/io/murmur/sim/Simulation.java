@@ -776,7 +776,7 @@ public final class Simulation {
                 new CountsAreExact()));
         if (options.exchanges()) {
             checkers.add(new ReplicasConverge());
-            // The gaps of a lost incarnation stay if its node has left, see src/docs/design-membership.md.
+            // The gaps of a lost incarnation stay if its node has left, see src/docs/internals/membership.md.
             boolean mayKeepGaps = options.losesDataDirectory() && members().size() < nodes.size();
             if (!options.clocksWrong() && !mayKeepGaps) {
                 checkers.add(new DeletesAreForgotten());

@@ -1,4 +1,4 @@
-/// Keeps a folder equal on several machines. `src/docs/java-tutorial.md` explains the design.
+/// Keeps a folder equal on several machines. `src/docs/develop/java-tutorial.md` explains the design.
 ///
 /// [FolderSync] is the program, and [Synchronizer] is the place to start reading.
 ///

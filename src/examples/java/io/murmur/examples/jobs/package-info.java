@@ -1,4 +1,4 @@
-/// A producer and a worker of a job queue. `src/docs/job-queue.md` shows how to run them.
+/// A producer and a worker of a job queue. `src/docs/develop/job-queue.md` shows how to run them.
 @NullMarked
 package io.murmur.examples.jobs;
 

@@ -25,7 +25,7 @@ import picocli.CommandLine.Option;
 /// certificates and the passwords.
 public final class LoginOptions {
 
-    /// The standard location of a node's configuration, as in `src/docs/installation.md` and on Kubernetes.
+    /// The standard location of a node's configuration, as in `src/docs/operate/installation.md` and on Kubernetes.
     private static final Path DEFAULT_CONFIG_FILE = Path.of("/etc/murmur/murmur.conf");
 
     private static final String PASSWORD_VARIABLE = "MURMUR_PASSWORD";

@@ -36,7 +36,7 @@ final class DatabasesText {
         What "murmur databases --on" changes:
         - Clients of the plain ports can select databases 0 to 15. Each database has its own keys.
         - Existing keys stay in database 0. A program that selects another database finds it empty. Let the program
-          recreate its keys, or move them with MOVE (src/docs/databases.md).
+          recreate its keys, or move them with MOVE (src/docs/develop/databases.md).
         - FLUSHDB and cache:clear of such a program no longer delete the keys of other programs in database 0.
         - This cannot be undone. Versions of Murmur that do not support databases can no longer use the data.
         """;

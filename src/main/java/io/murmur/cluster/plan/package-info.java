@@ -1,5 +1,5 @@
 /// Changes to a running cluster: the changes that an operator may plan, and the epochs that result from them
-/// (`src/docs/design-membership.md`). Everything here is a pure function from one epoch to a proposal for the next.
+/// (`src/docs/internals/membership.md`). Everything here is a pure function from one epoch to a proposal for the next.
 ///
 /// [Orders] handles the requests of operators and joining nodes. [Steps] computes the steps that nodes take by
 /// themselves, and [Repairs] the epochs of self-repair. `consensus.steward` decides on the proposals, and

@@ -4,7 +4,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import org.jspecify.annotations.Nullable;
 
-/// The move of one replica of a partition from one node to another (`src/docs/design-membership.md`).
+/// The move of one replica of a partition from one node to another (`src/docs/internals/membership.md`).
 ///
 /// @param startEpoch the epoch in which the move began, which also identifies the move
 /// @param joining the node that gets a replica; null if the partition gets fewer replicas, and in [Stage#LEAVING]

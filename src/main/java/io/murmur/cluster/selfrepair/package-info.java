@@ -1,5 +1,5 @@
 /// Self-repair: decides when a member that is absent, or is back with an empty data directory, is declared lost
-/// without an operator. See "Self-repair" in `src/docs/design-membership.md`.
+/// without an operator. See "Self-repair" in `src/docs/internals/membership.md`.
 ///
 /// The entry class is [SelfRepairPolicy]. It collects an [AbsenceReport] from every other member, and [RepairCheck]
 /// applies the rules to them. `cluster.plan.Repairs` computes the epoch, and `consensus.steward` decides it.

@@ -1,5 +1,5 @@
 /// Coordinates transactions whose keys are in several Raft groups. It implements two-phase commit (with presumed
-/// abort) and three-phase commit (the quorum form of Keidar and Dolev). `src/docs/design-transactions.md` explains
+/// abort) and three-phase commit (the quorum form of Keidar and Dolev). `src/docs/internals/transactions.md` explains
 /// the design.
 ///
 /// The entry class is [Coordinator], and each node has one. The participants are the leaders of the groups, and are

@@ -1,5 +1,5 @@
 /// The replicated state machine of a `raft` namespace: executes Redis commands on the keys of one Raft group, on top
-/// of the log in [io.murmur.consensus.raft]. `src/docs/design-consensus.md` explains the design.
+/// of the log in [io.murmur.consensus.raft]. `src/docs/internals/consensus.md` explains the design.
 ///
 /// To follow a `SET`, read these classes in order:
 ///

@@ -1,5 +1,5 @@
 /// Replicates the keys of one group of a `paxos` namespace. Each key is a *register* whose value a majority decides
-/// without a leader (Rystsov, CASPaxos, 2018). `src/docs/design-paxos.md` explains the protocol.
+/// without a leader (Rystsov, CASPaxos, 2018). `src/docs/internals/paxos.md` explains the protocol.
 ///
 /// [PaxosCaller] sends the commands of a node's clients to a [PaxosReplica]. That replica's [Proposer] executes the
 /// commands, and has the [Acceptor] of each replica accept the result. In the background, a [Sweep] fills or repairs

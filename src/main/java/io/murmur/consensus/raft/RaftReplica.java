@@ -44,7 +44,7 @@ import org.jspecify.annotations.Nullable;
 ///   acknowledges entries until it has installed a snapshot.
 /// - A replica with an intact log and [wrong rows][#markRowsWrong] votes and acknowledges entries, but does not lead.
 ///
-/// `src/docs/design-consensus.md` gives the reasons.
+/// `src/docs/internals/consensus.md` gives the reasons.
 public final class RaftReplica {
 
     /// The most full-sized messages that may be in flight to a follower. It also limits the number of buffered

@@ -1,4 +1,4 @@
-/// Decides the epochs of a cluster, and distributes them to the members. See `src/docs/design-membership.md`.
+/// Decides the epochs of a cluster, and distributes them to the members. See `src/docs/internals/membership.md`.
 ///
 /// Each epoch is decided by one Paxos register ([io.murmur.consensus.register]). Its acceptors are the *stewards*
 /// that the previous epoch names. Any member may propose an epoch. The entry class is [EpochAgreement].

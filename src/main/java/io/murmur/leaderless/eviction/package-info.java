@@ -1,5 +1,5 @@
 /// Size limits in `active` and `passive` namespaces: each lane counts the keys and bytes of its replicas, and chooses
-/// the keys to evict (`src/docs/design-size-limits.md`).
+/// the keys to evict (`src/docs/internals/size-limits.md`).
 ///
 /// [ReplicaSizes] counts, and [LaneEvictor] chooses. Both run on the lane between two batches, when the table matches
 /// the lane's state, and read the table through [LaneRows]. Their state is not persistent.

@@ -3,7 +3,7 @@
 /// concurrent commands merge by the same rules, whichever way they came.
 ///
 /// Start with [EngineRunner], which executes a [Program] in a lane. A command that only reads runs on the client's node
-/// instead, on the objects of ordinary reads. The design is in `src/docs/design-types.md`, "Commands".
+/// instead, on the objects of ordinary reads. The design is in `src/docs/internals/types.md`, "Commands".
 ///
 /// Invariants:
 ///

@@ -41,7 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// A replica that rejects a request takes no further part. The round ends if too few replicas are left.
 ///
 /// Filling is needed because an event that was superseded on this node is never delivered. The gap in a replica's
-/// clock would prevent that replica from ever voting to purge a deleted key (`src/docs/design-repair.md`, "Purging
+/// clock would prevent that replica from ever voting to purge a deleted key (`src/docs/internals/repair.md`, "Purging
 /// deleted keys"). Filling must come before releasing, because a replica may fill a gap only if it holds all live
 /// events in that range. Once some of them are released, they can no longer be sent to a replica that joins later.
 ///

@@ -1,5 +1,5 @@
 /// Hinted handoff: delivers the data that a node stores for partitions that it does not own. In a sloppy namespace,
-/// such a fallback node accepts writes for replicas that are unreachable (`src/docs/design-replication.md`, "Sloppy
+/// such a fallback node accepts writes for replicas that are unreachable (`src/docs/internals/replication.md`, "Sloppy
 /// quorums"). The entry point is [HandoffMachine]. Fallback nodes are chosen in `cluster.ring` and
 /// `leaderless.operation.quorum`.
 ///

@@ -22,7 +22,7 @@ import java.util.function.ToLongFunction;
 /// - If the replica becomes unreachable during a read, the next replica is asked.
 /// - If the replica becomes unreachable during a write, the write fails at once with an unknown outcome. The silent
 ///   node may still execute the write at any later time. A second attempt could then restore deleted data or count
-///   twice (`src/docs/design-replication.md`, "Forwarding").
+///   twice (`src/docs/internals/replication.md`, "Forwarding").
 /// - If the replica is only slow, this machine waits. More requests would make an overload worse (the test
 ///   `QuorumsAreServed` checks this).
 final class ForwardMachine implements RequestMachine {

@@ -14,7 +14,7 @@
 ///
 /// A writer that lost its data directory may have created events that no node has. A key with later events of that
 /// writer would wait for them forever. The nodes therefore vote on such events in the same way: `VoidVote` goes to
-/// all nodes that could have them, and then `FillVoid` goes to all replicas (`src/docs/design-repair.md`, "A node
+/// all nodes that could have them, and then `FillVoid` goes to all replicas (`src/docs/internals/repair.md`, "A node
 /// that lost data").
 ///
 /// The conditions are those of "causal stability" by Bauwens and Gonzalez Boix, with the membership taken from the

@@ -1,4 +1,4 @@
-/// Large hashes, sets and sorted sets, which have a row for each element (`src/docs/design-types.md`, "Large
+/// Large hashes, sets and sorted sets, which have a row for each element (`src/docs/internals/types.md`, "Large
 /// collections").
 ///
 /// A row is an ordinary object under a hidden key, so repair, handoff, scrub and purging treat it like any key. The

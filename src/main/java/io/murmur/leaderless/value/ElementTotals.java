@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records which increments of hash fields and scores have been superseded. For each element and writer, it holds the
 /// writer's [RunningTotal] at the superseded event. [Totals] does the same for whole keys
-/// (`src/docs/design-types.md`, "Counters in fields and scores").
+/// (`src/docs/internals/types.md`, "Counters in fields and scores").
 ///
 /// A key can have many elements, so entries must be removable. Each entry belongs to the event that superseded the
 /// increment, and merges like a sibling. If a replica knows that event but does not hold the entry, the entry has

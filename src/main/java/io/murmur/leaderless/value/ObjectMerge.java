@@ -21,7 +21,7 @@ import org.jspecify.annotations.Nullable;
 /// under last-writer-wins. [StoredObject#visible] hides both kinds when the key is read.
 ///
 /// The reason is that any rule that drops one of two concurrent events could form a cycle with a third event, which
-/// causally supersedes the surviving one. All three events would then be lost (`src/docs/design-replication.md`,
+/// causally supersedes the surviving one. All three events would then be lost (`src/docs/internals/replication.md`,
 /// "Versions").
 public final class ObjectMerge {
 

@@ -9,7 +9,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
 
 /// Stands for the element rows of one writer in the *head*, which is the object of a large collection's own key
-/// (`src/docs/design-types.md`, "Large collections").
+/// (`src/docs/internals/types.md`, "Large collections").
 ///
 /// The writer replaces its span whenever it adds to a row. To the rest of the protocol a span is an element: it makes
 /// the key exist, gives it a type, expires, and survives a concurrent delete. Superseding a span deletes the writer's

@@ -1,4 +1,4 @@
-/// Publish and subscribe across nodes (`src/docs/publish-subscribe.md`). [Broker] is the entry point, and the
+/// Publish and subscribe across nodes (`src/docs/develop/publish-subscribe.md`). [Broker] is the entry point, and the
 /// commands are in `server.redis.pubsub`.
 ///
 /// Every node reports to every other node how many subscribers it has for each topic. So a message goes directly from

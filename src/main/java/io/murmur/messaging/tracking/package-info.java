@@ -1,4 +1,5 @@
-/// Tells clients when keys that they cache have changed (`CLIENT TRACKING`). See `src/docs/client-side-caching.md`.
+/// Tells clients when keys that they cache have changed (`CLIENT TRACKING`). See
+/// `src/docs/develop/client-side-caching.md`.
 ///
 /// Replicas report each change to the [Tracking] of their node, which passes it to all nodes with
 /// tracking clients. A node that cannot prove that it has received all changes tells its clients to drop everything.

@@ -10,8 +10,8 @@ import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Divides `murmur.node.memory` among the heap, the caches and the limits. `src/docs/sizing.md` has a table of the
-/// results.
+/// Divides `murmur.node.memory` among the heap, the caches and the limits. `src/docs/operate/sizing.md` has a table of
+/// the results.
 ///
 /// The defaults of `reference.conf` are the plan for the minimum of 512 MiB. Further memory is given out in this
 /// order:

@@ -24,7 +24,7 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Stores the function libraries in the epoch. The stewards therefore put all changes into one order, and every node
-/// learns them as it learns any other epoch. See "Functions" in `src/docs/design-membership.md`. Thread-safe.
+/// learns them as it learns any other epoch. See "Functions" in `src/docs/internals/membership.md`. Thread-safe.
 public final class EpochFunctions implements FunctionStore {
 
     private static final int QUEUED_CHANGES_MAX = 1_024;

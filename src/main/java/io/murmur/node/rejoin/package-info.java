@@ -1,5 +1,5 @@
-/// A node's own part in self-repair (`src/docs/self-repair.md`). The stewards decide whether a member is replaced or
-/// removed. This package acts on the node that such a decision concerns.
+/// A node's own part in self-repair (`src/docs/operate/self-repair.md`). The stewards decide whether a member is
+/// replaced or removed. This package acts on the node that such a decision concerns.
 ///
 /// - [io.murmur.node.rejoin.OldData] sets the data of a node aside once an epoch has declared it lost.
 /// - [io.murmur.node.rejoin.Admission] asks the members to admit a node, and reports why it waits.

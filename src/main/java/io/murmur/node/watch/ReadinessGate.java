@@ -11,7 +11,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Delays the readiness of a starting node until it is in contact with the other members (see
-/// `src/docs/operations.md`, "A node does not become ready").
+/// `src/docs/operate/operations.md`, "A node does not become ready").
 ///
 /// The wait is limited, because other members may never return. It is longest for an unreachable member whose process
 /// is running. In that case, either the connection is about to be established or an operator has to investigate.

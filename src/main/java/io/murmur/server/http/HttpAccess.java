@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// A client logs in with every request, using Basic authentication (RFC 7617). The user needs permission for the
 /// Redis command that is most similar to the page. The pages under `/health/` need no login. See "HTTP and
-/// bin/murmur" in `src/docs/security.md`.
+/// bin/murmur" in `src/docs/operate/security.md`.
 final class HttpAccess {
 
     /// The attribute of a request whose client has proved to know a password. Its value is the name of the user.

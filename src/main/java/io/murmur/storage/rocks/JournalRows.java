@@ -6,8 +6,8 @@ import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
 import java.util.zip.CRC32C;
 
-/// Encodes and decodes the value of a journal row: kind, chain number, checksum and content (`src/docs/formats.md`,
-/// "Keys of the database").
+/// Encodes and decodes the value of a journal row: kind, chain number, checksum and content
+/// (`src/docs/internals/formats.md`, "Keys of the database").
 public final class JournalRows {
 
     /// The kind of content that Pekko's serialization encoded. All other kinds are tags of [StorableEvent]s.

@@ -88,7 +88,7 @@ final class OldDataTest {
         assertEquals(List.of(), start().oldData().directories());
     }
 
-    /// `src/docs/self-repair.md` says that no node serves from old data.
+    /// `src/docs/operate/self-repair.md` says that no node serves from old data.
     @Test
     void oldDataIsStillLostAsADataDirectory() throws IOException {
         NodeId lost = start().node();

@@ -69,7 +69,7 @@ final class MemorySettingsTest {
     /// Each row of the table in the manual has the memory, the heap, the caches, the requests and the largest value.
     @Test
     void sizingPageShowsTheDerivedSizes() throws Exception {
-        List<String> rows = Files.readAllLines(Path.of("src/docs/sizing.md")).stream()
+        List<String> rows = Files.readAllLines(Path.of("src/docs/operate/sizing.md")).stream()
                 .filter(line -> line.matches("\\| \\d+ [MG]iB \\|.*"))
                 .toList();
         assertFalse(rows.isEmpty());

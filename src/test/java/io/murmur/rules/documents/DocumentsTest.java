@@ -21,7 +21,7 @@ final class DocumentsTest {
 
     @Test
     void testingPageListsEverySafeguard() throws IOException {
-        String page = Files.readString(Path.of("src/docs/testing.md"));
+        String page = Files.readString(Path.of("src/docs/internals/testing.md"));
         assertEquals(
                 List.of(),
                 Stream.of(Safeguard.values())

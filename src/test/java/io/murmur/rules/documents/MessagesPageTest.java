@@ -11,11 +11,11 @@ import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/// Compares `src/docs/messages.md` with the program. The program must contain every message that the page quotes, and
-/// the page must quote every message that the program prints for operators.
+/// Compares `src/docs/reference/messages.md` with the program. The program must contain every message that the page
+/// quotes, and the page must quote every message that the program prints for operators.
 final class MessagesPageTest {
 
-    private static final Path PAGE = Path.of("src/docs/messages.md");
+    private static final Path PAGE = Path.of("src/docs/reference/messages.md");
     private static final Pattern FIRST_COLUMN = Pattern.compile("^\\| (`.*?`) \\| ", Pattern.MULTILINE);
     private static final Pattern QUOTED = Pattern.compile("`([^`]+)`");
 

@@ -15,7 +15,7 @@ import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 
-/// The data path of one simulated process. It follows the quorum rules of `src/docs/design-membership.md`, but each
+/// The data path of one simulated process. It follows the quorum rules of `src/docs/internals/membership.md`, but each
 /// exchange takes no time. There is no anti-entropy, so no extra copy hides a lost one.
 final class ModelReplicas {
 

@@ -14,8 +14,8 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Chooses the source of the credentials, in the order that `src/docs/s3.md`, "Credentials" lists. That is the order of
-/// the AWS command line, except that a credentials file which the user has named comes early.
+/// Chooses the source of the credentials, in the order that `src/docs/operate/s3.md`, "Credentials" lists. That is the
+/// order of the AWS command line, except that a credentials file which the user has named comes early.
 ///
 /// The first source that is configured is used, even if it then fails. A later source could belong to another account.
 /// Choosing sends no request and runs no program.

@@ -1,4 +1,4 @@
-/// The messages of gossip and their encoding (`src/docs/formats.md`, "Gossip").
+/// The messages of gossip and their encoding (`src/docs/internals/formats.md`, "Gossip").
 @NullMarked
 package io.murmur.cluster.gossip.message;
 

@@ -198,7 +198,7 @@ import org.jspecify.annotations.Nullable;
 /// known. A command waits if it changes a locked key, or if it reads a key with a prepared change, which the
 /// transaction's client may already know to be committed. After [#LOCK_WAIT_NANOS] it fails with `TRYAGAIN`.
 ///
-/// See also `src/docs/design-consensus.md` and `src/docs/design-transactions.md`.
+/// See also `src/docs/internals/consensus.md` and `src/docs/internals/transactions.md`.
 public final class LeaderTerm {
 
     /// The size above which a batch ends, so that its log entry fits into one message.

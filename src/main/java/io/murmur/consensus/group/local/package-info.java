@@ -1,5 +1,5 @@
 /// Reads that the replica on the client's own node answers, without a message: the reads of local sessions, and stale
-/// reads. See "Local reads" in `src/docs/design-consensus.md`.
+/// reads. See "Local reads" in `src/docs/internals/consensus.md`.
 ///
 /// [io.murmur.consensus.group.local.LocalReads] decides where and when a read runs, and
 /// [io.murmur.consensus.group.local.LocalReplica] executes it on the committed rows.

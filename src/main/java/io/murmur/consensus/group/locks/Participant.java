@@ -28,7 +28,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The participant's side of two-phase and three-phase commit: executes each [TransactionStep] at the leader of a
-/// group. The coordinator's side is in `consensus.commit`. See `src/docs/design-transactions.md`.
+/// group. The coordinator's side is in `consensus.commit`. See `src/docs/internals/transactions.md`.
 ///
 /// Each step is an ordinary command of the group. It takes effect once, and its reply waits until everything that it
 /// has read is committed. This class keeps no state of its own. It stores the locks and prepared changes of a

@@ -1,4 +1,4 @@
-/// The sizes of a Raft group, and the eviction of its keys. See `src/docs/design-size-limits.md`.
+/// The sizes of a Raft group, and the eviction of its keys. See `src/docs/internals/size-limits.md`.
 ///
 /// The leader keeps the sizes of the limited databases in a hidden row ([SizeCounter]), and evicts ([Evictions]). Every
 /// replica reports that row to its node ([SizeReports]).

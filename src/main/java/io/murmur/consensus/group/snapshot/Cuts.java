@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 /// A backup first tells all groups to delay their commits, and then freezes each group. A transaction commits first
 /// in its [home group][TransactionHeader#home]. So either the home group committed it before any group was frozen, or
 /// no frozen group has committed it. In the first case the home group still remembers the commit, unless all
-/// participants have applied it, and the backup can add it to the other groups. See `src/docs/design-backup.md`.
+/// participants have applied it, and the backup can add it to the other groups. See `src/docs/internals/backup.md`.
 public final class Cuts {
 
     /// The longest time for which commits are delayed. Their coordinators time out one second later.

@@ -19,7 +19,7 @@
 /// Invariant: an event is added to a clock only when it is stored on this node
 /// ([io.murmur.leaderless.antientropy.ClockCatchUp]).
 ///
-/// The design is in `src/docs/design-replication.md`, "Asynchronous namespaces". Pulling by clocks follows Petersen
+/// The design is in `src/docs/internals/replication.md`, "Asynchronous namespaces". Pulling by clocks follows Petersen
 /// et al., "Flexible Update Propagation for Weakly Consistent Replication" (SOSP 1997). The write itself is in
 /// `leaderless.operation`.
 @NullMarked

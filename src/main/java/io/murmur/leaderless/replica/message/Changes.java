@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /// Converts between a whole object and a *delta*, which contains only the siblings that one write has added
-/// (`src/docs/design-replication.md`, "Writes").
+/// (`src/docs/internals/replication.md`, "Writes").
 ///
 /// A delta is enough for a replica whose context covers the context of the object before the write. The reason is
 /// that contexts are causally closed. A replica that knows an event also knows all events that the event's creator

@@ -1,4 +1,4 @@
-/// The tags and the binary encoding of all messages between nodes (`src/docs/formats.md`, "Frames").
+/// The tags and the binary encoding of all messages between nodes (`src/docs/internals/formats.md`, "Frames").
 ///
 /// Invariants:
 ///

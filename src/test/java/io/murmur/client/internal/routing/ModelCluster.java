@@ -9,7 +9,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Simulated nodes that reply as `src/docs/clients.md` specifies. They share one [ModelStore], which replaces
+/// Simulated nodes that reply as `src/docs/develop/clients.md` specifies. They share one [ModelStore], which replaces
 /// replication.
 final class ModelCluster {
 

@@ -6,8 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Supplier;
 
-/// Executes commands according to the retry rules in `src/docs/consistency.md`. It stores no values. Any command may
-/// fail, as if its key held another type at that moment.
+/// Executes commands according to the retry rules in `src/docs/concepts/consistency.md`. It stores no values. Any
+/// command may fail, as if its key held another type at that moment.
 final class ModelStore {
 
     static final String SCRIPT_ERROR = " script: 0, on @user_script:1.";

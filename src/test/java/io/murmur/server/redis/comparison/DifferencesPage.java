@@ -10,14 +10,16 @@ final class DifferencesPage {
         # Differences from Redis
 
         Commands work as in Redis 7.4, and later additions as in Redis 8.8, except as listed here. A
-        [test](testing.md#the-generated-comparison) checks this list, apart from the rows with †.
+        [test](../internals/testing.md#the-generated-comparison) checks this list, apart from the rows with †.
 
         For several nodes or groups, and other protocols, see
-        [blocking commands](collections.md#blocking-commands),
-        [transactions](transactions.md#differences-from-one-redis),
-        [client-side caching](client-side-caching.md#differences-from-redis),
-        [Sentinel](sentinel.md#differences-from-redis-sentinel), [`paxos` namespaces](paxos.md#commands),
-        [leaderless namespaces](data-types.md), [functions](functions.md), [`MONITOR`](monitor.md) and
+        [blocking commands](../develop/collections.md#blocking-commands),
+        [transactions](../develop/transactions.md#differences-from-one-redis),
+        [client-side caching](../develop/client-side-caching.md#differences-from-redis),
+        [Sentinel](../develop/sentinel.md#differences-from-redis-sentinel),
+        [`paxos` namespaces](../concepts/paxos.md#commands),
+        [leaderless namespaces](../develop/data-types.md), [functions](../develop/functions.md),
+        [`MONITOR`](monitor.md) and
         [limits](limits.md).
 
         This page is generated from `src/test/resources/io/murmur/server/redis/comparison/differences.txt`. Change that

@@ -51,7 +51,7 @@ final class GeneratedComparisonTest {
 
     @Test
     void manualShowsTheList() throws IOException {
-        Path page = Path.of("src/docs/redis-differences.md");
+        Path page = Path.of("src/docs/reference/redis-differences.md");
         String expected = DifferencesPage.of(RedisDifferences.ENTRIES);
         if (Boolean.getBoolean("murmur.docs.write")) {
             Files.writeString(page, expected);

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The intended differences between Murmur and Redis, from `differences.txt`. That file describes its format. All
-/// comparisons with Redis use this list, and `src/docs/redis-differences.md` is generated from it.
+/// comparisons with Redis use this list, and `src/docs/reference/redis-differences.md` is generated from it.
 public final class RedisDifferences {
 
     /// Something in which the two servers differ.

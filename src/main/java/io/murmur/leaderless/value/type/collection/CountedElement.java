@@ -14,7 +14,7 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /// The sum of one writer's increments of a hash field or a score. It exists beside the element's value, or without a
-/// value (`src/docs/design-types.md`, "Counters in fields and scores").
+/// value (`src/docs/internals/types.md`, "Counters in fields and scores").
 ///
 /// @param amount the sum, and the event and time at which the writer began to count
 /// @param inheritedFieldExpiry the expiry time that the field had at the last increment. With it, the count still ends

@@ -16,7 +16,7 @@ import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// A change of some elements of a collection, which leaves the other elements as they are
-/// (`src/docs/design-types.md`, "Hashes, sets and sorted sets").
+/// (`src/docs/internals/types.md`, "Hashes, sets and sorted sets").
 ///
 /// The change supersedes the events of the same elements that this replica holds. It also supersedes the events of
 /// earlier deletes and removals, which hide nothing on this replica any more.

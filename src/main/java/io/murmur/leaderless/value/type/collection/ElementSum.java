@@ -19,7 +19,8 @@ import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
 
 /// Computes the number that readers see in an incremented element. It adds the increments to the element's value, and
-/// subtracts the part of them that has been superseded (`src/docs/design-types.md`, "Counters in fields and scores").
+/// subtracts the part of them that has been superseded (`src/docs/internals/types.md`, "Counters in fields and
+/// scores").
 ///
 /// The result is a 64-bit integer in a hash, and a score in a sorted set. The whole sum is added to a score at once,
 /// so the order of the increments does not affect rounding.

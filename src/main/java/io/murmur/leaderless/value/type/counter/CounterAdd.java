@@ -22,7 +22,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// Increments the number in a key (`INCR`, `DECRBY` and similar commands). A missing key counts as 0
-/// (`src/docs/design-types.md`, "Counters").
+/// (`src/docs/internals/types.md`, "Counters").
 ///
 /// @param amount the number to add, which may be negative
 /// @param before the event with which the first round added the amount, or null in the first round. The second round

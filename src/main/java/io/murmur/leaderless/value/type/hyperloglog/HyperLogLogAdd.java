@@ -22,7 +22,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Adds elements to a HyperLogLog (`PFADD`; see `src/docs/design-types.md`, "HyperLogLogs").
+/// Adds elements to a HyperLogLog (`PFADD`; see `src/docs/internals/types.md`, "HyperLogLogs").
 ///
 /// The first event holds only the added elements. It is not combined with the existing additions, because other
 /// replicas may have deleted some of them. A second round, if there is one, knows the combined state of several

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// One write replaces the value. A collection that expires needs a second write for its expiry event. While some
 /// members run an earlier release, the current value is deleted before the elements are written.
 ///
-/// See "Copying keys" in `src/docs/design-types.md`.
+/// See "Copying keys" in `src/docs/internals/types.md`.
 final class ContentWriter {
 
     private static final Reply PARTLY_WRITTEN = new Reply.Failure(

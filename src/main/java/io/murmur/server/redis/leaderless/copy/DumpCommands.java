@@ -129,7 +129,8 @@ final class DumpCommands {
                     "NOTSUPPORTED",
                     "the payload contains " + description + ", which the namespace "
                             + dependencies.namespaces().of(key).name()
-                            + " cannot store; see src/docs/commands.md for the reason. Nothing was written."));
+                            + " cannot store; see src/docs/reference/commands.md for the reason."
+                            + " Nothing was written."));
         } else if (isMerge(call.request())) {
             merge(call, key, content, expiry);
         } else {

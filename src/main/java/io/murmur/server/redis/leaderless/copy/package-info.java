@@ -2,7 +2,7 @@
 /// `RENAME`, `MOVE`), out of Murmur (`DUMP`) or into Murmur (`RESTORE`). Each read and each write is a separate
 /// operation on one key.
 ///
-/// The replies follow Redis 7. The design is described under "Copying keys" in `src/docs/design-types.md`. Start
+/// The replies follow Redis 7. The design is described under "Copying keys" in `src/docs/internals/types.md`. Start
 /// reading at [io.murmur.server.redis.leaderless.copy.CopyCommands]. The binary format of a dump is implemented in
 /// `encoding.rdb`.
 @NullMarked

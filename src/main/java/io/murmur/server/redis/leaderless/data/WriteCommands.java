@@ -36,7 +36,7 @@ import org.jspecify.annotations.Nullable;
 /// before. The server creates their operation ids. A client that wants to pass its own context or id uses
 /// [ContextCommands].
 ///
-/// For the whole path of a write, see "A SET without a leader" in `src/docs/architecture.md`.
+/// For the whole path of a write, see "A SET without a leader" in `src/docs/internals/architecture.md`.
 final class WriteCommands {
 
     private final DataDependencies dependencies;
