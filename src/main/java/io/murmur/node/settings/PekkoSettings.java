@@ -51,9 +51,19 @@ public final class PekkoSettings {
         derived.put(READER_DISPATCHER + ".thread-pool-executor.fixed-pool-size", readers);
         Config derivedConfig = ConfigFactory.parseMap(derived, "from other keys of murmur");
         return derivedConfig
-                .withFallback(config)
+                .withFallback(withoutMovedClasses(config))
                 .withFallback(requiredConfig())
                 .withFallback(ConfigFactory.defaultReference(PekkoSettings.class.getClassLoader()));
+    }
+
+    /// Drops the entries that name the serializer and the frame by their package up to Murmur 0.5. A configuration
+    /// may have copied them from `pekko.conf`, which now supplies the current names.
+    private static Config withoutMovedClasses(Config config) {
+        String serializer = "pekko.actor.serializers.murmur-frame";
+        Config current = config.withoutPath("pekko.actor.serialization-bindings.\"io.murmur.wire.Frame\"");
+        return config.hasPath(serializer) && config.getAnyRef(serializer).equals("io.murmur.wire.FrameSerializer")
+                ? current.withoutPath(serializer)
+                : current;
     }
 
     /// Returns `complete` with a limit for the number of connections. Pekko closes connections beyond the limit.

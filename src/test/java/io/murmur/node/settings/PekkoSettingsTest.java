@@ -39,6 +39,17 @@ final class PekkoSettingsTest {
     }
 
     @Test
+    void acceptsClassNamesOfEarlierReleases() throws Exception {
+        String released = """
+            pekko.actor.serializers.murmur-frame = "io.murmur.wire.FrameSerializer"
+            pekko.actor.serialization-bindings { "io.murmur.wire.Frame" = murmur-frame }
+            """;
+        assertEquals(
+                Configurations.read("").pekko().getObject("pekko.actor"),
+                Configurations.read(released).pekko().getObject("pekko.actor"));
+    }
+
+    @Test
     void namesExistingPlugins() throws Exception {
         Config pekko = Configurations.read("").pekko();
         for (String plugin : new String[] {"murmur.journal.class", "murmur.snapshots.class"}) {
