@@ -5,7 +5,8 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.murmur</groupId>
   <artifactId>murmur</artifactId>
-  <version>0.1.0-SNAPSHOT</version>
+  <!-- The version of all artifacts. Change it with bin/version, which also rewrites its copies. -->
+  <version>0.6.0</version>
   <name>Murmur</name>
 
   <properties>
@@ -735,7 +736,7 @@
       <properties>
         <!-- To get a shell and tools in the image, set this to an image with glibc, such as debian:12-slim. -->
         <image.base>scratch</image.base>
-        <image.name>murmur:0.1.0</image.name>
+        <image.name>murmur:0.6.0</image.name>
         <!-- The architecture of the build machine, whose Java runtime is copied into the image. See the profile
              "arm". -->
         <image.architecture>amd64</image.architecture>
