@@ -15,7 +15,7 @@ final class CommandDocument {
 
         Any Redis or Redis Cluster client can send these commands to any node. See also
         [errors](../develop/clients.md#errors),
-        [collections](../develop/collections.md) for `raft` namespaces, and
+        [collections](../develop/data-types.md) for `raft` namespaces, and
         [data types](../develop/data-types.md) for leaderless ones.
 
         The first tables list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
@@ -41,7 +41,7 @@ final class CommandDocument {
             ## Commands of `raft` namespaces only
 
             In `raft` namespaces, these commands work as in Redis, with [a few differences](redis-differences.md).
-            They also work on one key of a [`paxos` namespace](../concepts/paxos.md). The `KV.` commands are for
+            They also work on one key of a [`paxos` namespace](../concepts/protocols.md#paxos-namespaces). The `KV.` commands are for
             [locks](../develop/locks.md).
             Leaderless namespaces have no leader to order commands. There, these commands fail with `NOTSUPPORTED` and
             the message below, and change nothing.

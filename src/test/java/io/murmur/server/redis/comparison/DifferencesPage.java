@@ -13,12 +13,12 @@ final class DifferencesPage {
         [test](../internals/testing.md#the-generated-comparison) checks this list, apart from the rows with †.
 
         For several nodes or groups, and other protocols, see
-        [blocking commands](../develop/collections.md#blocking-commands),
+        [blocking commands](../develop/data-types.md#blocking-commands),
         [transactions](../develop/transactions.md#differences-from-one-redis),
         [client-side caching](../develop/client-side-caching.md#differences-from-redis),
         [Sentinel](../develop/sentinel.md#differences-from-redis-sentinel),
-        [`paxos` namespaces](../concepts/paxos.md#commands),
-        [leaderless namespaces](../develop/data-types.md), [functions](../develop/functions.md),
+        [`paxos` namespaces](../concepts/protocols.md#paxos-commands),
+        [leaderless namespaces](../develop/data-types.md), [functions](../develop/scripts.md#functions),
         [`MONITOR`](monitor.md) and
         [limits](limits.md).
 
