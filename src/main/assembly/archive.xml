@@ -34,11 +34,6 @@
       <fileMode>0644</fileMode>
     </file>
     <file>
-      <source>load-tests/BENCHMARKS.md</source>
-      <outputDirectory>load-tests</outputDirectory>
-      <fileMode>0644</fileMode>
-    </file>
-    <file>
       <source>src/main/resources/reference.conf</source>
       <outputDirectory>src/main/resources</outputDirectory>
       <fileMode>0644</fileMode>
