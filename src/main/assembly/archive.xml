@@ -46,6 +46,7 @@
         <include>config/**</include>
         <include>k8s/**</include>
         <include>src/docs/**</include>
+        <include>src/*/java/**/*.md</include>
       </includes>
       <outputDirectory>.</outputDirectory>
       <fileMode>0644</fileMode>

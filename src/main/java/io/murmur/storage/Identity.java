@@ -9,8 +9,8 @@ import io.murmur.machine.NodeId;
 import java.nio.charset.StandardCharsets;
 
 /// The contents of the identity file, which says which node a data directory belongs to
-/// (`src/docs/internals/formats.md`, "Data directory"). The file is outside the database, so that the node notices a
-/// database that was lost or rolled back.
+/// (`src/main/java/io/murmur/storage/FORMATS.md`, "Data directory"). The file is outside the database, so that the node
+/// notices a database that was lost or rolled back.
 ///
 /// @param incarnation 64 random bits, which are replaced whenever data may have been lost
 /// @param cleanChain the chain number (the number of the last write) at a clean stop, or [#UNCLEAN]

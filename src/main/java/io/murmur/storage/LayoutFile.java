@@ -9,8 +9,8 @@ import io.murmur.storage.rocks.Rows;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
-/// The file that stores the number of lanes of a data directory (`src/docs/internals/formats.md`, "Data directory"). A
-/// lane is an actor that writes the changes of some partitions to its own journal.
+/// The file that stores the number of lanes of a data directory (`src/main/java/io/murmur/storage/FORMATS.md`, "Data
+/// directory"). A lane is an actor that writes the changes of some partitions to its own journal.
 ///
 /// The number of lanes decides which journal holds the events of a partition. With a different number, a lane would
 /// recover the events of other partitions and miss its own. So the number is fixed at the first start. Later, the

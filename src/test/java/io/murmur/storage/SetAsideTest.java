@@ -125,7 +125,7 @@ final class SetAsideTest {
     /// A file that is in neither list would stay, and the blank node would take it for its own.
     @Test
     void knowsEveryDocumentedFile() throws IOException {
-        String page = Files.readString(Path.of("src/docs/internals/formats.md"));
+        String page = Files.readString(Path.of("src/main/java/io/murmur/storage/FORMATS.md"));
         int start = page.indexOf("\n## Data directory");
         List<String> unknown = new ArrayList<>(Pattern.compile("(?m)^\\| `([a-z-]+)/?` \\|")
                 .matcher(page.substring(start, page.indexOf("\n## ", start + 1)))

@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/// Encodes and decodes a [Manifest]. `src/docs/internals/formats.md` describes the format.
+/// Encodes and decodes a [Manifest]. `src/main/java/io/murmur/backup/archive/FORMATS.md` describes the format.
 ///
 /// The helper methods come in pairs of the same name: one writes to a [BytesWriter], and the other reads from a
 /// [BytesReader].

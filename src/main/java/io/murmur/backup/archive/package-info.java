@@ -3,7 +3,7 @@
 /// A backup consists of a [Manifest] and the chunk files that the manifest lists. Each partition of a namespace is
 /// stored as a stack of layers. The first layer has all keys. Each later layer has only the keys that were changed or
 /// deleted since the layer before it. A layer is a sorted sequence of keys that is split into chunks, and each chunk
-/// is named by its hash. `src/docs/internals/formats.md` describes the encoding.
+/// is named by its hash. `src/main/java/io/murmur/backup/archive/FORMATS.md` describes the encoding.
 ///
 /// The manifest is written last, after the backup has written or read back every chunk that the manifest lists.
 ///

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The state of all replicas of a lane. It is mutable and belongs to the lane. Only [#evolve] changes it, except for
 /// the set of operations that were looked up, which is not written to the journal. The encoded state is the lane's
-/// snapshot (`src/docs/internals/formats.md`, "Lane snapshot").
+/// snapshot (`src/main/java/io/murmur/leaderless/FORMATS.md`, "Lane snapshot").
 public final class LaneState {
 
     private static final int FORMAT_WITHOUT_TREES = 1;

@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.zip.CRC32C;
 
 /// Encodes and decodes a [StoredObject]. The encoding is canonical, and is the same on disk and on the wire
-/// (`src/docs/internals/formats.md`, "Object").
+/// (`src/main/java/io/murmur/leaderless/FORMATS.md`, "Object").
 ///
 /// Each sibling has its own CRC32C checksum, which is verified on every decoding. So corruption is found at the first
 /// read, and does not spread to other replicas.

@@ -10,7 +10,7 @@ import io.murmur.storage.DurableFile;
 import java.io.IOException;
 
 /// The file `recovery` in a data directory, which holds the last recovery that the node knows. The file is always
-/// replaced as a whole (see `src/docs/internals/formats.md`, "Data directory").
+/// replaced as a whole (see `src/main/java/io/murmur/storage/FORMATS.md`, "Data directory").
 ///
 /// @param refilledIncarnation the incarnation that the recovery is refilling, or 0 if the data directory lacks no data
 record RecoveryFile(long refilledIncarnation, Recovery recovery) {

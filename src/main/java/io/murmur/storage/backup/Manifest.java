@@ -8,8 +8,9 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The list of the files in a copy of a data directory, with their checksums (`src/docs/internals/formats.md`,
-/// "Manifest of a copy"). It is written last, and replaces a manifest that marks the copy as incomplete.
+/// The list of the files in a copy of a data directory, with their checksums
+/// (`src/main/java/io/murmur/storage/FORMATS.md`, "Manifest of a copy"). It is written last, and replaces a manifest
+/// that marks the copy as incomplete.
 ///
 /// @param chain the chain number of the last write in the database
 /// @param files the files, sorted by name

@@ -2,7 +2,7 @@
 ///
 /// [Log] is the entry point. It writes records into [Segment]s, which are files of fixed size that [SegmentSupply]
 /// prepares in advance and reuses. [Recovery] reads them at startup, and distinguishes an unsynced end from damage.
-/// The file format is in [Sector], [Segment] and [SegmentList] (`src/docs/internals/formats.md`, "Log").
+/// The file format is in [Sector], [Segment] and [SegmentList] (`src/main/java/io/murmur/storage/FORMATS.md`, "Log").
 ///
 /// Invariants:
 ///

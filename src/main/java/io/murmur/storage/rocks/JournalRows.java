@@ -7,7 +7,7 @@ import io.murmur.storage.failure.StorageFailure;
 import java.util.zip.CRC32C;
 
 /// Encodes and decodes the value of a journal row: kind, chain number, checksum and content
-/// (`src/docs/internals/formats.md`, "Keys of the database").
+/// (`src/main/java/io/murmur/storage/FORMATS.md`, "Keys of the database").
 public final class JournalRows {
 
     /// The kind of content that Pekko's serialization encoded. All other kinds are tags of [StorableEvent]s.

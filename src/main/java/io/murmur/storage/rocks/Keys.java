@@ -8,7 +8,8 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import java.nio.charset.StandardCharsets;
 
-/// Builds and parses the RocksDB keys of all rows (`src/docs/internals/formats.md`, "Keys of the database").
+/// Builds and parses the RocksDB keys of all rows (`src/main/java/io/murmur/storage/FORMATS.md`, "Keys of the
+/// database").
 public final class Keys {
 
     /// The length of the partition and the hash, which precede the user's key in object and index rows.

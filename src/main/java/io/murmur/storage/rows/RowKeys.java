@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /// Builds and parses the RocksDB keys of [RocksRows]. Each key begins with a group number and a kind.
-/// `src/docs/internals/formats.md` has the table of kinds.
+/// `src/main/java/io/murmur/consensus/FORMATS.md` has the table of kinds.
 ///
 /// Each Redis database of a group is one key range, sorted in the order of [Key].
 final class RowKeys {

@@ -1,5 +1,5 @@
 /// The encoding of frames, which are batches of protocol messages from one node to another
-/// (`src/docs/internals/formats.md`, "Frames").
+/// (`src/main/java/io/murmur/transport/wire/FORMATS.md`, "Frames").
 ///
 /// A frame names its cluster, its sender and its receiver, each node with its incarnation and boot number. It
 /// therefore needs no actor reference, and can be validated on its own, wherever and however late it arrives.

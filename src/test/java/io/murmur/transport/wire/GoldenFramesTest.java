@@ -55,7 +55,7 @@ class GoldenFramesTest {
         }
     }
 
-    /// The example follows the byte table in `src/docs/internals/formats.md`.
+    /// The example follows the byte table in `src/main/java/io/murmur/transport/wire/FORMATS.md`.
     @Test
     void writesAFrameAsDocumented() throws IOException {
         BytesWriter out = new BytesWriter(256);

@@ -1,4 +1,4 @@
-/// The messages of gossip and their encoding (`src/docs/internals/formats.md`, "Gossip").
+/// The messages of gossip and their encoding (`src/main/java/io/murmur/transport/wire/FORMATS.md`, "Gossip").
 @NullMarked
 package io.murmur.cluster.gossip.message;
 

@@ -8,7 +8,7 @@ import io.murmur.machine.Invariant;
 ///
 /// A group is not a partition, which is a range of slots. Each group runs on the nodes of one partition, its *home
 /// partition*. The group's number is stored in the log and the rows, and is sent between nodes, so its formula must
-/// not change (`src/docs/internals/formats.md`).
+/// not change (`src/main/java/io/murmur/consensus/FORMATS.md`).
 public record GroupId(int number) implements Comparable<GroupId> {
 
     public GroupId {

@@ -9,7 +9,7 @@ import io.murmur.leaderless.value.StoredObject;
 import org.jspecify.annotations.Nullable;
 
 /// A small row that is stored beside each object. With it, keys can be listed and replicas compared without reading
-/// the objects (`src/docs/internals/formats.md`, "Index row").
+/// the objects (`src/main/java/io/murmur/leaderless/FORMATS.md`, "Index row").
 ///
 /// @param expiresAt the wall-clock time in milliseconds from which no value is visible. It is [#DELETED_AT] if the
 ///     key has no value, and [Expiry#NEVER] if a value does not expire

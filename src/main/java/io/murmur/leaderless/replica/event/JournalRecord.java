@@ -10,7 +10,8 @@ import io.murmur.leaderless.version.Dot;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes a lane's batch of events as one journal record (`src/docs/internals/formats.md`, "Journal record").
+/// Encodes a lane's batch of events as one journal record (`src/main/java/io/murmur/leaderless/FORMATS.md`, "Journal
+/// record").
 ///
 /// A batch names the same few writers ([ActorId]) many times. So the record begins with a table of writers, and its
 /// dots refer to positions in that table. The record contains no values. They are in the rows that are written

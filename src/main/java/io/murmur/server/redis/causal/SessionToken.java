@@ -13,7 +13,7 @@ import java.util.Map;
 
 /// Encodes a [CausalSession] as a text token. With the token, a client can continue its session on another connection
 /// to any node. The token contains a hash of the cluster's id and a checksum. See "Session token" in
-/// `src/docs/internals/formats.md` for the layout.
+/// `src/main/java/io/murmur/server/redis/FORMATS.md` for the layout.
 ///
 /// The checksum detects corruption, but not forgery. Forgery is harmless: a client that claims to have seen events
 /// that do not exist only makes its own requests wait for them.

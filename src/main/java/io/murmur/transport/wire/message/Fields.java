@@ -15,7 +15,8 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Encodes fields that several messages use (`src/docs/internals/formats.md`, "Fields of messages").
+/// Encodes fields that several messages use (`src/main/java/io/murmur/transport/wire/FORMATS.md`, "Fields of
+/// messages").
 final class Fields {
 
     private static final int DOT_BYTES_MIN = ActorId.BYTES + 1;

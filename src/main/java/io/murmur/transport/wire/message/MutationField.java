@@ -17,8 +17,9 @@ import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
 
-/// Encodes the mutation of a write and the causal past of its writer within a message (`src/docs/internals/formats.md`,
-/// "Fields of messages"). The causal past says which earlier writes of the key the writer has seen.
+/// Encodes the mutation of a write and the causal past of its writer within a message
+/// (`src/main/java/io/murmur/transport/wire/FORMATS.md`, "Fields of messages"). The causal past says which earlier
+/// writes of the key the writer has seen.
 ///
 /// A byte of flags says which parts are present. The parts themselves follow after the other fields of the message.
 /// The flags 4 and 8 are free for the enclosing message.

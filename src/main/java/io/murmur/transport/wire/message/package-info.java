@@ -1,4 +1,5 @@
-/// The tags and the binary encoding of all messages between nodes (`src/docs/internals/formats.md`, "Frames").
+/// The tags and the binary encoding of all messages between nodes (`src/main/java/io/murmur/transport/wire/FORMATS.md`,
+/// "Frames").
 ///
 /// Invariants:
 ///

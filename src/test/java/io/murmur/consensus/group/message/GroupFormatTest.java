@@ -11,7 +11,7 @@ import io.murmur.resp.Reply;
 import java.util.HexFormat;
 import org.junit.jupiter.api.Test;
 
-/// Bytes that `src/docs/internals/formats.md` describes. Nodes of different releases must agree on them.
+/// Bytes that `src/main/java/io/murmur/consensus/FORMATS.md` describes. Nodes of different releases must agree on them.
 final class GroupFormatTest {
 
     @Test

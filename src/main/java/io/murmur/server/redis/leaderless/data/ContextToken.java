@@ -13,8 +13,8 @@ import org.jspecify.annotations.Nullable;
 /// Encodes the causal context of a leaderless key as a text token. A client receives the token from a read and passes
 /// it to its next write. The token also contains a hash of the key and a checksum.
 ///
-/// The layout is described under "Context token" in `src/docs/internals/formats.md`. The checksum detects corruption,
-/// but not forgery. The replica that creates the write checks that the events in the context exist.
+/// The layout is described under "Context token" in `src/main/java/io/murmur/server/redis/FORMATS.md`. The checksum
+/// detects corruption, but not forgery. The replica that creates the write checks that the events in the context exist.
 public final class ContextToken {
 
     private static final TokenFormat FORMAT = new TokenFormat(1, "the context", "KV.GET");

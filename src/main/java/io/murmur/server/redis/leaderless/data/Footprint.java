@@ -6,7 +6,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 
 /// Computes the disk space that a leaderless key takes on one replica, for `MEMORY USAGE`. The rows are described
-/// under "Keys of the database" in `src/docs/internals/formats.md`.
+/// under "Keys of the database" in `src/main/java/io/murmur/storage/FORMATS.md`.
 final class Footprint {
 
     /// The size of the partition and the hash, which precede the key in object rows and index rows.
