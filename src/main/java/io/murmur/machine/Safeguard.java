@@ -4,8 +4,9 @@ package io.murmur.machine;
 /// implements a rule is guarded by [Safeguards#has].
 ///
 /// Production code always runs with all rules. Each rule has a test that fails when the rule is switched off
-/// (`src/docs/internals/testing.md`). "Protects" names the guarantees (`src/docs/concepts/consistency.md`,
-/// "Guarantees") that would break without the rule. The terms are defined in `src/docs/reference/glossary.md`.
+/// (`src/main/java/io/murmur/machine/SAFEGUARDS.md`). "Protects" names the guarantees
+/// (`src/docs/concepts/consistency.md`, "Guarantees") that would break without the rule. The terms are defined in
+/// `src/docs/reference/glossary.md`.
 public enum Safeguard {
     /// A write is acknowledged only after it is durable. Protects: durability.
     ANSWER_AFTER_SYNC,

@@ -125,8 +125,8 @@ class ActiveReplicationSimulationTest {
         return breaksGuarantee(seed, Safeguards.without(off));
     }
 
-    /// Returns the number of seeds within which the missing safeguard must be detected. `src/docs/internals/testing.md`
-    /// lists these numbers under "Every safety rule can be switched off".
+    /// Returns the number of seeds within which the missing safeguard must be detected.
+    /// `src/main/java/io/murmur/machine/SAFEGUARDS.md` lists these numbers.
     private static int seedsToNotice(Safeguard off) {
         return switch (off) {
             case ANSWER_AFTER_SYNC,

@@ -19,7 +19,7 @@ import picocli.CommandLine.Parameters;
         footer = {
             "",
             "Exit code 0: it is; 1: it is not; 2: wrong options, or a file that is not understood; 3: undecided.",
-            "The format: src/docs/internals/testing.md, \"Histories\"."
+            "The format: src/test/java/io/murmur/lab/linear/HISTORIES.md."
         })
 public final class CheckHistory implements Callable<Integer> {
 

@@ -22,7 +22,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Set;
 
-/// Reads and writes histories as JSON lines, in the format of `src/docs/internals/testing.md`, "Histories".
+/// Reads and writes histories as JSON lines, in the format of `src/test/java/io/murmur/lab/linear/HISTORIES.md`.
 public final class HistoryFile {
 
     private static final JsonMapper MAPPER = JsonMapper.builder()

@@ -74,7 +74,7 @@ final class HistoryFileTest {
 
     @Test
     void documentedExampleHasDocumentedVerdict() throws IOException {
-        String page = Files.readString(Path.of("src/docs/internals/testing.md"));
+        String page = Files.readString(Path.of("src/test/java/io/murmur/lab/linear/HISTORIES.md"));
         String example =
                 page.lines().filter(line -> line.startsWith("{\"client\"")).collect(Collectors.joining("\n"));
         List<Operation> history = read(example.getBytes(StandardCharsets.UTF_8));

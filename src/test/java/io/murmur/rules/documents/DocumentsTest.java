@@ -20,8 +20,8 @@ final class DocumentsTest {
     }
 
     @Test
-    void testingPageListsEverySafeguard() throws IOException {
-        String page = Files.readString(Path.of("src/docs/internals/testing.md"));
+    void everySafeguardIsListedWithItsTest() throws IOException {
+        String page = Files.readString(Path.of("src/main/java/io/murmur/machine/SAFEGUARDS.md"));
         assertEquals(
                 List.of(),
                 Stream.of(Safeguard.values())
