@@ -41,7 +41,8 @@ final class CommandDocument {
             ## Commands of `raft` namespaces only
 
             In `raft` namespaces, these commands work as in Redis, with [a few differences](redis-differences.md).
-            They also work on one key of a [`paxos` namespace](../concepts/protocols.md#paxos-namespaces). The `KV.` commands are for
+            They also work on one key of a [`paxos` namespace](../concepts/protocols.md#paxos-namespaces). \
+            The `KV.` commands are for
             [locks](../develop/locks.md).
             Leaderless namespaces have no leader to order commands. There, these commands fail with `NOTSUPPORTED` and
             the message below, and change nothing.
