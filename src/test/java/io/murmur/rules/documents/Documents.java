@@ -88,6 +88,18 @@ final class Documents {
         return List.copyOf(documents.findings);
     }
 
+    /// Returns the links whose page or heading does not exist. Each is a path from `root`, with an optional anchor.
+    static List<String> deadLinks(Path root, List<String> links) throws IOException {
+        Documents documents = new Documents(root);
+        return links.stream().filter(link -> !documents.resolves(link)).toList();
+    }
+
+    private boolean resolves(String link) {
+        String[] parts = link.split("#", 2);
+        Path page = Path.of(parts[0]);
+        return texts.containsKey(page) && (parts.length == 1 || anchors(page).contains(parts[1]));
+    }
+
     private static boolean isPage(Path file) {
         return file.toString().endsWith(".md");
     }
