@@ -5,7 +5,9 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.StringJoiner;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 
 /// Generates `src/docs/reference/commands.md` from the command table.
 final class CommandDocument {
@@ -13,12 +15,11 @@ final class CommandDocument {
     private static final String HEAD = """
         # Commands
 
-        Any Redis or Redis Cluster client can send these commands to any node. See also
-        [errors](../develop/clients.md#errors),
-        [collections](../develop/data-types.md) for `raft` namespaces, and
-        [data types](../develop/data-types.md) for leaderless ones.
+        Any Redis client can send these commands to any node. A command that is only named works as in Redis, apart from
+        the [differences](redis-differences.md) and the way that leaderless [data types](../develop/data-types.md)
+        merge. `COMMAND DOCS` describes every command. See also the [errors](../develop/clients.md#errors).
 
-        The first tables list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
+        The first sections list the commands of all protocols. In leaderless namespaces, pops, scripts and conditions
         [need a setting](#commands-that-decide-on-a-value). Streams, blocking commands and locks
         [need a `raft` namespace](#commands-of-raft-namespaces-only).
 
@@ -26,6 +27,10 @@ final class CommandDocument {
         `mvn test -Dtest=CommandTableTest -Dmurmur.docs.write=true`.
 
         """;
+
+    /// Matches a note that is empty, or whose only sentence repeats the documentation of Redis.
+    private static final Pattern AS_IN_REDIS =
+            Pattern.compile("|(?:Syntax:|Options?:|Alias of|Returns how many|See TTL)(?!.*\\. ).*");
 
     private CommandDocument() {}
 
@@ -109,19 +114,24 @@ final class CommandDocument {
                 (why, names) -> page.append("| %s | %s. |\n".formatted(String.join(" ", names), capitalised(why))));
     }
 
-    /// Appends the table of a group's supported commands. Commands that only `raft` namespaces support behave as in
-    /// Redis, so they are listed only once, by [#appendReasons].
+    /// Appends a group's commands that all protocols serve: first the names of those that need no description, and then
+    /// a table of the others. The subcommands of `KV.BACKUP` are internal.
     private static void appendServed(StringBuilder page, String group, List<CommandFacts> commands) {
-        List<CommandFacts> served = commands.stream()
-                .filter(facts -> facts.state() == CommandState.SERVED)
-                .toList();
-        if (!served.isEmpty()) {
-            page.append("## %s commands\n\n| command | |\n|---|---|\n".formatted(capitalised(group.replace('-', ' '))));
-            for (CommandFacts facts : served) {
-                String description = (facts.summary() + " " + facts.meaning()).strip();
-                page.append("| `%s` | %s |\n".formatted(facts.name(), description));
+        StringJoiner names = new StringJoiner("\n", "", "\n\n").setEmptyValue("");
+        StringJoiner rows = new StringJoiner("\n", "| command | |\n|---|---|\n", "\n\n").setEmptyValue("");
+        for (CommandFacts facts : commands) {
+            if (facts.state() != CommandState.SERVED || facts.name().startsWith("KV.BACKUP ")) {
+                continue;
             }
-            page.append('\n');
+            if (!group.equals("murmur") && AS_IN_REDIS.matcher(facts.meaning()).matches()) {
+                names.add("`" + facts.name() + "`");
+            } else {
+                String description = (facts.summary() + " " + facts.meaning()).strip();
+                rows.add("| `%s` | %s |".formatted(facts.name(), description));
+            }
+        }
+        if (names.length() + rows.length() > 0) {
+            page.append("## %s commands\n\n%s%s".formatted(capitalised(group.replace('-', ' ')), names, rows));
         }
     }
 

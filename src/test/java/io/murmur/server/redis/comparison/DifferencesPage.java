@@ -20,11 +20,15 @@ final class DifferencesPage {
         [`paxos` namespaces](../concepts/protocols.md#paxos-commands),
         [leaderless namespaces](../develop/data-types.md), [functions](../develop/scripts.md#functions),
         [`MONITOR`](monitor.md) and
-        [limits](limits.md).
+        [limits](limits.md). Commands that manage a Redis server are
+        [not served](commands.md#commands-that-are-not-served), and neither is `SCRIPT DEBUG`.
 
         This page is generated from `src/test/resources/io/murmur/server/redis/comparison/differences.txt`. Change that
         file, then run `mvn test -Dtest=GeneratedComparisonTest#manualShowsTheList -Dmurmur.docs.write=true`.
         """;
+
+    /// The page of commands already lists this section's commands, with the reasons.
+    private static final String OMITTED_SECTION = "Commands that are not served";
 
     private DifferencesPage() {}
 
@@ -32,6 +36,9 @@ final class DifferencesPage {
         StringBuilder page = new StringBuilder(HEAD);
         String section = "";
         for (Entry entry : entries) {
+            if (entry.section().equals(OMITTED_SECTION)) {
+                continue;
+            }
             if (!entry.section().equals(section)) {
                 section = entry.section();
                 page.append("\n## ").append(section).append("\n\n| difference | reason |\n|---|---|\n");
