@@ -607,6 +607,7 @@
                 <argument>--quiet</argument>
                 <argument>--batch-mode</argument>
                 <argument>--file=src/client/pom.xml</argument>
+                <argument>-Pjavadoc</argument>
                 <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
                 <argument>package</argument>
               </arguments>
