@@ -35,7 +35,8 @@
   </properties>
 
   <dependencies>
-    <!-- The jar contains its own copy of Netty. "optional" keeps these artifacts off the application's class path. -->
+    <!-- The jar contains its own copies of Netty and Caffeine. "optional" keeps these artifacts off the application's
+         class path. -->
     <dependency>
       <groupId>io.netty</groupId>
       <artifactId>netty-buffer</artifactId>
@@ -70,6 +71,7 @@
       <groupId>com.github.ben-manes.caffeine</groupId>
       <artifactId>caffeine</artifactId>
       <version>${caffeine.version}</version>
+      <optional>true</optional>
     </dependency>
     <dependency>
       <groupId>com.fasterxml.jackson.core</groupId>
@@ -161,7 +163,8 @@
         </configuration>
       </plugin>
       <plugin>
-        <!-- Netty is shaded because frameworks pin their own version, and 4.1 and 4.2 cannot share a class path. -->
+        <!-- Netty is shaded because frameworks pin their own version, and 4.1 and 4.2 cannot share a class path.
+             Caffeine is shaded because Spring Boot makes it the cache of the application if it finds the classes. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-shade-plugin</artifactId>
         <version>${maven-shade.version}</version>
@@ -179,6 +182,7 @@
           <artifactSet>
             <includes>
               <include>io.netty:*</include>
+              <include>com.github.ben-manes.caffeine:caffeine</include>
             </includes>
           </artifactSet>
           <relocations>
@@ -186,6 +190,10 @@
               <!-- Netty requires that the new name ends with the original one. -->
               <pattern>io.netty</pattern>
               <shadedPattern>io.murmur.client.internal.shaded.io.netty</shadedPattern>
+            </relocation>
+            <relocation>
+              <pattern>com.github.benmanes.caffeine</pattern>
+              <shadedPattern>io.murmur.client.internal.shaded.caffeine</shadedPattern>
             </relocation>
           </relocations>
           <filters>
@@ -196,6 +204,12 @@
               <includes>
                 <include>io/netty/**</include>
                 <include>META-INF/maven/**</include>
+              </includes>
+            </filter>
+            <filter>
+              <artifact>com.github.ben-manes.caffeine:caffeine</artifact>
+              <includes>
+                <include>com/github/benmanes/**</include>
               </includes>
             </filter>
           </filters>

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Tests the client's jar as users get it: compiled for Java 17, and with its own relocated copy of Netty.
+/// Tests the client's jar as users get it: compiled for Java 17, and with its own relocated Netty and Caffeine.
 @Execution(ExecutionMode.CONCURRENT)
 final class ClientJarIT {
 
@@ -28,13 +28,15 @@ final class ClientJarIT {
     private static final String OWN_NETTY = "io/murmur/client/internal/shaded/io/netty/";
 
     @Test
-    void usesOnlyItsOwnCopyOfNetty() throws IOException {
+    void usesOnlyItsOwnCopiesOfNettyAndCaffeine() throws IOException {
         try (JarFile jar = new JarFile(JAR)) {
             assertNotNull(jar.getEntry(OWN_NETTY + "channel/MultiThreadIoEventLoopGroup.class"));
+            assertNotNull(jar.getEntry("io/murmur/client/internal/shaded/caffeine/cache/Caffeine.class"));
             for (JarEntry entry : Collections.list(jar.entries())) {
                 if (entry.getName().endsWith(".class")) {
                     assertTrue(entry.getName().startsWith("io/murmur/client/"), entry.getName());
                     assertFalse(textOf(jar, entry).replace(OWN_NETTY, "").contains("io/netty/"), entry.getName());
+                    assertFalse(textOf(jar, entry).contains("com/github/benmanes/"), entry.getName());
                 }
             }
         }

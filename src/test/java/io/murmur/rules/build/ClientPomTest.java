@@ -58,6 +58,12 @@ final class ClientPomTest {
         }
     }
 
+    /// With Caffeine on the class path, Spring Boot's `@EnableCaching` would choose it as the cache.
+    @Test
+    void caffeineIsNotATransitiveDependency() throws Exception {
+        assertEquals("true", xpath.evaluate("dependencies/dependency[artifactId = 'caffeine']/optional", client));
+    }
+
     private List<Node> all(String path) throws Exception {
         NodeList nodes = (NodeList) xpath.evaluate(path, client, XPathConstants.NODESET);
         List<Node> found =
