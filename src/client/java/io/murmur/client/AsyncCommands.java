@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
 public interface AsyncCommands extends AsyncDataCommands<String>, AsyncScriptCommands {
     /// Executes any command, such as `call("OBJECT", "ENCODING", "scores")`.
     ///
-    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @param words the command's name and arguments, each a string, a byte array, a number or a UUID
     /// @throws IllegalArgumentException if the command would change the state of a connection, as `MULTI` and
     ///     `SELECT` do
     @Override
@@ -42,7 +42,7 @@ public interface AsyncCommands extends AsyncDataCommands<String>, AsyncScriptCom
         return call("GET", key).thenApply(Reply::asBytes);
     }
 
-    /// Sets a key to a string, a byte array or a number.
+    /// Sets a key to a string, a byte array, a number or a UUID. Other types need [#withCodec].
     default CompletableFuture<Void> set(String key, Object value) {
         return call("SET", key, value).thenAccept(reply -> {});
     }

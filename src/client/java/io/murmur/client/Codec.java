@@ -31,11 +31,15 @@ public interface Codec<T> {
     /// Returns a codec that stores values as JSON, using Jackson. Unknown properties are an error, because an
     /// update would silently drop them.
     static <T> Codec<T> json(Class<T> type) {
-        JsonMapper mapper = JsonMapper.builder().findAndAddModules().build();
+        return json(JsonMapper.builder().findAndAddModules().build(), type);
+    }
+
+    /// Returns a JSON codec that uses your own mapper.
+    static <T> Codec<T> json(ObjectMapper mapper, Class<T> type) {
         return json(mapper, mapper.constructType(type));
     }
 
-    /// Returns a JSON codec that uses your own mapper. It also supports generic types.
+    /// Returns a JSON codec for a generic type, such as `List<Order>`.
     static <T> Codec<T> json(ObjectMapper mapper, JavaType type) {
         return new Codec<>() {
             @Override

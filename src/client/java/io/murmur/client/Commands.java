@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 public interface Commands extends DataCommands<String>, ScriptCommands {
     /// Executes any command, such as `call("OBJECT", "ENCODING", "scores")`.
     ///
-    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @param words the command's name and arguments, each a string, a byte array, a number or a UUID
     /// @throws IllegalArgumentException if the command would change the state of a connection, as `MULTI` and
     ///     `SELECT` do
     @Override
@@ -40,7 +40,7 @@ public interface Commands extends DataCommands<String>, ScriptCommands {
         return call("GET", key).asBytes();
     }
 
-    /// Sets a key to a string, a byte array or a number.
+    /// Sets a key to a string, a byte array, a number or a UUID. Other types need [#withCodec].
     default void set(String key, Object value) {
         call("SET", key, value);
     }

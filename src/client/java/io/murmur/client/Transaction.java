@@ -122,7 +122,7 @@ public final class Transaction {
         writes.add(toCommand(words));
     }
 
-    /// Adds a command that sets a key to a string, a byte array or a number.
+    /// Adds a command that sets a key to a string, a byte array, a number or a UUID.
     public void set(String key, Object value) {
         add("SET", key, value);
     }

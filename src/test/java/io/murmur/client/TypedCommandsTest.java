@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.PropertyNamingStrategies;
 import io.murmur.client.commands.TypedCommands;
 import io.murmur.client.commands.async.AsyncTypedCommands;
 import io.murmur.client.data.Popped;
@@ -31,6 +33,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Function;
@@ -361,6 +364,28 @@ final class TypedCommandsTest {
                     2 * round + 2,
                     db.evalReadonly(read, List.of("n"), List.of()).asLong());
         }
+    }
+
+    @Test
+    void uuidIsStoredAsTextAndARecordNeedsACodec() {
+        UUID id = new UUID(1, 2);
+        db.set("id", id);
+
+        var refusal = assertThrows(IllegalArgumentException.class, () -> db.set("id", new User("ann")));
+
+        assertTrue(refusal.toString().contains("withCodec"), refusal::toString);
+        assertEquals(id.toString(), db.get("id"));
+    }
+
+    @Test
+    void jsonCodecUsesTheGivenMapper() {
+        var mapper = new ObjectMapper().setPropertyNamingStrategy(PropertyNamingStrategies.UPPER_CAMEL_CASE);
+        var users = db.withCodec(Codec.json(mapper, User.class));
+
+        users.set("user", new User("ann"));
+
+        assertEquals("{\"Name\":\"ann\"}", db.get("user"));
+        assertEquals(new User("ann"), users.get("user"));
     }
 
     /// The program compiles against the released client too. `ReleasedApiTest` checks programs that are not

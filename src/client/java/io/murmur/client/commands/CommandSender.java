@@ -6,6 +6,6 @@ import io.murmur.client.reply.Reply;
 public interface CommandSender {
     /// Executes any command, such as `call("OBJECT", "ENCODING", "scores")`.
     ///
-    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @param words the command's name and arguments, each a string, a byte array, a number or a UUID
     Reply call(Object... words);
 }

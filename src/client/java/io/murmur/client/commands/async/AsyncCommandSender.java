@@ -8,6 +8,6 @@ import java.util.concurrent.CompletableFuture;
 public interface AsyncCommandSender {
     /// Executes any command, such as `call("OBJECT", "ENCODING", "scores")`.
     ///
-    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @param words the command's name and arguments, each a string, a byte array, a number or a UUID
     CompletableFuture<Reply> call(Object... words);
 }

@@ -12,7 +12,7 @@ import java.util.concurrent.CompletableFuture;
 /// Commands for Lua scripts and functions. On leaderless keys, those that may write need `conditions = best-effort`.
 ///
 /// Pass all keys that a script uses as `keys`, because they decide where it runs and make its retries safe. Each of the
-/// `arguments` is a string, a byte array or a number.
+/// `arguments` is a string, a byte array, a number or a UUID.
 ///
 /// A transaction cannot load or delete libraries of functions.
 public interface AsyncScriptCommands extends AsyncCommandSender {

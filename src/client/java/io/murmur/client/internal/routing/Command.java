@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /// A command, with the facts that the client needs to route and retry it. Immutable, so callers must not modify the
@@ -70,7 +71,7 @@ public final class Command {
 
     /// Creates a command from its name and arguments.
     ///
-    /// @param words the command's name and arguments, each a string, a byte array or a number
+    /// @param words the command's name and arguments, each a string, a byte array, a number or a UUID
     /// @throws IllegalArgumentException if a word has any other type
     public static Command of(Object... words) {
         if (words.length == 0) {
@@ -89,11 +90,14 @@ public final class Command {
             return bytes.clone();
         } else if (word instanceof BigDecimal number) {
             return bytes(number.toPlainString());
-        } else if (word instanceof CharSequence || word instanceof Number) {
+        } else if (word instanceof CharSequence || word instanceof Number || word instanceof UUID) {
             return bytes(word.toString());
         }
-        throw new IllegalArgumentException("a word of a command must be a String, a byte[] or a Number, not "
-                + (word == null ? "null" : word.getClass().getName()));
+        String found = word == null
+                ? "null"
+                : word.getClass().getName() + ". To store other types, use a codec, as in withCodec(Codec.json(type))";
+        throw new IllegalArgumentException(
+                "an argument of a command must be a String, a byte[], a Number or a UUID, not " + found);
     }
 
     static byte[] bytes(String text) {
