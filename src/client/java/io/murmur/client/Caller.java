@@ -69,6 +69,12 @@ final class Caller {
         return loop;
     }
 
+    ClientHealth health() {
+        return loop.isClosed()
+                ? new ClientHealth(ClientHealth.Status.CLOSED, "the client is closed")
+                : ClientHealth.of(loop.reachability());
+    }
+
     Limits limits() {
         return limits;
     }

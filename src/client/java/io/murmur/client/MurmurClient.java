@@ -1,6 +1,5 @@
 package io.murmur.client;
 
-import io.murmur.client.internal.net.Connection;
 import io.murmur.client.internal.net.EventLoopClient;
 import io.murmur.client.internal.routing.Command;
 import io.murmur.client.internal.routing.Link;
@@ -16,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// A client of a Murmur cluster. It is thread-safe, so a program needs only one instance.
@@ -56,10 +54,17 @@ public final class MurmurClient implements Commands, AutoCloseable {
 
     /// Connects to the cluster, and waits until one of the seeds has returned the cluster's topology.
     ///
-    /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login is rejected
+    /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login or the database is
+    ///     refused
     public static MurmurClient connect(ClientSettings settings) {
         MurmurClient client = new MurmurClient(settings);
-        EventLoopClient loop = client.caller.loop();
+        client.awaitConnection(settings);
+        HealthLog.start(settings.name, client.caller);
+        return client;
+    }
+
+    private void awaitConnection(ClientSettings settings) {
+        EventLoopClient loop = caller.loop();
         // Wait a little longer than the connections do, so that the reason for their failure can be reported.
         long deadlineNanos =
                 System.nanoTime() + settings.connectTimeout.plusSeconds(1).toNanos();
@@ -68,23 +73,24 @@ public final class MurmurClient implements Commands, AutoCloseable {
                 .thenApply(topology -> true)
                 .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 .join()) {
-            String lastFailure = loop.lastFailure();
-            String loginErrorCode = Stream.of("WRONGPASS", "NOAUTH", "NOPERM")
-                    .filter(lastFailure::contains)
-                    .findFirst()
-                    .orElse("");
+            ClientHealth health = health();
             // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
-            boolean isPermanentFailure = !loginErrorCode.isEmpty()
-                    || (settings.seeds.size() == 1 && lastFailure.contains(Connection.TLS_REFUSED));
+            boolean isPermanentFailure = !health.refusalCode().isEmpty()
+                    || (settings.seeds.size() == 1 && health.status() == ClientHealth.Status.REFUSED);
             if (isPermanentFailure
                     || System.nanoTime() - deadlineNanos > 0
                     || Thread.currentThread().isInterrupted()) {
-                client.close();
+                close();
                 throw new NotExecutedException(
-                        "cannot connect to " + settings.seeds + ": " + lastFailure, loginErrorCode);
+                        "cannot connect to " + settings.seeds + ": " + health.detail(), health.refusalCode());
             }
         }
-        return client;
+    }
+
+    /// Returns whether the client can reach the cluster. It uses the results of the client's regular probes, so it
+    /// sends nothing and never waits. Single keys can be unavailable while the cluster is up, as during an election.
+    public ClientHealth health() {
+        return caller.health();
     }
 
     @Override

@@ -27,6 +27,7 @@ final class ScriptedNode implements AutoCloseable {
     private final List<List<String>> received = new CopyOnWriteArrayList<>();
     private final Function<List<String>, @Nullable String> script;
     private volatile boolean readsStale;
+    private volatile boolean isCutOff;
 
     /// @param script receives a command without its `KV.ONCE` prefix, and returns the bytes of the reply, or null
     ///     for the default reply
@@ -38,6 +39,11 @@ final class ScriptedNode implements AutoCloseable {
     /// Makes the node support local reads, with `reads = stale` in its default namespace.
     void readsStale() {
         readsStale = true;
+    }
+
+    /// Makes the node report a second member that it cannot reach, or stops that.
+    void cutOff(boolean isCut) {
+        isCutOff = isCut;
     }
 
     /// Connects a client. Its timeouts are long, because the machine may be busy.
@@ -98,7 +104,8 @@ final class ScriptedNode implements AutoCloseable {
 
     private String topology() {
         String features = readsStale ? "*2 +sequenced-once +local-reads" : "*1 +sequenced-once";
-        return ("%6 +cluster +one +epoch :1 +features " + features + " +replicas *1 *1 :0 +nodes *1"
+        String others = isCutOff ? "*2 %5 +name +n2 +host +127.0.0.1 +port :0 +zone +a +reachable :0" : "*1";
+        return ("%6 +cluster +one +epoch :1 +features " + features + " +replicas *1 *1 :0 +nodes " + others
                         + " %5 +name +n1 +host +127.0.0.1 +port :" + server.getLocalPort() + " +zone +a +reachable :1"
                         + " +namespaces *2 %5 +name +default +protocol +raft +conflict +siblings +leaders *1 :0"
                         + " +stale-reads :" + (readsStale ? 1 : 0)

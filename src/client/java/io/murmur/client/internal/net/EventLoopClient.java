@@ -5,6 +5,7 @@ import io.murmur.client.internal.routing.Attempt;
 import io.murmur.client.internal.routing.Call;
 import io.murmur.client.internal.routing.Dispatcher;
 import io.murmur.client.internal.routing.Link;
+import io.murmur.client.internal.routing.Reachability;
 import io.murmur.client.internal.routing.RoutingSettings;
 import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.internal.routing.Transport;
@@ -63,7 +64,7 @@ public final class EventLoopClient {
     private final AtomicBoolean isDrainScheduled = new AtomicBoolean();
     private final CompletableFuture<Topology> firstTopology = new CompletableFuture<>();
     private volatile @Nullable Topology topology;
-    private volatile String lastFailure = "";
+    private volatile Reachability reachability = new Reachability(false, false, "");
     private volatile boolean isClosed;
     private @Nullable Connection replyingConnection;
     private int ticks;
@@ -93,9 +94,8 @@ public final class EventLoopClient {
         return isClosed;
     }
 
-    /// Returns the reason why the last attempt to reach a node failed.
-    public String lastFailure() {
-        return lastFailure;
+    public Reachability reachability() {
+        return reachability;
     }
 
     /// Returns the connection whose reply is being handled. Returns null unless it is called from the completion of
@@ -137,6 +137,11 @@ public final class EventLoopClient {
         } catch (RejectedExecutionException closed) {
             refuseSubmitted();
         }
+    }
+
+    /// Runs a short task on the event loop at intervals, until the client is closed.
+    public void repeat(Runnable task, long intervalNanos) {
+        Future<?> unused = loop.scheduleWithFixedDelay(task, intervalNanos, intervalNanos, TimeUnit.NANOSECONDS);
     }
 
     /// Closes a connection, which drops its watches, and then runs a short task.
@@ -192,7 +197,7 @@ public final class EventLoopClient {
         if (isFullTick) {
             sockets.tick(nowNanos);
         }
-        lastFailure = dispatcher.lastFailure();
+        reachability = dispatcher.reachability();
         topology = dispatcher.topology();
         if (topology != null) {
             firstTopology.complete(topology);

@@ -72,9 +72,8 @@ public final class Dispatcher {
         return monitor.topology();
     }
 
-    /// Returns the reason why the last attempt to reach a node failed.
-    public String lastFailure() {
-        return monitor.lastFailure();
+    public Reachability reachability() {
+        return monitor.reachability();
     }
 
     /// Returns whether calls may be sent to this address.

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /// Tracks the cluster's topology, which nodes are up, and how far away they are. It probes each node four times a
@@ -62,9 +63,21 @@ final class Monitor {
         return peers.values();
     }
 
-    /// Returns the reason why the last probe or connection failed.
+    /// Returns the reason why the last probe or connection failed. Before the first topology, it returns the reasons of
+    /// all seeds, so that a seed that is down does not hide another one's refusal of the login.
     String lastFailure() {
-        return lastFailure;
+        String ofSeeds = topology == null ? reachability().failures() : "";
+        return ofSeeds.isEmpty() ? lastFailure : ofSeeds;
+    }
+
+    Reachability reachability() {
+        return new Reachability(
+                peers.values().stream().anyMatch(peer -> peer.isUp),
+                peers.values().stream().anyMatch(peer -> peer.isUp && peer.reachesMajority),
+                peers.values().stream()
+                        .filter(peer -> !peer.isUp && !peer.lastFailure.isEmpty())
+                        .map(peer -> peer.lastFailure)
+                        .collect(Collectors.joining("; ")));
     }
 
     /// Returns whether the majority cannot reach the member at this address, or no member has this address any
@@ -156,6 +169,7 @@ final class Monitor {
             peer.probe = null;
             if (peer.isAskedForTopology) {
                 peer.isUp = processTopology(reply, peer, nowNanos);
+                peer.lastFailure = peer.isUp ? "" : lastFailure;
             }
             rankDistances();
         }
@@ -201,6 +215,7 @@ final class Monitor {
             return false;
         }
         recordLinks(source, received);
+        source.reachesMajority = received.reachesMajority();
         Topology current = topology;
         boolean isOutdated = nowNanos - topologyAcceptedNanos >= OUTDATED_NANOS;
         if (current != null && !received.cluster().equals(current.cluster())) {
@@ -237,6 +252,7 @@ final class Monitor {
             return;
         }
         lastFailure = peer.address + ": " + reason;
+        peer.lastFailure = lastFailure;
         if (peer.isUp) {
             refreshTopologySoon(nowNanos);
         }

@@ -11,6 +11,12 @@ final class Peer {
     /// Whether the node has confirmed, since its last failure, that it belongs to the client's cluster.
     boolean isUp;
 
+    /// Whether the node reached a majority of the members when it last returned its topology.
+    boolean reachesMajority;
+
+    /// The address and the reason of its last failure, or an empty string if it has recovered or never failed.
+    String lastFailure = "";
+
     /// The probe that is waiting for a reply, or null if there is none.
     @Nullable
     Attempt probe;
