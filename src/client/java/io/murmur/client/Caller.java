@@ -11,6 +11,7 @@ import io.murmur.client.internal.routing.Request;
 import io.murmur.client.internal.routing.Sequencer;
 import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -75,6 +76,25 @@ final class Caller {
                 : ClientHealth.of(loop.reachability());
     }
 
+    /// Returns the members of the cluster, or none if the client has not connected yet.
+    List<Topology.Node> members() {
+        Topology topology = loop.topology();
+        return topology == null ? List.of() : topology.nodes();
+    }
+
+    /// Returns the latest topology. If the client has not connected yet, it waits until the deadline and then throws.
+    Topology awaitTopology(long deadlineNanos) {
+        Topology topology = loop.topology();
+        for (int round = 0; topology == null; round++) {
+            if (loop.isClosed() || !backOff(round, deadlineNanos)) {
+                String reason = "the client has not connected; " + health().detail();
+                throw new NotExecutedException("the call", reason, "");
+            }
+            topology = loop.topology();
+        }
+        return topology;
+    }
+
     Limits limits() {
         return limits;
     }
@@ -116,15 +136,17 @@ final class Caller {
     /// Returns a request with a read mode. A cluster without local reads does not know `KV.READS`, but all its reads
     /// are linearizable anyway.
     Request requestOf(Command command, ReadMode mode) {
-        boolean isImplied =
-                mode.kind() == ReadMode.Kind.LINEARIZABLE && !loop.topology().hasLocalReads();
+        Topology topology = loop.topology();
+        boolean isImplied = mode.kind() == ReadMode.Kind.LINEARIZABLE && topology != null && !topology.hasLocalReads();
         return isImplied ? Request.of(command) : Request.of(command, mode);
     }
 
     /// Returns a request that overrides `reads = stale`. It costs nothing in other namespaces, but it notices a change
     /// of that setting only with the next topology.
     Request requestAvoidingStaleness(Command command) {
-        return loop.topology().mayReadStale(command) ? Request.of(command, ReadMode.LINEARIZABLE) : Request.of(command);
+        Topology topology = loop.topology();
+        boolean mayReadStale = topology == null || topology.mayReadStale(command);
+        return mayReadStale ? Request.of(command, ReadMode.LINEARIZABLE) : Request.of(command);
     }
 
     /// Throws unless the cluster supports local reads.
@@ -132,7 +154,7 @@ final class Caller {
     /// @param purpose the plural name of what the application has asked for
     void requireLocalReads(String purpose) {
         // The known topology may be from before the end of an upgrade, so ask again before refusing.
-        if (!loop.topology().hasLocalReads()
+        if (!awaitTopology(deadline()).hasLocalReads()
                 && !Topology.parse(call(Request.of(Command.of("KV.TOPOLOGY")))).hasLocalReads()) {
             throw new NotExecutedException(
                     "this cluster does not support " + purpose + ". Upgrade all its nodes to a release with the"

@@ -30,6 +30,7 @@ public final class ClientSettings {
     final int database;
     final Duration timeout;
     final Duration connectTimeout;
+    final boolean connectsLazily;
     final int maxInFlight;
     final long cacheBytes;
     final Duration cacheAge;
@@ -45,6 +46,7 @@ public final class ClientSettings {
         database = source.database;
         timeout = source.timeout;
         connectTimeout = source.connectTimeout;
+        connectsLazily = source.connectsLazily;
         maxInFlight = source.maxInFlight;
         cacheBytes = source.cacheBytes;
         cacheAge = source.cacheAge;
@@ -119,6 +121,7 @@ public final class ClientSettings {
         private String zone = "";
         private Duration timeout = Duration.ofSeconds(15);
         private Duration connectTimeout = Duration.ofSeconds(5);
+        private boolean connectsLazily;
         private Duration silence = Duration.ofSeconds(1);
         private Duration hedgeAfter = Duration.ofMillis(20);
         private int connections = 8;
@@ -201,6 +204,13 @@ public final class ClientSettings {
         /// Sets how long connecting to a node may take. The default is 5 s.
         public Builder connectTimeout(Duration time) {
             connectTimeout = validateDuration("connect-timeout", time);
+            return this;
+        }
+
+        /// Lets [MurmurClient#connect(ClientSettings)] return at once and connect in the background, so that a program
+        /// can start before its cluster. Calls wait for the cluster until their timeout. The default is off.
+        public Builder lazyConnect(boolean isOn) {
+            connectsLazily = isOn;
             return this;
         }
 

@@ -28,14 +28,17 @@ public final class Keys<T> {
         this.prefix = prefix;
         this.codec = codec;
         this.merge = merge;
-        // Called for its check, so that a missing merge function is reported at once.
-        hasSiblings(prefix);
+        if (caller.loop().topology() != null) {
+            // Called for its check, so that a missing merge function is reported at once.
+            hasSiblings(prefix);
+        }
     }
 
     /// Returns whether the key's namespace keeps concurrent values, and throws if there is then no merge function.
     /// This is checked again on reads and updates, because the settings of a namespace can change.
     private boolean hasSiblings(String key) {
-        Topology.Namespace namespace = caller.loop().topology().namespaceOf(key.getBytes(StandardCharsets.UTF_8));
+        Topology.Namespace namespace =
+                caller.awaitTopology(caller.deadline()).namespaceOf(key.getBytes(StandardCharsets.UTF_8));
         boolean hasSiblings = namespace.isLeaderless() && namespace.keepsSiblings();
         if (hasSiblings && merge == null) {
             throw new IllegalArgumentException("keys in the " + namespace.protocol() + " namespace " + namespace.name()

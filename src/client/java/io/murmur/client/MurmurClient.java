@@ -52,13 +52,16 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return connect(ClientSettings.builder().url(url).build());
     }
 
-    /// Connects to the cluster, and waits until one of the seeds has returned the cluster's topology.
+    /// Connects to the cluster, and waits until one of the seeds has returned the cluster's topology. With
+    /// [lazy-connect][ClientSettings.Builder#lazyConnect], it neither waits nor throws.
     ///
     /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login or the database is
     ///     refused
     public static MurmurClient connect(ClientSettings settings) {
         MurmurClient client = new MurmurClient(settings);
-        client.awaitConnection(settings);
+        if (!settings.connectsLazily) {
+            client.awaitConnection(settings);
+        }
         HealthLog.start(settings.name, client.caller);
         return client;
     }
@@ -206,8 +209,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     ///
     /// @throws NotExecutedException with the code `NOTSUPPORTED` if a node of the cluster is too old
     public ReadView staleReads() {
-        caller.requireLocalReads("stale reads");
-        return new ReadView(caller, ReadMode.stale(0));
+        return staleView(0);
     }
 
     /// Returns commands like [#staleReads()], whose reads see all writes that are older than `maxAge`. A replica that
@@ -216,8 +218,15 @@ public final class MurmurClient implements Commands, AutoCloseable {
         if (maxAge.compareTo(MAX_AGE_MIN) < 0 || maxAge.compareTo(MAX_AGE_MAX) > 0) {
             throw new IllegalArgumentException("maxAge must be between 1 ms and 1 day, not " + maxAge);
         }
-        caller.requireLocalReads("stale reads");
-        return new ReadView(caller, ReadMode.stale(maxAge.toMillis()));
+        return staleView(maxAge.toMillis());
+    }
+
+    private ReadView staleView(long maxAgeMillis) {
+        // A client that has not connected yet leaves this check to the nodes, which refuse each read.
+        if (caller.loop().topology() != null) {
+            caller.requireLocalReads("stale reads");
+        }
+        return new ReadView(caller, ReadMode.stale(maxAgeMillis));
     }
 
     /// Returns commands whose reads of `raft` keys are linearizable, even in a namespace with `reads = stale` and with
@@ -244,8 +253,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// may use this client. The watch ends when it or the client is closed.
     public MemberWatch watchMembers(Consumer<MemberEvent> listener) {
         EventLoopClient loop = caller.loop();
-        return new MemberWatch(
-                () -> loop.topology().nodes(), Objects.requireNonNull(listener, "listener"), loop::isClosed);
+        return new MemberWatch(caller::members, Objects.requireNonNull(listener, "listener"), loop::isClosed);
     }
 
     /// Returns typed access to keys in a namespace that does not keep concurrent values.

@@ -129,6 +129,8 @@ final class QueueStore {
     private final Caller caller;
     private final String scheduleKey;
     private final String jobsKey;
+    private final String name;
+    private volatile boolean isNamespaceChecked;
 
     QueueStore(Caller caller, String name) {
         // The prefix of the name selects the namespace. The rest is the hash tag, which keeps the keys in one slot.
@@ -141,7 +143,18 @@ final class QueueStore {
         this.caller = caller;
         this.scheduleKey = stem + ":schedule";
         this.jobsKey = stem + ":jobs";
-        var namespace = caller.loop().topology().namespaceOf(jobsKey.getBytes(StandardCharsets.UTF_8));
+        this.name = name;
+        if (caller.loop().topology() != null) {
+            checkNamespaceOnce();
+        }
+    }
+
+    /// Refuses a namespace that could lose jobs. If the client had not connected yet, the first command does this.
+    private void checkNamespaceOnce() {
+        if (isNamespaceChecked) {
+            return;
+        }
+        var namespace = caller.awaitTopology(caller.deadline()).namespaceOf(jobsKey.getBytes(StandardCharsets.UTF_8));
         if (!namespace.protocol().equals("raft")) {
             throw new IllegalArgumentException("a queue needs a namespace with protocol = raft, but " + name
                     + " is in the " + namespace.protocol() + " namespace " + namespace.name());
@@ -150,6 +163,7 @@ final class QueueStore {
             throw new IllegalArgumentException("a size limit could evict the jobs of " + name + " from the namespace "
                     + namespace.name() + " in database " + caller.database() + ". Use another namespace or database");
         }
+        isNamespaceChecked = true;
     }
 
     static long idOf(String ticket) {
@@ -213,15 +227,17 @@ final class QueueStore {
     }
 
     private Reply write(String script, Object... arguments) {
+        checkNamespaceOnce();
         return caller.call(Request.of(commandOf("EVAL", script, arguments)));
     }
 
     private Reply read(String script, Object... arguments) {
+        checkNamespaceOnce();
         return caller.call(caller.requestAvoidingStaleness(commandOf("EVAL_RO", script, arguments)));
     }
 
-    private Command commandOf(String name, String script, Object... arguments) {
-        List<Object> words = new ArrayList<>(List.of(name, script, 2, scheduleKey, jobsKey));
+    private Command commandOf(String verb, String script, Object... arguments) {
+        List<Object> words = new ArrayList<>(List.of(verb, script, 2, scheduleKey, jobsKey));
         Collections.addAll(words, arguments);
         return Command.of(words.toArray());
     }

@@ -102,7 +102,7 @@ public final class Transaction {
         hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
         watchLink = outcome.link();
         watchedKey = command.keys().get(0);
-        if (!hasLostWatches && caller.loop().topology().namespaceOf(watchedKey).isPassive()) {
+        if (!hasLostWatches && caller.awaitTopology(deadlineNanos).namespaceOf(watchedKey).isPassive()) {
             // Another replica may have an older value than the one that is watched.
             Request pinned = new Request(List.of(command), false, connectionId, watchLink, null, false);
             Outcome read = caller.awaitAdmitted(pinned, deadlineNanos);
@@ -156,7 +156,7 @@ public final class Transaction {
             return hasLostWatches ? Reply.NULL : Reply.list(List.of());
         }
         Request request = new Request(commands, true, connectionId, watchLink, null, false);
-        if (caller.loop().topology().splitsTransactionOn(request.keys())) {
+        if (caller.awaitTopology(deadlineNanos).splitsTransactionOn(request.keys())) {
             throw new NotExecutedException(
                     "the transaction",
                     "it would not be atomic. Give its keys the same {tag} in one namespace, or use protocol = raft",

@@ -20,7 +20,6 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -85,9 +84,9 @@ public final class EventLoopClient {
         return firstTopology;
     }
 
-    /// Returns the latest topology. Must not be called before [#firstTopology] has completed.
-    public Topology topology() {
-        return Objects.requireNonNull(topology);
+    /// Returns the latest topology, or null if no node has returned one yet.
+    public @Nullable Topology topology() {
+        return topology;
     }
 
     public boolean isClosed() {
@@ -165,6 +164,10 @@ public final class EventLoopClient {
 
     private void drain() {
         isDrainScheduled.set(false);
+        if (topology == null) {
+            // A thread that has got a reply must find the topology, even before the next tick.
+            publishState();
+        }
         long nowNanos = System.nanoTime();
         for (int i = 0; i < BATCH_MAX && !isClosed; i++) {
             Call call = submitted.poll();
@@ -197,6 +200,10 @@ public final class EventLoopClient {
         if (isFullTick) {
             sockets.tick(nowNanos);
         }
+        publishState();
+    }
+
+    private void publishState() {
         reachability = dispatcher.reachability();
         topology = dispatcher.topology();
         if (topology != null) {
