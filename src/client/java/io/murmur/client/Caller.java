@@ -255,7 +255,7 @@ final class Caller {
         return new Call(request, deadlineNanos, outcome -> {
             Connection source = ticket == null ? null : loop.replyingConnection();
             cache.afterRequest(request, ticket, outcome, source == null ? null : source::isTrustedAt);
-            meters.recordCall(outcome, System.nanoTime() - startNanos);
+            meters.recordCall(request, outcome, members(), System.nanoTime() - startNanos);
             completion.accept(outcome);
         });
     }

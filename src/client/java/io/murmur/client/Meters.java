@@ -1,6 +1,9 @@
 package io.murmur.client;
 
 import io.murmur.client.internal.routing.Outcome;
+import io.murmur.client.internal.routing.Request;
+import io.murmur.client.internal.routing.Topology;
+import java.util.List;
 
 /// Receives the client's measurements. The default methods ignore them, so the client works without Micrometer.
 interface Meters {
@@ -14,7 +17,7 @@ interface Meters {
     }
 
     /// Records that a call has ended, and how long it took.
-    default void recordCall(Outcome outcome, long durationNanos) {}
+    default void recordCall(Request request, Outcome outcome, List<Topology.Node> members, long durationNanos) {}
 
     /// Records a lookup in the near cache.
     default void recordCacheLookup(boolean isHit) {}

@@ -114,6 +114,30 @@ final class SecureNodeTest {
     }
 
     @Test
+    void timesCallsByCommandAndNodeWithoutSplittingTheReleasedMeter() {
+        SimpleMeterRegistry registry = new SimpleMeterRegistry();
+        try (MurmurClient db = MurmurClient.connect(settings("127.0.0.1").meterRegistry(registry).build())) {
+            db.set("timed", 1);
+            db.call("set", "timed", 2);
+            db.transaction(tx -> tx.set("timed", 3));
+            assertThrows(NotExecutedException.class, () -> db.call("NONSENSE"));
+        }
+
+        assertEquals(2, timedCalls(registry, "SET", "answered"));
+        assertEquals(1, timedCalls(registry, "EXEC", "answered"));
+        assertEquals(1, timedCalls(registry, "other", "not_executed"));
+        var released = registry.timer("murmur.client.calls", "client", "murmur-client", "outcome", "answered");
+        assertEquals(3, released.count());
+    }
+
+    private static long timedCalls(SimpleMeterRegistry registry, String command, String outcome) {
+        return registry.get("murmur.client.commands")
+                .tags("command", command, "node", "n1", "outcome", outcome)
+                .timer()
+                .count();
+    }
+
+    @Test
     void cachesReadsUntilTheirKeyChanges() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
         try (MurmurClient cached = MurmurClient.connect(

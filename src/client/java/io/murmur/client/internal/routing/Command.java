@@ -132,6 +132,11 @@ public final class Command {
         return facts.name();
     }
 
+    /// Returns whether this release of the client knows the command.
+    public boolean isKnown() {
+        return CommandTable.contains(name());
+    }
+
     public List<byte[]> words() {
         return words;
     }

@@ -114,6 +114,10 @@ final class CommandTable {
         return facts != null ? facts : new Facts(name, Command.Effect.WRITES, false, 0, 0, 0, null, 0);
     }
 
+    static boolean contains(String name) {
+        return BY_NAME.containsKey(name);
+    }
+
     private static Map<String, Facts> loadTable() {
         try (InputStream in = Objects.requireNonNull(CommandTable.class.getResourceAsStream(RESOURCE), RESOURCE)) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8)
