@@ -29,7 +29,7 @@ public interface Codec<T> {
     }
 
     /// Returns a codec that stores values as JSON, using Jackson. Unknown properties are an error, because an
-    /// update would silently drop them.
+    /// update would silently drop them. For `java.time`, add Jackson's module `jsr310`.
     static <T> Codec<T> json(Class<T> type) {
         return json(JsonMapper.builder().findAndAddModules().build(), type);
     }

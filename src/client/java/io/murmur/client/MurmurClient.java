@@ -116,9 +116,15 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Returns commands that do not wait for their replies, and that take effect in order on each key, even across
     /// retries.
     ///
-    /// Commands on different keys are sent concurrently. The waiting commands of `raft` keys are sent together. In
-    /// other namespaces, commands on the same key take one round trip each. The near cache is not used. After a
-    /// write with an unknown outcome, this pipeline rejects further commands on the keys of that write.
+    /// Commands on different keys are sent concurrently. The near cache is not used. After a write with an unknown
+    /// outcome, this pipeline rejects further commands on the keys of that write.
+    ///
+    /// The waiting commands of `raft` keys are sent in batches of up to 2,048. So are leaderless commands that
+    /// increment, add elements, trim or expire, unless R is greater than W. The commands of a batch see the same time,
+    /// and a size limit judges their net effect. A refused batch is split until each command has its own reply.
+    ///
+    /// A batch whose reply was lost cannot be split. If it contains an invalid or forbidden command, or exceeds the
+    /// user's `commands-max`, all its writes then have an unknown outcome, also after `retry()`.
     public AsyncCommands pipeline() {
         return new Pipeline(caller);
     }

@@ -3,6 +3,9 @@
 ///
 /// Each command is defined here once. The package `async` is generated from these files, so a method must consist of
 /// one statement with one `call`. Methods that return an `Iterable` have no asynchronous form.
+///
+/// After adding a method, run `AsyncSourcesTest` with `-Dmurmur.rewrite=true`, and then the formatter.
+/// `TypedCommandsTest` fails until `EveryCommand` calls the method.
 @NullMarked
 package io.murmur.client.commands;
 

@@ -2,6 +2,8 @@
 ///
 /// [FolderSync] is the program, and [Synchronizer] is the place to start reading.
 ///
+/// Two concurrent edits both stay, one under a conflict name. An edit also survives a concurrent deletion or rename.
+///
 /// The example has these limits:
 ///
 /// - Unused chunks are never deleted, so the cluster grows with every edit.
