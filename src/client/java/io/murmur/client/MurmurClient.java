@@ -55,8 +55,8 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// Connects to the cluster, and waits until one of the seeds has returned the cluster's topology. With
     /// [lazy-connect][ClientSettings.Builder#lazyConnect], it neither waits nor throws.
     ///
-    /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login or the database is
-    ///     refused
+    /// @throws NotExecutedException if no seed replies within the connect timeout, or if the login or the database
+    ///     is refused
     public static MurmurClient connect(ClientSettings settings) {
         MurmurClient client = new MurmurClient(settings);
         if (!settings.connectsLazily) {
@@ -91,7 +91,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     }
 
     /// Returns whether the client can reach the cluster. It uses the results of the client's regular probes, so it
-    /// sends nothing and never waits. Single keys can be unavailable while the cluster is up, as during an election.
+    /// sends nothing and never waits. Single keys can be unavailable while the cluster is up, as in an election.
     public ClientHealth health() {
         return caller.health();
     }
@@ -120,7 +120,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
     /// outcome, this pipeline rejects further commands on the keys of that write.
     ///
     /// The waiting commands of `raft` keys are sent in batches of up to 2,048. So are leaderless commands that
-    /// increment, add elements, trim or expire, unless R is greater than W. The commands of a batch see the same time,
+    /// increment, add elements, trim or expire, unless R exceeds W. The commands of a batch see the same time,
     /// and a size limit judges their net effect. A refused batch is split until each command has its own reply.
     ///
     /// A batch whose reply was lost cannot be split. If it contains an invalid or forbidden command, or exceeds the

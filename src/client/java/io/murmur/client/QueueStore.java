@@ -149,7 +149,7 @@ final class QueueStore {
         }
     }
 
-    /// Refuses a namespace that could lose jobs. If the client had not connected yet, the first command does this.
+    /// Refuses a namespace that could lose jobs. If the client had not connected yet, the first call does this.
     private void checkNamespaceOnce() {
         if (isNamespaceChecked) {
             return;

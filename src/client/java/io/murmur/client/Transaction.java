@@ -102,7 +102,8 @@ public final class Transaction {
         hasLostWatches |= caller.replyOrThrow(watchRequest, outcome).isNull();
         watchLink = outcome.link();
         watchedKey = command.keys().get(0);
-        if (!hasLostWatches && caller.awaitTopology(deadlineNanos).namespaceOf(watchedKey).isPassive()) {
+        if (!hasLostWatches
+                && caller.awaitTopology(deadlineNanos).namespaceOf(watchedKey).isPassive()) {
             // Another replica may have an older value than the one that is watched.
             Request pinned = new Request(List.of(command), false, connectionId, watchLink, null, false);
             Outcome read = caller.awaitAdmitted(pinned, deadlineNanos);

@@ -96,7 +96,8 @@ final class LazyConnectTest {
                 db.publish("news", "hello");
                 assertEquals("hello", message.get().content().asText());
             }
-            Counter hits = registry.get("murmur.client.cache").tag("result", "hit").counter();
+            Counter hits =
+                    registry.get("murmur.client.cache").tag("result", "hit").counter();
             await("a read is cached", () -> "1".equals(db.get("plain")) && hits.count() > 0);
             try (MurmurClient other = MurmurClient.connect(url)) {
                 other.set("plain", 2);

@@ -116,7 +116,8 @@ final class SecureNodeTest {
     @Test
     void timesCallsByCommandAndNodeWithoutSplittingTheReleasedMeter() {
         SimpleMeterRegistry registry = new SimpleMeterRegistry();
-        try (MurmurClient db = MurmurClient.connect(settings("127.0.0.1").meterRegistry(registry).build())) {
+        try (MurmurClient db = MurmurClient.connect(
+                settings("127.0.0.1").meterRegistry(registry).build())) {
             db.set("timed", 1);
             db.call("set", "timed", 2);
             db.transaction(tx -> tx.set("timed", 3));
