@@ -10,7 +10,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,22 +27,18 @@ final class ArchiveIT {
 
     @BeforeEach
     void unpack() throws Exception {
-        try (Stream<Path> files = Files.list(Path.of("target"))) {
-            Path archive = files.filter(file -> file.toString().endsWith(".tar.gz"))
-                    .findFirst()
-                    .orElseThrow();
-            Tools.output(Tools.installed("tar"), "xzf", archive.toString(), "-C", folder.toString());
-        }
-        try (Stream<Path> files = Files.list(folder)) {
-            home = files.findFirst().orElseThrow();
-        }
+        String name =
+                "murmur-" + new InstalledTool(Path.of("bin/version")).run().strip();
+        Tools.output(Tools.installed("tar"), "xzf", "target/" + name + ".tar.gz", "-C", folder.toString());
+        home = folder.resolve(name);
     }
 
     @Test
     void runsWhereItIsUnpacked() throws Exception {
         String version = new InstalledTool(home.resolve("bin/murmur")).run("--version");
         assumeTrue(Files.exists(Path.of(".git")), "the version names a commit only in a Git checkout");
-        assertTrue(version.matches("murmur [0-9.]+(-SNAPSHOT)?\ncommit [0-9a-f]{7,}(, changed since)?\n"), version);
+        String name = home.getFileName().toString().replaceFirst("-", " ");
+        assertTrue(version.matches(Pattern.quote(name) + "\ncommit [0-9a-f]{7,}(, changed since)?\n"), version);
     }
 
     @Test

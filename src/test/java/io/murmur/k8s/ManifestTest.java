@@ -110,12 +110,6 @@ final class ManifestTest {
     }
 
     @Test
-    void imageTagMatchesBuild() throws IOException {
-        String tag = Files.readString(BASE.resolve("kustomization.yaml")).replaceFirst("(?s).*newTag: (\\S+).*", "$1");
-        assertTrue(Files.readString(Path.of("pom.xml")).contains("<image.name>murmur:" + tag + "</image.name>"), tag);
-    }
-
-    @Test
     void baseRequiresCertificatesAndPasswords() {
         Map<String, String> files =
                 Manifests.strictly(rendered()).configMaps().getFirst().getData();

@@ -1,4 +1,4 @@
-/// Checks that the builds of the server and of the client agree.
+/// Checks that the files that build and package Murmur agree with each other and with the code.
 @NullMarked
 package io.murmur.rules.build;
 
