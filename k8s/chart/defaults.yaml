@@ -51,6 +51,10 @@ service:
   ports: []
   loadBalancerSourceRanges: []
   annotations: {}
+networkPolicy:
+  enabled: false
+  clients: []
+  http: []
 monitoring:
   enabled: false
   interval: 15s
@@ -95,6 +99,7 @@ hooks:
 fullnameOverride: ""
 clusterDomain: cluster.local
 ignoreGlobalValues: false
+commonLabels: {}
 nodeSelector: {}
 tolerations: []
 priorityClassName: ""
@@ -109,6 +114,7 @@ podSecurityContext:
 nodeAffinity: {}
 podLabels: {}
 podAnnotations: {}
+sidecars: []
 extraEnv: []
 extraVolumes: []
 extraVolumeMounts: []

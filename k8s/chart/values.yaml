@@ -14,6 +14,7 @@ image:
   pullSecrets: []
 
 # The number of nodes, at least 3. If you lower it, the nodes with the highest numbers hand over their data first.
+# For tests, 1 installs a single node, which has one copy of each key and cannot grow.
 nodes: 3
 # The number of copies of each key, from 3 to the number of nodes. It can be raised later, but not lowered. With
 # more than 3, the quorums in "namespaces" must be 1 or majority.
@@ -112,6 +113,15 @@ service:
   loadBalancerSourceRanges: []
   annotations: {}
 
+# Restricts who can connect to the nodes. The nodes and the chart's jobs always can. Both lists have the entries of a
+# NetworkPolicy's "from": podSelector, namespaceSelector or ipBlock.
+networkPolicy:
+  enabled: false
+  # Who may use the Redis ports. Empty means all pods in the Kubernetes namespace of the release.
+  clients: []
+  # Who else may use port 7380, such as Prometheus.
+  http: []
+
 # Needs the Prometheus operator.
 monitoring:
   # Creates a ServiceMonitor, and the user "metrics" for it.
@@ -197,6 +207,10 @@ clusterDomain: cluster.local
 # Helm can see it. Argo CD cannot, so set this there to keep them.
 ignoreGlobalValues: false
 
+# Labels for all objects and pods, except the nodes' volumes and the secrets that a job generates. More specific values,
+# such as podLabels, take precedence. A change restarts the nodes.
+commonLabels: {}
+
 # For all pods, including those of the jobs.
 nodeSelector: {}
 tolerations: []
@@ -215,6 +229,9 @@ podSecurityContext:
 nodeAffinity: {}
 podLabels: {}
 podAnnotations: {}
+# Further containers, as in a pod's "containers". They can mount extraVolumes. A pod gets no clients while its sidecar
+# is not ready. With networkPolicy, a sidecar's port needs a policy of your own.
+sidecars: []
 # For the nodes, and for the hooks, which read the same configuration.
 extraEnv: []
 extraVolumes: []

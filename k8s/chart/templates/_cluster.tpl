@@ -48,6 +48,16 @@ outside Kubernetes only if it already is, or if an upgrade cannot see the servic
 {{- .Values.service.ports | default (ternary $all (without $all "http") $hasHttp) | toJson -}}
 {{- end }}
 
+{{/* The number of nodes that form the cluster, which is also its first number of copies. They always exist. */}}
+{{- define "murmur.founders" -}}
+{{- min 3 .Values.nodes -}}
+{{- end }}
+
+{{/* The number of copies of each key. A single node has one, although the default of the value is three. */}}
+{{- define "murmur.copies" -}}
+{{- min .Values.copies .Values.nodes -}}
+{{- end }}
+
 {{/* Ends the rendering with a message. Takes a list of its lines. */}}
 {{- define "murmur.refuse" -}}
 {{- fail (printf "\n\n%s" (join "\n" .)) -}}

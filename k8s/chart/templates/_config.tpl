@@ -1,5 +1,5 @@
 {{/*
-The configuration files. They do not depend on the number of nodes, so scaling restarts no pod.
+The configuration files. They are the same for three or more nodes, so scaling restarts no pod.
 
 Text from the values is written with toJson, because a JSON string is also a HOCON string without substitutions.
 */}}
@@ -68,14 +68,14 @@ murmur {
   # Keep serving briefly, because services need a moment to stop sending clients to a terminating pod.
   shutdown { leave = 5 s, limit = 20 s }
   cluster {
-    # These three nodes form the cluster. Additional pods join through them, so this list never needs to change.
+    # These nodes form the cluster. Additional pods join through them, so this list never needs to change.
     nodes = [
-      {{- range until 3 }}
+      {{- range until (include "murmur.founders" . | atoi) }}
       "{{ $name }}-{{ . }}={{ $name }}-{{ . }}.{{ $domain }}:7355"
       {{- end }}
     ]
-    # The cluster is formed with three copies of each key. A hook raises that to the value "copies".
-    replicas = 3
+    # The cluster is formed with this many copies of each key. A hook raises that to the value "copies".
+    replicas = {{ include "murmur.founders" . }}
     # This is not a secret. It keeps out the pods of other releases that list these nodes by mistake.
     join-token = "{{ $name }}.{{ .Release.Namespace }}"
     # With zones, a new node gets its data only after a hook has set its zone.

@@ -13,11 +13,19 @@ between releases. The pods of jobs must not have this label.
 app.kubernetes.io/name: {{ include "murmur.name" . | quote }}
 {{- end }}
 
-{{- define "murmur.labels" -}}
+{{- define "murmur.ownLabels" -}}
 {{ include "murmur.selector" . }}
 app.kubernetes.io/instance: {{ .Release.Name | quote }}
 app.kubernetes.io/managed-by: {{ .Release.Service | quote }}
 helm.sh/chart: {{ printf "%s-%s" .Chart.Name .Chart.Version | replace "+" "_" | quote }}
+{{- end }}
+
+{{/* The labels of an object. Never use them in a selector or a claim template, which Kubernetes cannot change. */}}
+{{- define "murmur.labels" -}}
+{{ include "murmur.ownLabels" . }}
+{{- with .Values.commonLabels }}
+{{ toYaml . }}
+{{- end }}
 {{- end }}
 
 {{/* The name, namespace and labels of an object. Takes a list of the root and the suffix of the name. */}}

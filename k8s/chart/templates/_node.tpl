@@ -5,10 +5,11 @@
 metadata:
   labels:
     {{- $release := dict "app.kubernetes.io/instance" .Release.Name }}
-    {{- merge dict $selector $release .Values.podLabels | toYaml | nindent 4 }}
+    {{- merge dict $selector $release .Values.podLabels .Values.commonLabels | toYaml | nindent 4 }}
   annotations:
     {{- $checksum := dict "checksum/config" (include "murmur.configFiles" . | sha256sum) }}
-    {{- merge $checksum .Values.podAnnotations | toYaml | nindent 4 }}
+    {{- $default := empty .Values.sidecars | ternary dict (dict "kubectl.kubernetes.io/default-container" "murmur") }}
+    {{- merge $checksum .Values.podAnnotations $default | toYaml | nindent 4 }}
 spec:
   serviceAccountName: {{ include "murmur.name" . }}
   automountServiceAccountToken: false
@@ -115,6 +116,9 @@ spec:
         {{- with .Values.extraVolumeMounts }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
+    {{- with .Values.sidecars }}
+    {{- toYaml . | nindent 4 }}
+    {{- end }}
   volumes:
     {{- include "murmur.volumes" (dict "root" . "config" "-config" "isNode" true) | trim | nindent 4 }}
     {{- with .Values.extraVolumes }}

@@ -48,12 +48,12 @@ not take it for a node. Takes a list of the root, the component and further labe
 */}}
 {{- define "murmur.jobLabels" -}}
 {{- $own := dict "app.kubernetes.io/instance" (first .).Release.Name "app.kubernetes.io/component" (index . 1) -}}
-{{- omit (merge $own (last .)) "app.kubernetes.io/name" | toYaml -}}
+{{- omit (merge $own (last .) (first .).Values.commonLabels) "app.kubernetes.io/name" | toYaml -}}
 {{- end }}
 
-{{/* The options with which a job finds the cluster. The first three nodes always exist. */}}
+{{/* The options with which a job finds the cluster. */}}
 {{- define "murmur.addressArgs" -}}
-{{- range until 3 }}
+{{- range until (include "murmur.founders" . | atoi) }}
 - --address={{ include "murmur.name" $ }}-{{ . }}.{{ include "murmur.podDomain" $ }}:7380
 {{- end }}
 {{- end }}

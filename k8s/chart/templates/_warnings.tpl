@@ -6,7 +6,7 @@ the StatefulSet has it as an annotation, because Argo CD and "helm template" sho
 {{- $warnings := list -}}
 
 {{- $defaults := .Files.Get "defaults.yaml" | fromYaml -}}
-{{- range $section := list "auth" "tls" "selfRepair" "monitoring" "backup" -}}
+{{- range $section := list "auth" "tls" "selfRepair" "networkPolicy" "monitoring" "backup" -}}
   {{- $values := get $.Values $section -}}
   {{- range $key, $default := omit (get $defaults $section) "enabled" "required" -}}
     {{- if and (not $values.enabled) (ne (toJson $default) (get $values $key | toJson)) -}}
@@ -61,7 +61,18 @@ the StatefulSet has it as an annotation, because Argo CD and "helm template" sho
   {{- end -}}
   {{- $warnings = append $warnings (printf "TLS or passwords are not required. %s" $risk) -}}
 {{- end -}}
-{{- if .Values.sharedMachines -}}
+{{- if .Values.networkPolicy.enabled -}}
+  {{- if and .Values.monitoring.enabled (not .Values.networkPolicy.http) -}}
+    {{- $warnings = append $warnings "The network policy blocks Prometheus. List it in networkPolicy.http." -}}
+  {{- end -}}
+  {{- if and (ne $type "ClusterIP") (not .Values.networkPolicy.clients) -}}
+    {{- $warnings = append $warnings (printf
+      "The network policy may block the clients of the %s. List them in networkPolicy.clients." $type) -}}
+  {{- end -}}
+{{- end -}}
+{{- if eq (int .Values.nodes) 1 -}}
+  {{- $warnings = append $warnings "A single node has the only copy of the data. Use it only for tests." -}}
+{{- else if .Values.sharedMachines -}}
   {{- $warnings = append $warnings "Nodes may share a machine, so the failure of one machine can stop the cluster." -}}
 {{- end -}}
 {{- toJson $warnings -}}

@@ -28,7 +28,7 @@ spec:
 apiVersion: batch/v1
 kind: Job
 metadata:
-  {{- $hash := print .Chart.Version $settings $container $resources | sha256sum | trunc 8 }}
+  {{- $hash := print .Chart.Version $settings $container $resources (toJson .Values.commonLabels) | sha256sum | trunc 8 }}
   {{- include "murmur.metadata" (list . (printf "-bind-%s" $hash)) | nindent 2 }}
 spec:
   template:

@@ -30,6 +30,17 @@
   {{- end -}}
 {{- end -}}
 
+{{- /* A single node and a cluster have different founders. After an uninstall, only the volume tells them apart. */ -}}
+{{- $firstClaim := lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-0" $name) -}}
+{{- with dig "spec" "volumeClaimTemplates" (list $firstClaim) $set | first -}}
+  {{- $wasSingle := hasKey (.metadata.labels | default dict) "murmur/single-node" -}}
+  {{- if ne $wasSingle (eq $nodes 1) -}}
+    {{- include "murmur.refuse" (list
+      (ternary "A single node cannot grow, so nodes must be 1." "A cluster cannot shrink to a single node." $wasSingle)
+      "Install another release and restore a backup into it, or uninstall this one and delete its volumes.") -}}
+  {{- end -}}
+{{- end -}}
+
 {{- $existing := include "murmur.existing" . | fromJson -}}
 {{- $replicas := int $existing.replicas -}}
 {{- $pods := int $existing.pods -}}
@@ -100,7 +111,8 @@
   {{- end -}}
   {{- $old := (lookup "v1" "ConfigMap" .Release.Namespace (printf "%s-config" $name)).data -}}
   {{- $new := include "murmur.configFiles" . | fromYaml -}}
-  {{- $isChanged := ne (dig "metadata" "annotations" "murmur/copies" "3" $set | atoi) (int .Values.copies) -}}
+  {{- $copies := dig "metadata" "annotations" "murmur/copies" (include "murmur.founders" .) $set -}}
+  {{- $isChanged := ne $copies (include "murmur.copies" .) -}}
   {{- range ternary (list "namespaces.conf" "extra.conf") list (not (empty $old)) -}}
     {{- $isChanged = or $isChanged (ne (get $old .) (get $new .)) -}}
   {{- end -}}

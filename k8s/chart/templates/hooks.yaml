@@ -78,7 +78,7 @@ spec:
             - --config=/etc/murmur/murmur.conf
             {{- include "murmur.addressArgs" $ | trim | nindent 12 }}
             - --nodes={{ join "," $nodes }}
-            - --replicas={{ int $.Values.copies }}
+            - --replicas={{ include "murmur.copies" $ }}
             - --wait={{ int $.Values.hooks.waitSeconds }}s
             {{- if .isBefore }}
             - --before-rollout

@@ -1,5 +1,6 @@
 {{- if .Values.monitoring.enabled -}}
-{{- $labels := merge (include "murmur.labels" . | fromYaml) .Values.monitoring.labels -}}
+{{- $labels := include "murmur.ownLabels" . | fromYaml -}}
+{{- $labels = merge $labels .Values.monitoring.labels .Values.commonLabels -}}
 {{- $metadata := dict "name" (include "murmur.name" .) "namespace" .Release.Namespace "labels" $labels -}}
 # Each pod reports only its own metrics, so Prometheus scrapes all pods, ready or not, through the headless service.
 apiVersion: monitoring.coreos.com/v1

@@ -5,7 +5,7 @@ metadata:
   {{- include "murmur.metadata" (list . "") | nindent 2 }}
   annotations:
     murmur/nodes: {{ int .Values.nodes | quote }}
-    murmur/copies: {{ int .Values.copies | quote }}
+    murmur/copies: {{ include "murmur.copies" . | quote }}
     murmur/pod-checksum: {{ include "murmur.nodePod" . | sha256sum | quote }}
     {{- with include "murmur.warnings" . | fromJsonArray }}
     murmur/warnings: {{ join " " . | quote }}
@@ -33,6 +33,9 @@ spec:
         name: data
         labels:
           {{- include "murmur.selector" . | nindent 10 }}
+          {{- if eq (int .Values.nodes) 1 }}
+          murmur/single-node: "true"
+          {{- end }}
       spec:
         accessModes: ["ReadWriteOnce"]
         {{- with include "murmur.storageClass" . }}

@@ -8,16 +8,25 @@
     (printf "The objects cannot be named %s. Choose another release name, or set fullnameOverride." $name)
     "The name must start with a letter, and have at most 38 letters, digits and dashes.") -}}
 {{- end -}}
-{{- if gt (int .Values.copies) $nodes -}}
+{{- if eq $nodes 1 -}}
+  {{- if not (has (int .Values.copies) (list 1 3)) -}}
+    {{- include "murmur.refuse" (list "A single node has one copy of each key. Remove the value copies.") -}}
+  {{- else if .Values.zones.enabled -}}
+    {{- include "murmur.refuse" (list "zones.enabled needs at least 3 nodes.") -}}
+  {{- end -}}
+{{- else if lt (min $nodes .Values.copies) 3 -}}
+  {{- include "murmur.refuse" (list
+    "nodes and copies must be at least 3, so that a majority survives a failure. For tests, set nodes=1.") -}}
+{{- else if gt (int .Values.copies) $nodes -}}
   {{- include "murmur.refuse" (list
     (printf "copies is %d, so nodes must be at least that, but it is %d." (int .Values.copies) $nodes)) -}}
 {{- end -}}
 {{- /* The file has three copies. When a hook raises them, 2 would become a majority, and 3 all copies. */ -}}
 {{- range $namespace, $settings := .Values.namespaces -}}
   {{- range $key, $quorum := pick $settings "write-quorum" "read-quorum" -}}
-    {{- if and (gt (int $.Values.copies) 3) (gt (int $quorum) 1) -}}
+    {{- if and (ne (include "murmur.copies" $) "3") (gt (int $quorum) 1) -}}
       {{- include "murmur.refuse" (list
-        (printf "With more than three copies, namespaces.%s.%s must be 1 or majority." $namespace $key)) -}}
+        (printf "Unless there are three copies, namespaces.%s.%s must be 1 or majority." $namespace $key)) -}}
     {{- end -}}
   {{- end -}}
 {{- end -}}
@@ -26,6 +35,19 @@
     {{- include "murmur.refuse" (list
       (printf "namespaces.%s would not be the default namespace. Write namespaces.default." $namespace)) -}}
   {{- end -}}
+{{- end -}}
+{{- $ownLabels := include "murmur.ownLabels" . | fromYaml | keys -}}
+{{- range concat $ownLabels (list "app.kubernetes.io/component" "grafana_dashboard") -}}
+  {{- if hasKey $.Values.commonLabels . -}}
+    {{- include "murmur.refuse" (list (printf "Remove %s from commonLabels. The chart sets that label itself." .)) -}}
+  {{- end -}}
+{{- end -}}
+{{- $containers := list "murmur" -}}
+{{- range .Values.sidecars -}}
+  {{- if has .name $containers -}}
+    {{- include "murmur.refuse" (list (printf "The pod already has a container %s. Rename the sidecar." .name)) -}}
+  {{- end -}}
+  {{- $containers = append $containers .name -}}
 {{- end -}}
 {{- /* Only a registry, which has a dot or a port, may have capital letters. */ -}}
 {{- $repositories := "^([a-zA-Z0-9-]+([.:][a-zA-Z0-9-]+)+/)?[a-z0-9._-]+(/[a-z0-9._-]+)*$" -}}

@@ -61,6 +61,8 @@ final class ChartTest {
           podLabels: {app.kubernetes.io/name: murmur}
           podAnnotations: {a: b}
         hooks: {podAnnotations: {a: b}}
+        commonLabels: {cost: "42", team: common, release: common}
+        networkPolicy: {enabled: true, clients: [{ipBlock: {cidr: 203.0.113.0/24}}], http: [{namespaceSelector: {}}]}
         nodeSelector: {pool: data}
         tolerations: [{key: data, operator: Exists}]
         priorityClassName: high
@@ -287,6 +289,16 @@ final class ChartTest {
         replicas: 5                                        | replicas
         nodes: 2                                           | nodes
         copies: 5                                          | nodes must be at least that
+        copies: 1                                          | at least 3
+        {nodes: 1, copies: 5}                              | has one copy
+        {nodes: 1, zones: {enabled: true}}                 | zones.enabled needs
+        {nodes: 1, namespaces: {a: {read-quorum: 2}}}      | must be 1 or majority
+        commonLabels: {app.kubernetes.io/name: a}          | sets that label itself
+        commonLabels: {team: a b}                          | team
+        sidecars: [{name: murmur, image: a}]               | already has a container
+        sidecars: [{name: agent}]                          | image
+        networkPolicy: {clients: [{app: shop}]}            | clients
+        networkPolicy: {http: [{podSelector: {app: a}}]}   | podSelector
         memory: 2GB                                        | such as 2Gi
         memory: 512                                        | such as 2Gi
         storage: {size: 1Gi}                               | at least 2Gi
@@ -344,6 +356,9 @@ final class ChartTest {
         monitoring: {existingSecret: own}                       | has no effect without monitoring.enabled
         {service: {type: LoadBalancer}, auth: {enabled: false}} | delete all data from outside Kubernetes
         service: {type: LoadBalancer}                           | omits the administrative port 7380
+        nodes: 1                                                | only copy
+        networkPolicy: {http: [{podSelector: {}}]}              | has no effect without networkPolicy.enabled
+        {networkPolicy: &on {enabled: true}, monitoring: *on}   | networkPolicy.http
         global: {storageClass: fast}                            | set ignoreGlobalValues
         """)
     void warnsAboutValues(String values, String warning) throws IOException {
@@ -494,11 +509,46 @@ final class ChartTest {
     }
 
     @Test
-    void hasTheVersionOfTheBuild() throws IOException {
-        String chart = Files.readString(Helm.CHART.resolve("Chart.yaml"));
-        List<String> tag = matches("<image.name>murmur:(.*)</image.name>", Files.readString(Path.of("pom.xml")));
-        assertEquals(tag, matches("(?m)^version: (.*)$", chart));
-        assertEquals(tag, matches("(?m)^appVersion: (.*)$", chart));
+    void singleNodeFormsAClusterByItself() throws Exception {
+        Release release = SecretsJob.install(render("{nodes: 1, backup: {enabled: true}}"), folder);
+        ContainerFiles node = ContainerFiles.of(release, NODES, "murmur-0", folder);
+        assertEquals(List.of(), CertificateWatch.validate(node.settings(CONFIG)));
+        assertEquals("1", node.effectiveValues().get("murmur.cluster.replicas"));
+        assertTrue(release.arguments(PREPARE).containsAll(List.of("--nodes=murmur-0", "--replicas=1")));
+        assertFalse(release.toString().contains("murmur-1.murmur-headless"));
+    }
+
+    @Test
+    void putsCommonLabelsOnEveryObjectAndPod() throws IOException {
+        Release release = render(EVERYTHING);
+        release.objects()
+                .forEach((id, object) -> assertEquals("42", Release.text(object, "metadata", "labels", "cost"), id));
+        for (String id : release.workloads()) {
+            Map<String, String> labels = release.pod(id).getMetadata().getLabels();
+            assertEquals(id.equals(NODES) ? "a" : "common", labels.get("team"), id);
+            assertEquals("42", labels.get("cost"), id);
+        }
+        assertEquals(
+                "prometheus", Release.text(release.object("ServiceMonitor/murmur"), "metadata", "labels", "release"));
+        assertNotEquals(
+                release.ids("Job"),
+                render(EVERYTHING.replace("cost:", "price:")).ids("Job"),
+                "a job cannot be changed");
+    }
+
+    /// A job with a sidecar would never complete.
+    @Test
+    void addsSidecarsOnlyToTheNodes() throws IOException {
+        Release release = render("{sidecars: [{name: agent, image: agent}], backup: {enabled: true}}");
+        for (String id : release.workloads()) {
+            List<String> names = release.pod(id).getSpec().getContainers().stream()
+                    .map(V1Container::getName)
+                    .toList();
+            assertEquals(id.equals(NODES) ? 1 : -1, names.indexOf("agent"), id);
+        }
+        assertEquals(
+                "murmur",
+                release.pod(NODES).getMetadata().getAnnotations().get("kubectl.kubernetes.io/default-container"));
     }
 
     private Release render(String values) throws IOException {

@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
 import io.murmur.node.watch.CertificateWatch;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
@@ -226,6 +228,45 @@ final class ChartUpgradeTest {
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: murmur-online-backup}, status: {phase: Bound}}
             """);
         assertEquals(0, bindJobs(helm.render(values)));
+    }
+
+    @Test
+    void keepsTheImmutableFieldsOfTheReleasedChart() throws IOException {
+        Path golden = Path.of("src/test/resources/golden/chart/immutable-fields.yaml");
+        Release release = helm.render("{commonLabels: {team: a}, sidecars: [{name: agent, image: agent}]}");
+        Manifests.documents(Files.readString(golden))
+                .getFirst()
+                .forEach((field, value) -> assertEquals(
+                        new Gson().toJsonTree(value), Release.field(release.object(NODES), "spec", field), field));
+        assertEquals(
+                Release.field(release.object(NODES), "spec", "selector", "matchLabels"),
+                Release.field(release.object(SERVICE), "spec", "selector"),
+                "the service must also select the old pods");
+    }
+
+    @Test
+    void singleNodeCannotGrow() throws IOException {
+        helm.render("{nodes: 1, hooks: {enabled: false}}");
+        install(1);
+        JsonObject template = Release.field(nodes(), "spec", "volumeClaimTemplates")
+                .getAsJsonArray()
+                .get(0)
+                .getAsJsonObject();
+        kubernetes.add("{apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: data-murmur-0, labels: %s}}"
+                .formatted(Release.field(template, "metadata", "labels")));
+        helm.render("{nodes: 1, image: {tag: new}}");
+        assertRefused("", "single node cannot grow");
+        uninstall();
+        assertRefused("", "single node cannot grow");
+        helm.render("nodes: 1");
+    }
+
+    @Test
+    void clusterCannotShrinkToASingleNode() throws IOException {
+        install(3);
+        assertRefused("nodes: 1", "cannot shrink to a single node");
+        uninstall();
+        assertRefused("nodes: 1", "cannot shrink to a single node");
     }
 
     private static long bindJobs(Release release) {
