@@ -10,6 +10,7 @@ unready() { ! ready "$1"; }
 pod_ids() { k get pods -l app.kubernetes.io/name=murmur -o 'jsonpath={.items[*].metadata.uid}'; }
 secret() { k get secret "$1" -o "go-template={{index .data \"$2\" | base64decode}}"; }
 fingerprint_of_secrets() { k get secrets "$@" -o 'jsonpath={.items[*].data}' | sha256sum; }
+volumes() { k get pvc -o 'jsonpath={.items[*].spec.volumeName}'; }
 volume_of() { k get pvc "data-$1" -o 'jsonpath={.spec.volumeName}'; }
 log_contains() { k logs "$1" | grep -F "$2"; }
 

@@ -37,3 +37,19 @@ sys.exit(repair["state"] != "idle" or sys.argv[1] not in str(repair["last"]))' "
 expect_protocol() {
   [[ $(redis kv.topology | xargs) = *"name $1 protocol $2 "* ]] || fail "the namespace $1 does not use $2"
 }
+
+# Upgrades COUNT nodes with common labels, a sidecar, the page's network policy and more values: add_extras COUNT VALUES
+# The API server validates the policy, but the network of with-kubernetes does not enforce it.
+add_extras() {
+  block 'Network policy' 1 >extras.yaml
+  echo 'commonLabels: {team: storage}' >>extras.yaml
+  echo 'sidecars: [{name: idle, image: "pause:drill"}]' >>extras.yaml
+  upgrade_with "$2 -f extras.yaml"
+  k get networkpolicy murmur
+  expect 'the objects without the label' '' \
+    "$(k get statefulset,service,networkpolicy,pod -l 'app.kubernetes.io/name=murmur,team!=storage' -o name)"
+  expect 'the number of running sidecars' "$1" \
+    "$(k get pods -o 'jsonpath={..containerStatuses[?(@.name=="idle")].state.running.startedAt}' | wc -w)"
+  follow Connect 2
+  try_commands "$(block Install 1 | tail -n 1)" || fail 'the test failed'
+}

@@ -10,8 +10,8 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/// Runs the container image that `mvn -Pimage verify` builds in the same way as Kubernetes: not as root, with a
-/// read-only root file system and without capabilities. The test is skipped if there is no image or no Docker daemon.
+/// Runs the image that `src/main/image/build` has saved, in the same way as Kubernetes: not as root, with a read-only
+/// root file system and without capabilities. The test is skipped if there is no image or no Docker daemon.
 final class ImageIT {
 
     private static final Path IMAGE = Path.of("target/murmur-image.tar");
