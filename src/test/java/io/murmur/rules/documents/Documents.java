@@ -25,8 +25,8 @@ import org.yaml.snakeyaml.Yaml;
 final class Documents {
 
     /// The paths to scan. `target` is excluded, because other tests write to it at the same time.
-    private static final List<String> READ =
-            List.of("README.md", "pom.xml", ".ci", "bin", "config", "k8s", "load-tests", "src");
+    private static final List<String> READ = List.of(
+            "README.md", "pom.xml", "Dockerfile", ".ci", ".github", "bin", "config", "k8s", "load-tests", "src");
     /// The directories to skip: reports, binary files, and the examples in this package.
     private static final Set<String> SKIPPED = Set.of("results", "golden", "documents");
     private static final Pattern TEXT = Pattern.compile("[^.]+|.*\\.(?:md|java|conf|txt|yaml|xml)");
