@@ -451,13 +451,13 @@ public final class GroupReplica {
 
     /// Returns whether [#expire] can do anything now. A leader must wait until its previous deletions are committed.
     public boolean mayExpire(GroupStep step) {
-        return leaderTerm == null || leaderTerm.mayExpire(step);
+        return leaderTerm == null || leaderTerm.expiry().mayExpire(step);
     }
 
     private void expireAsLeader(LeaderTerm leader, long nowMillis, int stepRows, int owedRows, GroupStep step) {
         List<Key> expired = rows.expiredBy(nowMillis, stepRows, EXAMINED_PER_ROW * stepRows);
         if (!expired.isEmpty()) {
-            leader.expire(expired, owedRows, step);
+            leader.expiry().expire(expired, owedRows, step);
             advance(step);
         }
         hasWantedLeader = false;
@@ -510,24 +510,24 @@ public final class GroupReplica {
 
     /// Returns whether [#keepLimits] can do anything now.
     public boolean hasWorkForLimits(GroupStep step) {
-        return leaderTerm != null && leaderTerm.hasWorkForLimits(step);
+        return leaderTerm != null && leaderTerm.limits().isDue(step);
     }
 
     /// Runs one step of counting or evicting keys, if this replica is the leader and a step is due.
     public void keepLimits(GroupStep step) {
-        if (leaderTerm != null && leaderTerm.hasWorkForLimits(step)) {
-            leaderTerm.keepLimits(step);
+        if (leaderTerm != null && leaderTerm.limits().isDue(step)) {
+            leaderTerm.limits().run(step);
             advance(step);
         }
     }
 
     /// Returns the bit mask of the databases in which this leader should evict, but has no key that may be evicted.
     public int exhaustedDatabases() {
-        return leaderTerm == null ? 0 : sizes.evictingDatabases() & leaderTerm.exhaustedDatabases();
+        return leaderTerm == null ? 0 : sizes.evictingDatabases() & leaderTerm.limits().exhaustedDatabases();
     }
 
     private boolean hasToEvict() {
-        return leaderTerm != null && (sizes.evictingDatabases() & ~leaderTerm.exhaustedDatabases()) != 0;
+        return leaderTerm != null && (sizes.evictingDatabases() & ~leaderTerm.limits().exhaustedDatabases()) != 0;
     }
 
     /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.

@@ -46,7 +46,7 @@ public final class Participant {
     /// @param read the keys that have been read so far, and whether each existed
     public record DryRun(Workspace keys, Map<Key, Boolean> read) {}
 
-    /// The services that a step needs from the `LeaderTerm`.
+    /// The services that a step needs from the leader.
     public interface Leader {
 
         /// Opens a workspace for a dry run at the given time. The workspace cannot list keys.
