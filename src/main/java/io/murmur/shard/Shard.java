@@ -159,41 +159,36 @@ public final class Shard implements AutoCloseable {
 
     // Clients and other nodes.
 
-    /// Sends a client's linearizable request to a group. The reply goes to [ShardClients].
-    public void call(GroupId group, GroupRequest request, int timeoutMillis) {
-        call(group, request, ReadMode.LINEARIZABLE, timeoutMillis);
-    }
-
-    /// Sends a client's request to a group, or has the local replica answer it if `mode` allows that.
-    public void call(GroupId group, GroupRequest request, ReadMode mode, int timeoutMillis) {
-        groups.localReads.submit(group, request, mode, timeoutMillis);
-    }
-
-    /// Sends several requests to a group, in order. The result is the same as that of a [#call] for each, but they
-    /// share one clock reading and one check of the group's replicas.
+    /// Sends the requests of clients to a group, in order. The replies go to [ShardClients].
+    ///
+    /// @param mode says whether the local replica may answer reads
     public void call(GroupId group, List<GroupRequest> run, ReadMode mode, int timeoutMillis) {
         CalledGroup calledGroup = groups.called(group);
-        if (calledGroup == null
-                || thread.isClosed()
-                || !groups.localReads.ignores(mode)
-                || !peers.reachesMajority(calledGroup.voters())) {
-            run.forEach(request -> call(group, request, mode, timeoutMillis));
-            return;
+        boolean isOrdinary = groups.localReads.ignores(mode);
+        if (isOrdinary && calledGroup != null && !thread.isClosed() && peers.reachesMajority(calledGroup.voters())) {
+            thread.run(() -> callGroup(group, calledGroup, run, timeoutMillis));
+        } else if (isOrdinary) {
+            // The group is unavailable, so each request is checked alone and gets its own error.
+            run.forEach(request -> forward(group, request, timeoutMillis));
+        } else {
+            // These are local reads, belong to a session, or may have to wait behind a local read.
+            run.forEach(request -> groups.localReads.submit(group, request, mode, timeoutMillis));
         }
-        thread.run(() -> {
-            groups.keepTicking(calledGroup);
-            int start = 0;
-            for (int end = 1; end <= run.size(); end++) {
-                if (end == run.size()
-                        || run.get(end).connection() != run.get(start).connection()) {
-                    callPipeline(group, calledGroup, run.subList(start, end), timeoutMillis);
-                    start = end;
-                }
-            }
-        });
     }
 
-    /// Passes consecutive requests of one connection to the group's caller.
+    /// Splits a run into the pipelines of its connections, and passes each to the group's caller.
+    private void callGroup(GroupId group, CalledGroup calledGroup, List<GroupRequest> run, int timeoutMillis) {
+        groups.keepTicking(calledGroup);
+        int start = 0;
+        for (int end = 1; end <= run.size(); end++) {
+            if (end == run.size() || run.get(end).connection() != run.get(start).connection()) {
+                callPipeline(group, calledGroup, run.subList(start, end), timeoutMillis);
+                start = end;
+            }
+        }
+    }
+
+    /// Passes consecutive requests of one connection to the group's caller, which sends them to the leader or proposer.
     private void callPipeline(GroupId group, CalledGroup calledGroup, List<GroupRequest> pipeline, int timeoutMillis) {
         if (ReadRun.accepts(pipeline)) {
             thread.guard(() -> calledGroup.callReads(List.copyOf(pipeline), timeoutMillis));
@@ -208,13 +203,8 @@ public final class Shard implements AutoCloseable {
         }
     }
 
-    /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.
-    public long countOf(ReadOutcome outcome) {
-        return groups.localReads.countOf(outcome);
-    }
-
-    /// Passes a request to the group's caller, which sends it to the leader or proposer. Only a request with keys
-    /// in several groups goes to the transaction coordinator instead.
+    /// Checks a single request, and passes it to the group's caller. A request with keys in several groups goes to the
+    /// transaction coordinator instead.
     private void forward(GroupId group, GroupRequest request, int timeoutMillis) {
         if (request.operation() instanceof CrossGroup crossGroup) {
             if (crossGroup.groups().stream().allMatch(participant -> admits(participant, request))) {
@@ -238,6 +228,11 @@ public final class Shard implements AutoCloseable {
             return false;
         }
         return true;
+    }
+
+    /// Returns the number of local and stale reads that have had this outcome. May be called from any thread.
+    public long countOf(ReadOutcome outcome) {
+        return groups.localReads.countOf(outcome);
     }
 
     /// Returns the counters of this node's transaction coordinator. May be called from any thread.

@@ -10,6 +10,7 @@ import io.murmur.consensus.audit.ShownKey;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.GroupRequest;
 import io.murmur.consensus.group.caller.Served;
+import io.murmur.consensus.group.local.ReadMode;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupMessage.Watched;
 import io.murmur.consensus.group.message.GroupOperation;
@@ -562,7 +563,7 @@ public final class ThreeShards implements AutoCloseable {
             if (shard == null) {
                 node.answered(id, Reply.error("unknown"));
             } else {
-                shard.call(new GroupId(partition), call, TIMEOUT_MILLIS);
+                shard.call(new GroupId(partition), List.of(call), ReadMode.LINEARIZABLE, TIMEOUT_MILLIS);
             }
         });
         return answer;

@@ -231,7 +231,7 @@ final class SessionWorkload {
             });
             GroupRequest request = new GroupRequest(id, connection, 0, operationOn(counters, isIncrement));
             node.onShard(shard -> {
-                shard.call(group, request, mode, TIMEOUT_MILLIS);
+                shard.call(group, List.of(request), mode, TIMEOUT_MILLIS);
                 String kind = mode.maxAgeMillis() > 0 ? BOUNDED_READS : STALE_READS;
                 simulation.verdicts.add(mode.isStale() ? kind : SESSION_READS, accesses.size());
             });
