@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
@@ -19,7 +18,6 @@ import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
-import io.murmur.server.redis.group.GroupListing;
 import io.murmur.shard.GroupPlan;
 import io.murmur.shard.Shard;
 import io.murmur.shard.health.CatchUp;
@@ -77,11 +75,6 @@ final class ConsensusModel implements ReplicationModel {
             case NamespaceKind.Raft _, NamespaceKind.Paxos _ -> true;
             case NamespaceKind.Leaderless _ -> false;
         };
-    }
-
-    @Override
-    public ClientOperations operations(@Nullable ClientOperations precedingOperations) {
-        return new GroupListing(Objects.requireNonNull(precedingOperations), groups::plan, groups.commands());
     }
 
     @Override

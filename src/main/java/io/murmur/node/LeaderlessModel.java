@@ -3,7 +3,6 @@ package io.murmur.node;
 import io.murmur.actor.background.Exchanges;
 import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.ScrubStatistics;
-import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
@@ -121,15 +120,6 @@ final class LeaderlessModel implements ReplicationModel {
     @Override
     public boolean stores(Namespace namespace) {
         return namespace.isLeaderless();
-    }
-
-    @Override
-    public ClientOperations operations(@Nullable ClientOperations precedingOperations) {
-        if (precedingOperations != null) {
-            throw new IllegalArgumentException(
-                    "the coordinators do not forward operations, so this model must be the first");
-        }
-        return dataPath.coordinators();
     }
 
     @Override

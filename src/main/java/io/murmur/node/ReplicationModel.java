@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.machine.Key;
@@ -25,12 +24,6 @@ interface ReplicationModel extends AutoCloseable {
 
     /// Returns whether this model stores the keys of a namespace.
     boolean stores(Namespace namespace);
-
-    /// Returns the client operations with this model added. They include the operations that list, count or flush all
-    /// keys.
-    ///
-    /// @param precedingOperations the operations of the preceding models, or null for the first model
-    ClientOperations operations(@Nullable ClientOperations precedingOperations);
 
     // Durability and recovery.
 

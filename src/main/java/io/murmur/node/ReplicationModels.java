@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.machine.Key;
@@ -28,15 +27,6 @@ final class ReplicationModels implements AutoCloseable, RecoveryState.Replicas {
 
     ReplicationModels(List<ReplicationModel> models) {
         this.models = List.copyOf(models);
-    }
-
-    ClientOperations operations() {
-        ClientOperations operations = null;
-        // Each model wraps the operations of the models before it.
-        for (ReplicationModel model : models) {
-            operations = model.operations(operations);
-        }
-        return Objects.requireNonNull(operations);
     }
 
     /// Returns the sum over all models. If the disk is rolled back, the sum decreases, no matter which model made the

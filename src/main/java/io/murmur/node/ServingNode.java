@@ -68,6 +68,7 @@ import io.murmur.server.http.NodeView;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.http.status.Sizes;
+import io.murmur.server.redis.OperationRouter;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.sentinel.Sentinel;
@@ -269,7 +270,7 @@ final class ServingNode implements AutoCloseable, EpochHost.Member {
         this.models = new ReplicationModels(
                 List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
         this.rebuildWatch = new RebuildWatch(data, models, this::knowsLatestEpoch, this::hasWaitedForMembers);
-        this.unmeasuredOperations = models.operations();
+        this.unmeasuredOperations = new OperationRouter(dataPath.coordinators(), consensus::plan, consensus.commands());
         this.weakWrites = new WeakWrites(unmeasuredOperations, cluster);
         this.operations =
                 new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);

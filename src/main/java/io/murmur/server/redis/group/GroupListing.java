@@ -19,7 +19,6 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
-import io.murmur.machine.trace.Span;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.shard.ClientCommands;
@@ -33,15 +32,15 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// Makes the keys of Raft and Paxos groups visible to commands that iterate over all keys, such as `SCAN`, `DBSIZE`
-/// and `FLUSHALL`. Those commands submit leaderless [ClientOperation]s. This class wraps the leaderless
-/// implementation and extends it:
+/// and `FLUSHALL`. Those commands submit leaderless [ClientOperation]s. `OperationRouter` passes on to this class those
+/// that involve a group:
 ///
 /// - Listing or counting a partition includes the keys of the groups that live on that partition (see [GroupPlan]).
 /// - Reading a key of a group returns only its type and expiry time.
 /// - Deleting a key of a group sends a command to that group.
 ///
 /// Thread-safe.
-public final class GroupListing implements ClientOperations {
+public final class GroupListing {
 
     /// The number of rows that an estimated count reads from each group of a spread namespace.
     private static final int SAMPLE_ROWS = 32;
@@ -51,54 +50,32 @@ public final class GroupListing implements ClientOperations {
     private final ClientCommands commands;
     private final AtomicLong lastConnectionId = new AtomicLong();
 
-    /// @param leaderless executes the operations on keys of leaderless namespaces
+    /// @param leaderless lists and counts the keys of leaderless namespaces
     public GroupListing(ClientOperations leaderless, Supplier<GroupPlan> plans, ClientCommands commands) {
         this.leaderless = leaderless;
         this.plans = plans;
         this.commands = commands;
     }
 
-    @Override
-    public void recordDelivery(ClientOperation operation, List<Span> path) {
-        leaderless.recordDelivery(operation, path);
+    /// Lists a page of a partition's keys, of all protocols.
+    public void listPartition(GroupPlan plan, ClientOperation.List list, long timeoutMillis, OutcomeReceiver receiver) {
+        listAll(plan.groupsWithHome(list.partition()), plan.hasLeaderless(), list, (int) timeoutMillis, receiver);
     }
 
-    @Override
-    public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
-        GroupPlan plan = plans.get();
-        if (plan.isEmpty()) {
-            leaderless.submit(operation, timeoutMillis, receiver);
-            return;
+    /// Counts a partition's keys, of all protocols.
+    public void countPartition(
+            GroupPlan plan, ClientOperation.Count count, long timeoutMillis, OutcomeReceiver receiver) {
+        List<GroupId> groups = plan.groupsWithHome(count.partition());
+        Sum sum = new Sum(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
+        if (plan.hasLeaderless()) {
+            leaderless.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
+        } else {
+            sum.add(new Outcome.Counted(KeyCounts.EMPTY));
         }
-        int timeoutMs = (int) timeoutMillis;
-        switch (operation) {
-            // A listing with an explicit quorum comes from a backup, and covers only leaderless keys.
-            case ClientOperation.List list
-            when list.readQuorum() == 0 ->
-                listAll(plan.groupsWithHome(list.partition()), plan.hasLeaderless(), list, timeoutMs, receiver);
-            case ClientOperation.Count count -> {
-                List<GroupId> groups = plan.groupsWithHome(count.partition());
-                Sum sum = new Sum(1 + groups.size(), outcome -> receiver.onOutcome(outcome, null));
-                if (plan.hasLeaderless()) {
-                    leaderless.submit(count, timeoutMillis, (outcome, _) -> sum.add(outcome));
-                } else {
-                    sum.add(new Outcome.Counted(KeyCounts.EMPTY));
-                }
-                groups.forEach(group -> count(group, count, 0, KeyCounts.EMPTY, timeoutMs, sum));
-            }
-            case ClientOperation.OfKey keyOperation -> {
-                GroupId group = plan.groupOf(keyOperation.key());
-                if (group == null) {
-                    leaderless.submit(keyOperation, timeoutMillis, receiver);
-                } else {
-                    execute(group, keyOperation, timeoutMs, receiver);
-                }
-            }
-            case ClientOperation other -> leaderless.submit(other, timeoutMillis, receiver);
-        }
+        groups.forEach(group -> count(group, count, 0, KeyCounts.EMPTY, (int) timeoutMillis, sum));
     }
 
-    @Override
+    /// See [ClientOperations#listNamespaceOf].
     public void listNamespaceOf(Key example, ClientOperation.List list, long timeoutMillis, OutcomeReceiver receiver) {
         GroupPlan plan = plans.get();
         Namespace namespace = plan.namespaceOf(example);
@@ -190,7 +167,7 @@ public final class GroupListing implements ClientOperations {
     }
 
     /// Reads or deletes a key of a group. These are the only operations that commands apply to listed keys.
-    private void execute(GroupId group, ClientOperation.OfKey operation, int timeoutMs, OutcomeReceiver receiver) {
+    public void execute(GroupId group, ClientOperation.OfKey operation, int timeoutMs, OutcomeReceiver receiver) {
         Key key = operation.key();
         int database = key.database();
         if (operation instanceof ClientOperation.Get) {

@@ -18,6 +18,7 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
+import io.murmur.server.redis.OperationRouter;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.shard.ClientCommands;
 import io.murmur.shard.GroupPlan;
@@ -52,7 +53,7 @@ final class GroupListingTest {
         }));
         List<Outcome> outcomes = new ArrayList<>();
 
-        new GroupListing(new MemoryOperations(partitions, Runnable::run), () -> plan, commands)
+        new OperationRouter(new MemoryOperations(partitions, Runnable::run), () -> plan, commands)
                 .submit(
                         new ClientOperation.Put(
                                 Key.of("a"), new Mutation.Delete(), null, new OperationId(1, 1), AttemptCount.ONLY, 0),
@@ -92,7 +93,7 @@ final class GroupListingTest {
             Reply page = new Reply.Array(List.of(Reply.number(0), new Reply.Bool(true), key));
             run.forEach(call -> commands.onReply(call.id(), page, new Served(leader, 0)));
         });
-        GroupListing listing = new GroupListing(
+        OperationRouter listing = new OperationRouter(
                 (_, _, receiver) ->
                         receiver.onOutcome(new Outcome.Listed(List.of(Key.of("leaderless")), 0, true), null),
                 () -> plan,
