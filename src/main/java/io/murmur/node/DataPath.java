@@ -50,7 +50,7 @@ import org.apache.pekko.actor.typed.Props;
 import org.jspecify.annotations.Nullable;
 
 /// Creates and starts the actors that execute operations in leaderless namespaces: coordinators, lanes and readers.
-/// It also starts the gossip actor. [ServingNode] creates this class once the node is a member of its cluster.
+/// It also starts the gossip actor. [NodeReplicas] creates this class once the node is a member of its cluster.
 final class DataPath {
 
     /// The dependencies that this node needs to gossip its condition to other nodes.

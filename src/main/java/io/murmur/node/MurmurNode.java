@@ -361,12 +361,14 @@ public final class MurmurNode implements AutoCloseable {
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             openFinished.await();
-            ServingNode node = new ServingNode(
-                    settings, openDirectory, users, actors, recoveries, report, metrics, tls, fatal, departure, formed);
+            NodeContext context = new NodeContext(
+                    settings, openDirectory, users, actors, recoveries, report, metrics, tls, fatal, departure);
+            ServingNode node = new ServingNode(context, formed);
             servingNode = node;
             node.open(this::reportAwaitedMembers, () -> haltOnFailure("its Redis server has stopped listening"));
             ReadinessGate.awaitNoObstacle(
-                    node::obstacleToReadiness, obstacle -> lifecycle.transitionTo(NodeView.State.RECOVERING, obstacle));
+                    node.readiness()::obstacle,
+                    obstacle -> lifecycle.transitionTo(NodeView.State.RECOVERING, obstacle));
             if (departure.hasStartedDrain()) {
                 return;
             }
@@ -374,7 +376,7 @@ public final class MurmurNode implements AutoCloseable {
                     NodeView.State.READY,
                     "serving on port " + node.redisPort()
                             + (report.singlePort() == 0 ? "" : ", as one single Redis on port " + report.singlePort()));
-            node.warnIfUnconfirmed();
+            node.readiness().warnIfUnconfirmed();
         } catch (IOException | ExecutionException | RuntimeException failed) {
             if (!stopping.get()) {
                 fatal.accept("cannot serve: " + StartRefused.causeMessageOf(failed));

@@ -1,0 +1,163 @@
+package io.murmur.node;
+
+import io.murmur.actor.background.Filling;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.ring.Moves;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.cluster.selfrepair.NodeHealth;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.epochs.PrefixSearch;
+import io.murmur.node.settings.AgreedSettings;
+import io.murmur.node.settings.NodeSettings;
+import java.io.IOException;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// This node's part in changes of the cluster. It applies each new epoch to the node's components, in a safe order,
+/// and tells [EpochHost] how far the node has come with the running plan.
+final class EpochMember implements EpochHost.Member {
+
+    private final NodeContext context;
+    private final NodeSettings settings;
+    private final KnownCluster known;
+    private final CurrentCluster cluster;
+    private final ClusterTracker tracker;
+    private final NodeMessaging messaging;
+    private final NodeReplicas replicas;
+    private final ReplicationModels models;
+    private final PrefixSearch prefixSearch;
+
+    EpochMember(NodeContext context, KnownCluster known, NodeMessaging messaging, NodeReplicas replicas) {
+        this.context = context;
+        this.settings = context.settings();
+        this.known = known;
+        this.cluster = known.cluster();
+        this.tracker = known.tracker();
+        this.messaging = messaging;
+        this.replicas = replicas;
+        this.models = replicas.models();
+        this.prefixSearch = new PrefixSearch(
+                replicas.unmeasuredOperations(),
+                replicas.consensus()::compareNamespace,
+                cluster,
+                known.formed().terms().partitions(),
+                () -> known.features().has(Feature.DATABASES) ? Key.DATABASES : 1,
+                Safeguards.ALL);
+    }
+
+    PrefixSearch prefixSearch() {
+        return prefixSearch;
+    }
+
+    @Override
+    public void applyEpoch(FormedCluster nextEpoch) throws IOException, BadSettings {
+        NodeId self = context.self();
+        // This node is not a member in the new epoch.
+        if (nextEpoch.nameOf(self) == null) {
+            context.actors().applyEpoch(nextEpoch);
+            context.departure().onMembershipEnded(nextEpoch);
+            return;
+        }
+        AgreedSettings nextSettings =
+                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), nextEpoch);
+        Set<NodeId> joined = new TreeSet<>(nextEpoch.nodes());
+        known.formed().nodes().forEach(joined::remove);
+        known.functions().applyEpoch(nextEpoch);
+        replicas.capacityHost().applyEpoch(nextSettings.namespaces());
+        models.prepareEpoch(nextEpoch, nextSettings);
+        known.applyEpoch(nextEpoch, nextSettings);
+        Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
+        known.otherMembers(_ -> true)
+                .forEach(node ->
+                        sharedPartitions.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
+        replicas.outages().updateMembers(sharedPartitions, joined);
+        known.features().updateMembers(known.otherMembers(_ -> true));
+        messaging.updateMembers();
+        nextEpoch.members().forEach(member -> context.metrics().latencies().name(member.node(), member.name()));
+        context.actors().applyEpoch(nextEpoch);
+        tracker.applyEpoch(nextEpoch);
+        models.applyEpoch(nextEpoch);
+        context.departure().applyEpoch(nextEpoch);
+    }
+
+    @Override
+    public Steps.NodeProgress facts() {
+        FormedCluster applied = known.formed();
+        NodeId self = context.self();
+        Filling.Progress moves = replicas.leaderless().moves();
+        Map<Integer, Long> caughtUp = new TreeMap<>(moves.done().caughtUp());
+        Map<Integer, Long> epochsByPartition = new TreeMap<>();
+        for (int partition = 0; partition < applied.terms().partitions(); partition++) {
+            PartitionMap.ReplicaSet replicaSet =
+                    applied.partitionMap().replicaSets().get(partition);
+            if (self.equals(replicaSet.nodeToCatchUp())) {
+                epochsByPartition.put(partition, replicaSet.epoch());
+            }
+        }
+        // `caughtUp` starts as the progress of the leaderless model. A moving partition stays in it only if all
+        // models have caught up.
+        Set<Integer> done = models.caughtUpPartitions(epochsByPartition);
+        caughtUp.keySet().removeIf(partition -> epochsByPartition.containsKey(partition) && !done.contains(partition));
+        boolean isWaitingForClients =
+                moves.emptyEpoch() == applied.epoch() && context.departure().waitsForClients(applied);
+        return new Steps.NodeProgress(
+                new Moves.Done(caughtUp, moves.done().emptied()),
+                // Report that this node is empty only after it has disconnected its clients, because the report leads
+                // to its removal.
+                isWaitingForClients ? 0 : moves.emptyEpoch(),
+                Steps.mustSearchForKeys(applied, self)
+                        ? prefixSearch.resultFor(applied, settings.redis().commandTimeoutMillis())
+                        : Steps.KeySearchResult.UNKNOWN);
+    }
+
+    @Override
+    public boolean isConfirmed() {
+        return tracker.isConfirmed();
+    }
+
+    @Override
+    public LinkTimes linkTimes() {
+        return tracker.linkTimes();
+    }
+
+    @Override
+    public boolean isServing(NodeId node) {
+        return cluster.get().isReachable(node);
+    }
+
+    @Override
+    public boolean isReachable(NodeId node) {
+        return tracker.isReachable(node);
+    }
+
+    @Override
+    public long storedBytes() {
+        return models.status().storedBytes();
+    }
+
+    @Override
+    public NodeHealth health() {
+        // A negative number means that the free space is unknown.
+        long freeBytes = context.report().disk().freeBytes();
+        return new NodeHealth(
+                known.mayServe() && !context.dataDirectory().isRebuilding() && models.isIntact(),
+                storedBytes(),
+                Math.max(0, known.spareDiskBytesOf(context.self()).orElse(0)),
+                freeBytes >= 0 && freeBytes < NodeHealth.FREE_BYTES_MIN,
+                replicas.weakWrites().namespaces());
+    }
+
+    @Override
+    public Set<Integer> largePartitions() {
+        return replicas.consensus().plan().homesOfTogether();
+    }
+}

@@ -1,0 +1,43 @@
+package io.murmur.node;
+
+import io.murmur.actor.Outbox;
+import io.murmur.machine.NodeId;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.access.SharedUsers;
+import io.murmur.node.recovery.RecoveryState;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.storage.DataDirectory;
+import io.murmur.transport.tls.ServerTls;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/// The components that a node has before it is a member of a cluster. The parts of a [ServingNode] build on them.
+///
+/// @param tls the TLS setup for client connections, or null if they are not encrypted
+/// @param fatal halts the process with a message
+/// @param departure is notified when this node leaves the cluster
+record NodeContext(
+        NodeSettings settings,
+        OpenDataDirectory opened,
+        SharedUsers users,
+        NodeActors actors,
+        RecoveryState recoveries,
+        NodeReport report,
+        NodeMetrics metrics,
+        @Nullable ServerTls tls,
+        Consumer<String> fatal,
+        Departure departure) {
+
+    NodeId self() {
+        return actors.self().node();
+    }
+
+    DataDirectory dataDirectory() {
+        return opened.dataDirectory();
+    }
+
+    /// Returns a new outbox. Each component that sends messages needs its own.
+    Outbox newOutbox() {
+        return new Outbox(actors.routes(), settings.frames());
+    }
+}

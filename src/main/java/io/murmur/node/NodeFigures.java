@@ -1,0 +1,151 @@
+package io.murmur.node;
+
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.load.LoadExchange;
+import io.murmur.cluster.namespace.SizeSummary;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.machine.Now;
+import io.murmur.metrics.NodeMetrics;
+import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.ClockWatch;
+import io.murmur.node.watch.SizeWatch;
+import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.Sizes;
+import io.murmur.server.redis.RedisServer;
+import java.time.Duration;
+import java.util.Map;
+import java.util.TreeMap;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/// Keeps the figures that a member shows to operators up to date: the cluster's load, the age of the last backup, the
+/// sizes of the data, and the state of the clocks. Thread-safe.
+final class NodeFigures {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeFigures.class);
+
+    private final NodeContext context;
+    private final NodeSettings settings;
+    private final NodeActors actors;
+    private final NodeMetrics metrics;
+    private final KnownCluster known;
+    private final ClusterTracker tracker;
+    private final NodeReplicas replicas;
+    private final LastBackup lastBackup;
+    private final LoadHost load;
+
+    NodeFigures(NodeContext context, KnownCluster known, NodeReplicas replicas) {
+        this.context = context;
+        this.settings = context.settings();
+        this.actors = context.actors();
+        this.metrics = context.metrics();
+        this.known = known;
+        this.tracker = known.tracker();
+        this.replicas = replicas;
+        this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, tracker::wallMillis);
+        this.load = new LoadHost(
+                settings.place().name(), known.clock(), context.newOutbox(), metrics::requestCounts, lastBackup);
+    }
+
+    LastBackup lastBackup() {
+        return lastBackup;
+    }
+
+    LoadHost load() {
+        return load;
+    }
+
+    /// Connects the node's report and metrics to the replicas and to the Redis server.
+    void publish(RedisServer redisServer) {
+        NodeReport report = context.report();
+        report.setActivitySource(redisServer::activity);
+        report.setFiguresSource(this::clusterFigures);
+        metrics.bindAccess(context.users().users().audit().counts());
+        metrics.bindServer(redisServer::connections, redisServer.statistics());
+        metrics.bindGossip(() -> known.gossip().oldestAgeSeconds(context.self()));
+        report.singlePort(redisServer.singlePort());
+        report.setMembership(new NodeReport.Membership(
+                known::agreedSettings,
+                actors.addresses()::current,
+                tracker,
+                replicas.statistics(),
+                replicas.models(),
+                replicas.consensus(),
+                new CrossGroupTransactionService(replicas.consensus(), tracker::wallMillis),
+                replicas.outages(),
+                redisServer::connections,
+                known.features(),
+                redisServer.statistics().refusedSelects(),
+                this::sizes));
+    }
+
+    /// Starts the periodic checks and exchanges.
+    void start(EpochHost epochs) {
+        watchClocks();
+        watchSizes();
+        watchSelfRepair(epochs);
+        actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
+            metrics.setLinkTimes(tracker.roundTripSeconds());
+            exchangeLoad();
+        });
+    }
+
+    private void watchClocks() {
+        ClockWatch watch = new ClockWatch();
+        metrics.bindClockWatch(watch::jumpedSeconds, watch::writtenAheadSeconds);
+        actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
+            if (tracker.isConfirmed()) {
+                Now now = known.clock().now();
+                watch.check(
+                        now.nanos(),
+                        now.wallMillis(),
+                        HybridTime.millisOf(replicas.models().newestWriteTime()));
+            }
+        });
+    }
+
+    private void watchSelfRepair(EpochHost epochs) {
+        NodeReport report = context.report();
+        report.selfRepairReport().setSource(epochs::selfRepair);
+        if (settings.selfRepair().isEnabled()) {
+            actors.schedulePeriodically(Duration.ofSeconds(1), report.selfRepairReport()::logChanges);
+        }
+    }
+
+    private void watchSizes() {
+        metrics.bindSizes(this::sizeSummary, this::tombstones);
+        SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
+        actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
+    }
+
+    private void exchangeLoad() {
+        load.tick(known.formed().members().stream()
+                .filter(member -> !member.node().equals(context.self()))
+                .map(member ->
+                        new LoadExchange.Member(member.node(), member.name(), tracker.isReachable(member.node())))
+                .toList());
+    }
+
+    private NodeView.ClusterFigures clusterFigures(boolean wantsSamples) {
+        Map<String, Integer> levels = new TreeMap<>();
+        known.namesOfOtherMembers()
+                .forEach((node, name) -> levels.put(name, known.features().supportedBy(node)));
+        levels.values().removeIf(level -> level == 0);
+        levels.put(settings.place().name(), Feature.ownLevel());
+        return new NodeView.ClusterFigures(load.snapshot(wantsSamples), levels, lastBackup.ageSeconds());
+    }
+
+    private SizeSummary sizeSummary() {
+        return SizeSummary.of(known.cluster().current(), replicas.capacities());
+    }
+
+    private Sizes sizes() {
+        return Sizes.of(sizeSummary(), tombstones());
+    }
+
+    private long tombstones() {
+        return replicas.statistics().tombstones()
+                + replicas.consensus().paxosStatistics().tombstones();
+    }
+}
