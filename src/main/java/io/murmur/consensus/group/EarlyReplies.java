@@ -3,6 +3,7 @@ package io.murmur.consensus.group;
 import io.murmur.consensus.group.message.GroupMessage.EarlyReply;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.raft.RaftReplica;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import java.util.ArrayDeque;
@@ -52,6 +53,7 @@ final class EarlyReplies {
                 step.deliverAs(first.leader(), first.reply().answered().delayedBy(heldMicros));
             }
             bytes -= waiting.removeFirst().bytes();
+            Invariant.check(!waiting.isEmpty() || bytes == 0, "an empty queue must have no bytes");
         }
     }
 }

@@ -32,6 +32,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -523,11 +524,14 @@ public final class GroupReplica {
 
     /// Returns the bit mask of the databases in which this leader should evict, but has no key that may be evicted.
     public int exhaustedDatabases() {
-        return leaderTerm == null ? 0 : sizes.evictingDatabases() & leaderTerm.limits().exhaustedDatabases();
+        return leaderTerm == null
+                ? 0
+                : sizes.evictingDatabases() & leaderTerm.limits().exhaustedDatabases();
     }
 
     private boolean hasToEvict() {
-        return leaderTerm != null && (sizes.evictingDatabases() & ~leaderTerm.limits().exhaustedDatabases()) != 0;
+        return leaderTerm != null
+                && (sizes.evictingDatabases() & ~leaderTerm.limits().exhaustedDatabases()) != 0;
     }
 
     /// Ends the open batch: appends its changes to the log as one entry, and sends the entry to the followers.
@@ -593,6 +597,8 @@ public final class GroupReplica {
             snapshot = null;
         }
         long index = entry.index();
+        Invariant.check(index == appliedIndex + 1, "entries must be applied in order");
+        Invariant.check(index <= raft.commitIndex(), "only committed entries may be applied");
         Change change = leaderTerm == null ? patches.decode(entry) : leaderTerm.takeCommitted(entry, step);
         Map<Key, Long> writers = leaderTerm == null ? Collections.emptyMap() : leaderTerm.takeWriters(index);
         change.items().forEach((key, item) -> {

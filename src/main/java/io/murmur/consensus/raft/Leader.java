@@ -17,7 +17,7 @@ final class Leader implements Role {
     /// The most times that the resend interval is doubled.
     private static final int BACKOFF_STEPS_MAX = 10;
 
-    /// The leader's view of one follower.
+    /// The leader's view of one follower. Invariant: `held <= matchIndex < next`.
     static final class Progress {
 
         final NodeId node;

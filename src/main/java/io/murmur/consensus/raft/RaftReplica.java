@@ -10,6 +10,7 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
@@ -31,6 +32,15 @@ import org.jspecify.annotations.Nullable;
 /// Each transition is reported to [RaftStep#roleChanged]. A replica always restarts as a follower. As the leader it
 /// may have sent entries that never reached its own disk, and it must not send different entries with the same index
 /// and term.
+///
+/// ## Invariants
+///
+/// - `baseIndex <= commitIndex`: only committed entries are discarded.
+/// - An entry is replaced only if `index > commitIndex`.
+/// - The term never decreases, and a vote never changes within its term.
+/// - Only a member accepts or acknowledges entries.
+///
+/// A violation stops the node. The commit index is *not* monotonic: after a loss of data, a snapshot can set it back.
 ///
 /// ## Differences from the Raft paper
 ///
@@ -248,12 +258,12 @@ public final class RaftReplica {
         return entries.lastIndex();
     }
 
-    /// Returns the term of the entry at `index`, which must be [#baseIndex] or higher.
+    /// Returns the term of the entry at `index`, for `baseIndex <= index <= lastIndex`.
     public long termAt(long index) {
         return entries.termAt(index);
     }
 
-    /// Returns the entry at `index`, which must be higher than [#baseIndex].
+    /// Returns the entry at `index`, for `baseIndex < index <= lastIndex`.
     public LogEntry entry(long index) {
         return entries.entryAt(index);
     }
@@ -294,7 +304,12 @@ public final class RaftReplica {
 
     /// Returns the index of this leader's first entry. May be called only on the leader.
     public long firstIndexOfTerm() {
-        return ((Leader) role).firstIndex;
+        return leaderState().firstIndex;
+    }
+
+    private Leader leaderState() {
+        Invariant.check(isLeader(), "this replica must be the leader");
+        return (Leader) role;
     }
 
     /// Returns the highest index up to which this replica's log is on disk.
@@ -354,9 +369,9 @@ public final class RaftReplica {
     /// Starts a *confirmation round*: the next [#flush] asks the followers to confirm that this replica is still the
     /// leader. Reads need this to be linearizable. May be called only on the leader.
     ///
-    /// @return the number of the round. The leader is confirmed when [#confirmedRound] reaches it
+    /// @return the number of the round. The leader is confirmed when `confirmedRound() >= round`
     public long confirm() {
-        return ((Leader) role).startRound();
+        return leaderState().startRound();
     }
 
     /// Sends the followers all new entries and any new confirmation round. The owner calls it once at the end of each
@@ -570,6 +585,7 @@ public final class RaftReplica {
             long durableIndex = role instanceof Role.Follower followerState ? followerState.heldByAll : 0;
             entries.compact(index, durableIndex, settings.lagBytesMax() / FOLLOWER_LAG_DIVISOR);
         }
+        Invariant.check(entries.baseIndex() <= commitIndex, "only committed entries may be discarded");
     }
 
     /// Prepares a request for a snapshot. During a recovery, records that the snapshot may be incomplete
@@ -578,7 +594,6 @@ public final class RaftReplica {
     /// @return whether the leader may send the snapshot immediately. If false, the leader must first make sure that
     ///     a vote which this replica may have forgotten is harmless
     public boolean prepareSnapshotRequest(RaftStep step) {
-
         if (isRecovering && membership().earlyTerm() < state.term()) {
             write(new RaftRecord.EarlySnapshot(state.term()), step);
         }
@@ -599,6 +614,8 @@ public final class RaftReplica {
             commitIndex = index;
         }
         commitIndex = Math.max(commitIndex, index);
+        Invariant.check(entries.baseIndex() <= commitIndex, "a snapshot must hold only committed entries");
+        Invariant.check(state.isMember(), "a snapshot must end a suspension");
         hasWrongRows = false;
         if (role instanceof Role.Follower followerState) {
             followerState.isLeftBehind = false;
@@ -791,6 +808,12 @@ public final class RaftReplica {
     /// Applies a record to the state in memory, and adds it to the node's log. The record is durable only after
     /// [#synced].
     private void write(RaftRecord record, RaftStep step) {
+        if (record instanceof RaftRecord.Ballot(var term, var vote)) {
+            Invariant.check(term >= state.term(), "the term must not decrease");
+            Invariant.check(
+                    term > state.term() || state.vote() == null || Objects.equals(state.vote(), vote),
+                    "a vote must not change within its term");
+        }
         state.apply(record);
         isRecovering &= !state.isMember();
         switch (record) {
@@ -823,6 +846,7 @@ public final class RaftReplica {
     }
 
     private void becomeCandidate(boolean isPreVote, RaftStep step) {
+        Invariant.check(!isLeader(), "a leader must step down before it campaigns");
         // A failed pre-vote is harmless, so retry it soon. The others may notice the leader's failure a moment later.
         long timeoutNanos = isPreVote ? settings.resendNanos() : settings.electionTimeoutNanos();
         long deadlineNanos = step.now().nanos() + longestAllowanceNanos(step) + timeoutNanos;
@@ -837,9 +861,13 @@ public final class RaftReplica {
     }
 
     private void becomeLeader(RaftStep step) {
+        Invariant.check(
+                role instanceof Role.Candidate campaign && !campaign.isPreVote, "only an election makes a leader");
+        Invariant.check(self.equals(state.vote()), "a leader must have voted for itself");
         if (!state.isMember()) {
             write(new RaftRecord.Reinstated(membership().suspensions()), step);
         }
+        Invariant.check(state.isMember(), "a leader must be a member");
         // Wrong rows win only in a recovery. They are then the best rows that the group has.
         hasWrongRows = false;
         role = new Leader(
@@ -908,6 +936,7 @@ public final class RaftReplica {
         } else if (request.term() < state.term()) {
             sendTo(step, from, new RaftMessage.Vote(state.term(), false, false));
         } else if (mayVote && role instanceof Role.Follower followerState) {
+            Invariant.check(request.term() == state.term(), "a vote must be for the current term");
             grantVote(from, followerState, step);
         } else if (role instanceof Role.Candidate campaign
                 && !campaign.isPreVote
@@ -992,6 +1021,7 @@ public final class RaftReplica {
     private void sendVote(Role.Follower followerState, RaftStep step) {
         if (followerState.pendingVoteFor != null
                 && (syncMarks.isBallotSynced() || !settings.safeguards().has(Safeguard.VOTE_IS_SYNCED))) {
+            Invariant.check(followerState.pendingVoteFor.equals(state.vote()), "only a recorded vote may be sent");
             sendTo(
                     step,
                     followerState.pendingVoteFor,
@@ -1069,6 +1099,8 @@ public final class RaftReplica {
     /// Sends a follower its next entries, the commit index and any pending confirmation round. If those entries have
     /// been discarded, tells the follower to fetch a snapshot.
     private void sendAppend(Leader leaderState, Leader.Progress follower, RaftStep step) {
+        Invariant.check(follower.held <= follower.matchIndex, "only matching entries count towards a majority");
+        Invariant.check(follower.matchIndex < follower.next, "acknowledged entries must not be resent");
         follower.restartResendTimer(settings, step);
         follower.sentCommitIndex = commitIndex;
         long previousIndex = follower.next - 1;
@@ -1241,6 +1273,8 @@ public final class RaftReplica {
     }
 
     private void acceptAppend(RaftMessage.Append append, Role.Follower followerState, RaftStep step) {
+        Invariant.check(state.isMember(), "a learner must not accept entries");
+        Invariant.check(append.term() == state.term(), "only the leader of the current term may add entries");
         appendMissing(append.entries(), step);
         followerState.isLeftBehind = false;
         followerState.heldByAll = append.heldByAll();
@@ -1328,6 +1362,7 @@ public final class RaftReplica {
         boolean isAllSynced = durableIndex == followerState.matchIndex;
         boolean hasNews = isAllSynced || durableIndex > followerState.acknowledgedIndex;
         if ((followerState.owesAcknowledgement && hasNews) || followerState.round > followerState.confirmedRound) {
+            Invariant.check(state.isMember(), "a learner must not acknowledge anything");
             sendTo(
                     step,
                     followerState.leader,

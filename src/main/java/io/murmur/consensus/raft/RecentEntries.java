@@ -33,7 +33,7 @@ final class RecentEntries {
         return termAt(lastIndex());
     }
 
-    /// Returns the term of the base or of an entry after it.
+    /// Returns the term at `index`, for `baseIndex <= index <= lastIndex`.
     long termAt(long index) {
         return index == baseIndex ? baseTerm : entryAt(index).term();
     }
@@ -68,6 +68,7 @@ final class RecentEntries {
     /// Returns the entries from `index` on, as many as fit into `bytesMax`. The first entry is returned even if it is
     /// larger.
     List<LogEntry> entriesFrom(long index, int bytesMax) {
+        Invariant.check(index > baseIndex, "a discarded entry must not be sent");
         List<LogEntry> batch = new ArrayList<>();
         long bytes = 0;
         for (int i = positionOf(index); i < entries.size(); i++) {
@@ -81,8 +82,7 @@ final class RecentEntries {
         return batch;
     }
 
-    /// Returns the total payload size of the entries between two indexes, both exclusive. Discarded entries do not
-    /// count.
+    /// Returns the total payload size of the entries with `max(afterIndex, baseIndex) < index < beforeIndex`.
     long bytesBetween(long afterIndex, long beforeIndex) {
         long bytes = 0;
         for (long index = Math.max(afterIndex, baseIndex) + 1; index < beforeIndex; index++) {
@@ -111,6 +111,7 @@ final class RecentEntries {
         Collections.fill(entries.subList(discardedCount, discardedEnd), DISCARDED);
         discardedCount = discardedEnd;
         baseIndex = index;
+        Invariant.check(baseIndex < lastIndex() || payloadBytes == 0, "an empty log must have no bytes");
         // Removing from the front copies the rest of the list, so wait until the rest is the smaller part.
         if (discardedCount > entries.size() / 2) {
             entries.subList(0, discardedCount).clear();

@@ -1,11 +1,14 @@
 package io.murmur.consensus.raft;
 
+import io.murmur.machine.Invariant;
 import java.util.ArrayList;
 import java.util.List;
 
 /// Tracks which of a replica's log records have been synced to disk, and derives from that which entries and which
 /// vote are durable. Records are numbered from 1 as they are written, and the number of a record is its *mark*. Not
 /// thread-safe.
+///
+/// Invariant: `synced <= writtenCount`.
 final class SyncMarks {
 
     /// A record with entries or a snapshot that has not been synced yet.
@@ -58,6 +61,7 @@ final class SyncMarks {
 
     /// Records that the first `mark` records are on disk.
     void synced(long mark) {
+        Invariant.check(mark <= writtenCount, "a record must be written before it is synced");
         synced = Math.max(synced, mark);
         while (!unsynced.isEmpty() && unsynced.getFirst().mark() <= mark) {
             durableIndex = Math.max(durableIndex, unsynced.removeFirst().lastIndex());

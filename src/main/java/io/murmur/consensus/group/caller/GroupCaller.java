@@ -7,6 +7,7 @@ import io.murmur.consensus.group.message.GroupMessage.Declined;
 import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.state.Caller;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.NumberedQueue;
@@ -272,6 +273,10 @@ public final class GroupCaller implements Requester {
     }
 
     private void send(OpenCommand command, CallerStep step) {
+        Invariant.check(command.number >= openCommands.firstNumber(), "a command below the floor must not be sent");
+        Invariant.check(
+                command.previous == null || command.previous.number < command.number,
+                "the commands of a connection must be numbered in order");
         command.attempt++;
         command.isSent = true;
         command.sentNanos = step.now().nanos();

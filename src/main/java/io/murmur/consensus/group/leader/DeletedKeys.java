@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.leader;
 
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
@@ -41,6 +42,7 @@ final class DeletedKeys {
     ///
     /// @param writeIndex for an eviction, an earlier index that includes the key's last write. Otherwise `index`
     void add(Key key, long index, long writeIndex) {
+        Invariant.check(writeIndex <= index, "a key must be written before it is deleted");
         boolean isEviction = writeIndex < index;
         ArrayDeque<Deletion> queue = isEviction ? evictions : deletions;
         queue.add(new Deletion(key, index, writeIndex));

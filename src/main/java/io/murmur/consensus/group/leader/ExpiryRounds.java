@@ -4,6 +4,7 @@ import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import java.util.List;
 import java.util.Objects;
@@ -46,6 +47,7 @@ public final class ExpiryRounds {
     /// @param owedCount the number of candidates that should be deleted now to keep up with clients. For long keys
     ///     that can take up to [#EXPIRY_ENTRIES_MAX] entries
     public void expire(List<Key> candidates, int owedCount, GroupStep step) {
+        Invariant.check(raft.commitIndex() >= expiryIndex, "the previous round of expiry must be committed");
         int rowsMax = Math.max(EXPIRED_ROWS_MAX, 2 * candidates.size());
         int next = 0;
         int entryCount = 0;

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.Caller;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -116,6 +117,7 @@ final class HeldCommands {
         // Visit each queue at most once, although unfinished queues are added again at the end.
         for (int remaining = queues.size(); remaining > 0 && step.hasBatchCapacity(); remaining--) {
             ConnectionQueue queue = queues.remove();
+            Invariant.check(!queue.commands.isEmpty(), "an empty queue must have been dropped");
             if (queue.obstacle == null || !stillExists.test(queue.obstacle)) {
                 resume(queue, step, runner);
             }

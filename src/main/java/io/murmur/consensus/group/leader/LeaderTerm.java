@@ -35,6 +35,7 @@ import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -192,6 +193,7 @@ public final class LeaderTerm {
             SeenCommands seenCommands,
             RandomGenerator random,
             Now now) {
+        Invariant.check(raft.isLeader() && !raft.hasWrongRows(), "only a leader that trusts its rows may serve");
         this.term = raft.term();
         this.raft = raft;
         this.engine = engine;
@@ -215,8 +217,8 @@ public final class LeaderTerm {
 
         KeyVersions versions = new KeyVersions(raft, newest::rowIndexOf, safeguards);
         this.executor = new OperationExecutor(raft, engine, rows, newest, versions, locks, flushes, settings);
-        this.sizes = new SizeCounter(
-                newest.itemOf(HiddenKeys.SIZES), raft.isLossAccepted(), locks, environment, safeguards);
+        this.sizes =
+                new SizeCounter(newest.itemOf(HiddenKeys.SIZES), raft.isLossAccepted(), locks, environment, safeguards);
         this.batches = new LogBatches(raft, rows, newest, sizes, versions, waitQueues, replies, settings);
         this.expiry = new ExpiryRounds(raft, newest, locks, batches);
         Evictions evictions = new Evictions(rows, sizes, locks, newest::isUncommitted, environment, safeguards, random);
@@ -237,10 +239,15 @@ public final class LeaderTerm {
         return term;
     }
 
+    private void checkLeads() {
+        Invariant.check(raft.isLeader() && raft.term() == term, "a deposed leader must have resigned");
+    }
+
     // Step 1: a command arrives.
 
     /// Handles a command from a caller. Runs it now if possible, and otherwise holds it.
     public void submit(Submit submit, GroupStep step) {
+        checkLeads();
         ArrivedCommand command =
                 new ArrivedCommand(submit, step.arrivedNanos(), locks.sequence(), replies.earlyIndex());
         if (heldCommands.addIfPredecessorHeld(command)) {
@@ -303,6 +310,7 @@ public final class LeaderTerm {
     ///
     /// @return false if the reads have to be sent as ordinary commands. The attempt then had no effect
     public boolean executeRun(ReadRun run, GroupStep step) {
+        checkLeads();
         long startNanos = step.runningNanos();
         long arrivedNanos = step.now().nanos();
         if (raft.isHandingOver(step) || !locks.isIdle() || startNanos - arrivedNanos > READ_RUNS_NANOS_MAX) {
@@ -318,7 +326,8 @@ public final class LeaderTerm {
             // The ordinary command waits for the row, or gets the error.
             return false;
         }
-        replies.addRead(new Pending(run.id(), null, arrivedNanos, Replies.OK, startNanos, step), newest.readIndex(), step);
+        replies.addRead(
+                new Pending(run.id(), null, arrivedNanos, Replies.OK, startNanos, step), newest.readIndex(), step);
         return true;
     }
 
@@ -365,7 +374,8 @@ public final class LeaderTerm {
         Submit submit = command.submit();
         newest.resetReadIndex(0);
         NewestKeys keys = executor.openKeysFor(submit.operation(), readsDisk, step);
-        Workspace workspace = newest.openWorkspace(keys, newest.timeFor(submit.operation(), step), settings.changeBytesMax());
+        Workspace workspace =
+                newest.openWorkspace(keys, newest.timeFor(submit.operation(), step), settings.changeBytesMax());
         Reply earlierReply = retries.earlierReplyTo(submit.attemptId());
         Reply reply;
         try {
@@ -373,8 +383,7 @@ public final class LeaderTerm {
             executor.checkLocks(command, keys, workspace);
             workspace.checkChangeLimit(Replies.estimateBytes(reply));
             // A step of a flush would restart for every key of its page.
-            sizes.measure(
-                    workspace, submit.operation() instanceof FlushStep ? newest::itemOf : keys::replacedItemOf);
+            sizes.measure(workspace, submit.operation() instanceof FlushStep ? newest::itemOf : keys::replacedItemOf);
         } catch (KeyLocked locked) {
             if (mayWaitForLock(submit.attemptId().caller(), lockDeadlineOf(command), step)) {
                 throw locked;
@@ -467,6 +476,7 @@ public final class LeaderTerm {
 
     /// Ends the open batch and sends it to the followers, see [LogBatches#endBatch].
     public void endBatch(GroupStep step) {
+        checkLeads();
         batches.endBatch(step);
     }
 
@@ -477,6 +487,7 @@ public final class LeaderTerm {
         isResumeDue |= entry.index() <= lastAwaitedIndex;
         Change cached = batches.takePayload(entry.index());
         if (cached != null) {
+            Invariant.check(entry.term() == term, "a leader's own entry must not be replaced");
             rows.prefetch(cached.items().keySet());
         }
         Change change = cached != null ? cached : patchReader.decode(entry);
@@ -510,6 +521,7 @@ public final class LeaderTerm {
     /// @param committedMillis the group's time as of that entry
     /// @param results the logged replies as of that entry
     public void sendDue(long applied, long committedMillis, ResultMemory results, GroupStep step) {
+        checkLeads();
         locks.onApplied(applied);
         replies.sendDue(step);
         snapshots.sendPages(applied, committedMillis, results, step);

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.size.SizeCounter;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
@@ -53,6 +54,7 @@ public final class LimitSteps {
 
     /// Runs the step that [#isDue] has found due, and ends the batch.
     public void run(GroupStep step) {
+        Invariant.check(raft.commitIndex() >= limitsIndex, "the previous step for the limits must be committed");
         NewestKeys keys = newest.openKeys(true, step);
         Workspace workspace = newest.openWorkspace(keys, newest.groupTime(step), Long.MAX_VALUE);
         long index = raft.lastIndex() + 1;

@@ -86,6 +86,7 @@ final class LogBatches {
         if (isBatchEmpty()) {
             batchIndex = index;
         }
+        Invariant.check(index == batchIndex, "all changes of a batch must have the same index");
         sizes.add(workspace, newest::itemOf);
         versions.recordChanges(workspace);
         workspace.changes().forEach((key, item) -> addChange(key, item, index, writer, writeIndex));

@@ -19,6 +19,7 @@ import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
@@ -116,6 +117,7 @@ final class OperationExecutor {
                 participant.execute(transactionStep, workspace, new ParticipantContext(keys, workspace, client));
             case FlushStep flushStep -> flushes.execute(flushStep, workspace, keys, step);
             case GroupOperation.Walk walk -> {
+                Invariant.check(raft.isReady(), "a listing must wait until the inherited entries are committed");
                 checkReservedKeys(workspace);
                 yield KeyPages.answer(walk, rows, workspace);
             }
@@ -147,11 +149,13 @@ final class OperationExecutor {
     /// @throws KeyLocked if the command has to wait
     void checkLocks(ArrivedCommand command, NewestKeys keys, Workspace workspace) {
         GroupOperation operation = command.submit().operation();
-        Set<Key> readKeys = keys.readKeys();
         if (operation instanceof TransactionStep && !(operation instanceof TransactionStep.Unlocked)) {
             // The participant has checked the locks itself, so the reply depends on the state of the lock table.
             newest.dependOn(locks.lastIndex());
-        } else if (readKeys != null) {
+            return;
+        }
+        Set<Key> readKeys = keys.readKeys();
+        if (readKeys != null) {
             locks.check(readKeys, workspace.changes().keySet());
             if (keys.hasListedKeys() || operation instanceof GroupOperation.Walk) {
                 locks.checkListing(command.sequence());

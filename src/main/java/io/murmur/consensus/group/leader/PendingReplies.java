@@ -24,9 +24,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// | reply | is sent when |
 /// |---|---|
-/// | logged (a *write*) | the entry that contains the reply is committed |
-/// | not logged (a *read*) | all entries that it read are committed, and a majority has confirmed the leader |
-/// | a read with a [Witness] | all entries that it read are committed. The witness and the leader are the majority |
+/// | logged (a *write*) | `requiredIndex <= commitIndex` |
+/// | not logged (a *read*) | `requiredIndex <= commitIndex && confirmationRound <= confirmedRound` |
+/// | a read with a [Witness] | `requiredIndex <= commitIndex`. The witness and the leader are the majority |
 ///
 /// Each kind has its own queue, so that a read does not wait for the sync of an unrelated write.
 ///

@@ -6,6 +6,7 @@ import io.murmur.consensus.group.message.GroupMessage.Submit;
 import io.murmur.consensus.group.state.Caller;
 import io.murmur.consensus.group.state.OpenCommands;
 import io.murmur.consensus.group.state.Result;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
@@ -65,6 +66,7 @@ public final class SeenCommands {
                 replyBytes -= commands.valueAt(i).replyBytes;
             }
             commands.raiseFloor(floor);
+            Invariant.check(commands.size() > 0 || replyBytes == 0, "only open commands may have reply bytes");
         }
     }
 

@@ -8,6 +8,7 @@ import io.murmur.consensus.group.rows.KeyedRow;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.raft.RaftStep;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -142,6 +143,7 @@ public final class SnapshotReceiver {
     /// Records that the snapshot is on disk. If the leader has again discarded the entries that follow it, the
     /// transfer continues with the rows that have changed since.
     public void onStored() {
+        Invariant.check(end != null, "only a complete snapshot may be stored");
         end = null;
     }
 

@@ -13,6 +13,7 @@ import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.group.state.ResultMemory;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.consensus.raft.RaftStep;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
@@ -181,6 +182,7 @@ public final class SnapshotSender {
     }
 
     private Page nextPage(Receiver receiver, AskRows ask, long appliedIndex, long wallMillis, ResultMemory results) {
+        Invariant.check(receiver.barrierIndex == 0, "no page may be sent before a majority has the barrier");
         // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
         boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
         Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;

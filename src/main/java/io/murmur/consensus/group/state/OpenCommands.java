@@ -1,5 +1,6 @@
 package io.murmur.consensus.group.state;
 
+import io.murmur.machine.Invariant;
 import io.murmur.machine.NodeId;
 import java.util.Arrays;
 import java.util.Objects;
@@ -24,8 +25,7 @@ public final class OpenCommands<V> {
     private long floor;
     private long[] numbers = new long[CAPACITY_MIN];
     private @Nullable Object[] values = new Object[CAPACITY_MIN];
-    /// The commands occupy the array indexes from `first` up to, but not including, `gapStart`, and those from `gapEnd`
-    /// on.
+    /// The commands occupy the array indexes `[first, gapStart)` and `[gapEnd, numbers.length)`.
     private int first;
     private int gapStart;
     private int gapEnd = CAPACITY_MIN;
@@ -86,6 +86,10 @@ public final class OpenCommands<V> {
         if (arrayIndex < 0) {
             // For a missing number, the search returns `-1 - insertionPoint`.
             moveGapTo(-1 - arrayIndex);
+            Invariant.check(
+                    (first == gapStart || numbers[gapStart - 1] < number)
+                            && (gapEnd == numbers.length || number < numbers[gapEnd]),
+                    "the commands must stay sorted");
             arrayIndex = gapStart++;
         }
         numbers[arrayIndex] = number;
