@@ -245,7 +245,7 @@
       <scope>test</scope>
     </dependency>
     <dependency>
-      <!-- Draws the charts in the dashboard and in the report of "load-tests/run full-report". -->
+      <!-- Draws the charts in the dashboard. -->
       <groupId>org.webjars.npm</groupId>
       <artifactId>uplot</artifactId>
       <version>${uplot.version}</version>

@@ -1,5 +1,4 @@
-/// Checks that the latency breakdown of `KV.DELAYS` is correct (`load-tests/run delay-tracing`), and measures its
-/// cost (`load-tests/run tracing-cost`).
+/// Checks that the latency breakdown of `KV.DELAYS` is correct (`load-tests/run delay-tracing`).
 @NullMarked
 package io.murmur.load.delay;
 

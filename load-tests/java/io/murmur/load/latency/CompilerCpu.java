@@ -23,12 +23,4 @@ final class CompilerCpu {
         }
         return micros;
     }
-
-    /// Runs `work`, and returns the mean number of cores that the compilers used meanwhile.
-    static double coresDuring(List<Long> pids, SmallClients.Work work) throws IOException, InterruptedException {
-        long startNanos = System.nanoTime();
-        long before = micros(pids);
-        work.run();
-        return (micros(pids) - before) / 1e6 / Window.since(startNanos).seconds();
-    }
 }

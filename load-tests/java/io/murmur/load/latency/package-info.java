@@ -1,8 +1,8 @@
-/// Measures the latency of small requests beside other work (`load-tests/run fairness`), beside writes to a slow disk
-/// (`load-tests/run slow-disk`), and beside scripts that never end (`load-tests/run endless-scripts`).
+/// Measures the latency of small requests beside other work (`load-tests/run fairness`), and
+/// beside scripts that never end (`load-tests/run endless-scripts`).
 /// [LeaderlessCollections] measures it beside large collections, and also what their changes cost.
 ///
-/// [SmallClient] defines the latency. Start reading at [Fairness] or [SlowDisk].
+/// [SmallClient] defines the latency. Start reading at [Fairness].
 @NullMarked
 package io.murmur.load.latency;
 

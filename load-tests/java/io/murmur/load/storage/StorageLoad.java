@@ -25,10 +25,6 @@ import picocli.CommandLine.Option;
                 + " use and the time to reopen the directory.")
 public final class StorageLoad implements Callable<Integer> {
 
-    /// How often each variant is measured. The variants take turns, because the speed of a disk drifts.
-    private static final int APPEND_ROUNDS = 3;
-    private static final List<Integer> BATCHES = List.of(1, 64);
-
     @Option(names = "--keys", description = "Keys (default: ${DEFAULT-VALUE}).")
     private int keys = 1_000_000;
 
@@ -62,11 +58,6 @@ public final class StorageLoad implements Callable<Integer> {
     @Option(names = "--data", description = "Directory for the data (default: ${DEFAULT-VALUE}).")
     private Path data = Path.of("target/volume-data");
 
-    @Option(
-            names = "--appends",
-            description = "Only measures synced appends of 300 bytes, for this number of seconds per variant.")
-    private int appendSeconds;
-
     private final List<String> broken = new ArrayList<>();
 
     public static void main(String[] arguments) {
@@ -76,27 +67,11 @@ public final class StorageLoad implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         Folders.renew(data);
-        if (appendSeconds > 0) {
-            for (int number = 0; number < APPEND_ROUNDS * BATCHES.size(); number++) {
-                append(AppendLoad.class, number);
-                append(LogLoad.class, number);
-                SyncLoad.run(data);
-            }
-            return 0;
-        }
         fill();
         long acknowledged = writeUntilKilled();
         openAgain(acknowledged);
         broken.forEach(System.out::println);
         return broken.isEmpty() ? 0 : 1;
-    }
-
-    private void append(Class<?> main, int number) throws IOException {
-        Path folder = data.resolve(main.getSimpleName() + number);
-        String batch = "" + BATCHES.get(number % BATCHES.size());
-        try (Child child = new Child(heap, main, folder, "" + appendSeconds, batch)) {
-            child.lines().lines().forEach(System.out::println);
-        }
     }
 
     private Child child(String what, long number) throws IOException {

@@ -58,9 +58,4 @@ public final class Usage {
             return bytes / MIB;
         }
     }
-
-    /// Returns the CPU time of this process, in nanoseconds.
-    static long cpuNanos() {
-        return ProcessHandle.current().info().totalCpuDuration().orElseThrow().toNanos();
-    }
 }

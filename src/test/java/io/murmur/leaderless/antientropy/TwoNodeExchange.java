@@ -141,13 +141,4 @@ final class TwoNodeExchange {
     long objects() {
         return objects;
     }
-
-    void forgetCounts() {
-        frames = 0;
-        bytes = 0;
-        objectBytes = 0;
-        objects = 0;
-        announcements = 0;
-        announcementBytes = 0;
-    }
 }
