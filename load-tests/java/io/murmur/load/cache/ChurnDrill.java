@@ -4,7 +4,7 @@ import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Findings;
 import io.murmur.load.programs.Program;
 import io.murmur.load.programs.RunningProgram;
-import io.murmur.load.raft.Leader;
+import io.murmur.load.target.Leader;
 import io.murmur.load.target.Pause;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Sizes;

@@ -2,7 +2,7 @@ package io.murmur.load.cost;
 
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
-import io.murmur.load.raft.RaftTarget;
+import io.murmur.load.target.RaftTarget;
 import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -6,7 +6,7 @@ import io.murmur.client.MurmurException;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.NodeFault;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;

@@ -1,11 +1,11 @@
 package io.murmur.load.javaclient;
 
 import io.murmur.load.drill.AdminClient;
-import io.murmur.load.raft.FaultInjector;
-import io.murmur.load.raft.Leader;
-import io.murmur.load.raft.NodeFault;
 import io.murmur.load.scene.Commands;
+import io.murmur.load.scene.FaultInjector;
 import io.murmur.load.scene.Network;
+import io.murmur.load.scene.NodeFault;
+import io.murmur.load.target.Leader;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.Site;

@@ -2,7 +2,7 @@ package io.murmur.load.javaclient;
 
 import io.murmur.client.MurmurException;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.NodeFault;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Pause;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.murmur.load.latency;
 
 import io.murmur.load.bench.Builds;
 import io.murmur.load.drill.DrillOptions;
-import io.murmur.load.raft.RaftTarget;
+import io.murmur.load.target.RaftTarget;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Callable;

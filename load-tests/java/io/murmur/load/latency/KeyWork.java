@@ -1,9 +1,9 @@
 package io.murmur.load.latency;
 
 import io.murmur.load.bench.CheckedKeys;
-import io.murmur.load.raft.RaftTarget;
 import io.murmur.load.scene.Commands;
 import io.murmur.load.target.Pause;
+import io.murmur.load.target.RaftTarget;
 import io.murmur.load.target.Readiness;
 import io.murmur.load.target.RespClient;
 import java.io.IOException;

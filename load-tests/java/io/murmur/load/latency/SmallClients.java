@@ -1,7 +1,7 @@
 package io.murmur.load.latency;
 
 import io.murmur.load.latency.SmallClient.Kind;
-import io.murmur.load.raft.RaftTarget;
+import io.murmur.load.target.RaftTarget;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

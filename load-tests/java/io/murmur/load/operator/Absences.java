@@ -1,7 +1,7 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.raft.FaultInjector;
-import io.murmur.load.raft.NodeFault;
+import io.murmur.load.scene.FaultInjector;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.server.http.status.PlanDocument;
 import java.io.IOException;

@@ -1,8 +1,8 @@
 package io.murmur.load.operator;
 
 import io.murmur.load.drill.Folders;
-import io.murmur.load.raft.FaultInjector;
-import io.murmur.load.raft.NodeFault;
+import io.murmur.load.scene.FaultInjector;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import java.io.IOException;

@@ -2,7 +2,7 @@ package io.murmur.load.operator;
 
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.FaultInjector;
+import io.murmur.load.scene.FaultInjector;
 import io.murmur.load.scene.Network;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;

@@ -1,6 +1,6 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.raft.FaultInjector;
+import io.murmur.load.scene.FaultInjector;
 import java.io.IOException;
 import java.util.random.RandomGenerator;
 

@@ -2,8 +2,8 @@ package io.murmur.load.programs;
 
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.load.drill.Findings;
-import io.murmur.load.raft.Leader;
 import io.murmur.load.target.Fleet;
+import io.murmur.load.target.Leader;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.Ports;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.murmur.lab.linear.Operation;
 import io.murmur.lab.linear.Operation.Outcome;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.List;

@@ -1,6 +1,8 @@
 package io.murmur.load.raft;
 
 import io.murmur.lab.linear.HistoryFile;
+import io.murmur.load.scene.FaultInjector;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.load.target.Pause;
 import java.io.IOException;
 import java.nio.file.Files;

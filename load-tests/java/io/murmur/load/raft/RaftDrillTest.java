@@ -9,6 +9,8 @@ import io.murmur.lab.linear.LinearizabilityChecker;
 import io.murmur.lab.linear.Verdict;
 import io.murmur.load.fake.EngineFleet;
 import io.murmur.load.fake.EngineFleet.Defect;
+import io.murmur.load.scene.FaultInjector;
+import io.murmur.load.scene.NodeFault;
 import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;

@@ -1,5 +1,7 @@
 package io.murmur.load.raft;
 
+import io.murmur.load.scene.NodeFault;
+
 /// The parameters of the drill for `raft` and `paxos`.
 ///
 /// @param clientsPerNode the number of clients of each protocol on each node

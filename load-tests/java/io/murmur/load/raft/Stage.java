@@ -1,5 +1,6 @@
 package io.murmur.load.raft;
 
+import io.murmur.load.scene.NodeFault;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;

@@ -2,10 +2,10 @@ package io.murmur.load.storage;
 
 import io.murmur.load.bench.Builds;
 import io.murmur.load.drill.DrillOptions;
-import io.murmur.load.raft.RaftTarget;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Pause;
 import io.murmur.load.target.ProcessCpu;
+import io.murmur.load.target.RaftTarget;
 import io.murmur.load.target.RespClient;
 import java.io.File;
 import java.io.IOException;

@@ -17,7 +17,6 @@ import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.outage.ConflictOutcome;
 import io.murmur.leaderless.outage.OutageHistory;
-import io.murmur.load.fault.Agreement;
 import io.murmur.load.target.Readiness;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;

@@ -1,4 +1,4 @@
-package io.murmur.load.raft;
+package io.murmur.load.scene;
 
 import java.util.Arrays;
 import java.util.List;
@@ -16,7 +16,7 @@ public enum NodeFault {
     ALL_KILLED("all nodes killed at once, and restarted", false, Symptom.EVERYWHERE);
 
     /// How the other nodes notice the fault, which determines how long their clients may have to wait.
-    enum Symptom {
+    public enum Symptom {
         /// The node's connections are closed.
         ENDED,
         /// The node's connections stay open, but it does not reply.
@@ -36,7 +36,7 @@ public enum NodeFault {
     }
 
     /// Returns the name on the command line and in reports.
-    String shownName() {
+    public String shownName() {
         return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 
@@ -46,18 +46,18 @@ public enum NodeFault {
     }
 
     /// Returns whether the fault needs a separate network namespace for each node.
-    boolean needsNetwork() {
+    public boolean needsNetwork() {
         return needsNetwork;
     }
 
-    Symptom silence() {
+    public Symptom silence() {
         return silence;
     }
 
     /// Returns the faults with these names.
     ///
     /// @throws IllegalArgumentException if a name is unknown
-    static List<NodeFault> named(List<String> names) {
+    public static List<NodeFault> named(List<String> names) {
         return names.stream().map(NodeFault::named).toList();
     }
 

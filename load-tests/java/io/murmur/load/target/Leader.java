@@ -1,7 +1,5 @@
-package io.murmur.load.raft;
+package io.murmur.load.target;
 
-import io.murmur.load.target.Fleet;
-import io.murmur.load.target.RespClient;
 import io.murmur.resp.Reply;
 import java.io.IOException;
 import java.util.Arrays;
@@ -13,6 +11,7 @@ public final class Leader {
     private Leader() {}
 
     private static final int SLOTS = 16_384;
+    private static final int TIMEOUT_MILLIS = 6_000;
 
     /// Returns the leader of the first slot. In a namespace with a single Raft group, this node leads all keys.
     public static int of(Fleet fleet) throws IOException {
@@ -22,7 +21,7 @@ public final class Leader {
     /// Returns the leader of each slot.
     public static int[] ofSlots(Fleet fleet) throws IOException {
         Reply slots;
-        try (RespClient client = new RespClient(fleet.address(0), RecordingClient.TIMEOUT_MILLIS)) {
+        try (RespClient client = new RespClient(fleet.address(0), TIMEOUT_MILLIS)) {
             client.send("CLUSTER", "SLOTS");
             slots = client.answer();
         }

@@ -1,7 +1,5 @@
-package io.murmur.load.raft;
+package io.murmur.load.scene;
 
-import io.murmur.load.scene.Commands;
-import io.murmur.load.scene.Network;
 import io.murmur.load.target.Fleet;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -57,7 +55,7 @@ public record FaultInjector(
     /// Restarts the nodes that have exited by themselves.
     ///
     /// @return one message for each such node, with the last error in its log
-    List<String> startEnded() throws IOException {
+    public List<String> startEnded() throws IOException {
         List<String> ended = new ArrayList<>();
         for (int node = 0; node < fleet.size(); node++) {
             long pid = pids.applyAsLong(node);

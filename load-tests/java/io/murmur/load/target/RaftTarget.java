@@ -1,11 +1,7 @@
-package io.murmur.load.raft;
+package io.murmur.load.target;
 
 import io.murmur.load.codec.Codec;
 import io.murmur.load.codec.KeySpace;
-import io.murmur.load.target.MurmurFleet;
-import io.murmur.load.target.MurmurTarget;
-import io.murmur.load.target.Ports;
-import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
