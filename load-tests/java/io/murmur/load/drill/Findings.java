@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 
 /// Collects the lines of a drill's report, the violations that the drill found, and the parts that it could not show.
 public final class Findings {
@@ -22,23 +23,37 @@ public final class Findings {
     private static final Set<String> DOCUMENTED =
             Set.of("OVERLOADED", "TRYAGAIN", "CLUSTERDOWN", "UNKNOWN", "no answer");
 
-    private static final int SHOWN_MAX = 20;
+    private static final int SHOWN_MAX = 200;
     private static final double NANOS_PER_MILLI = 1e6;
 
     private final List<String> lines = new ArrayList<>();
     private final List<String> faults = new ArrayList<>();
     private final List<String> notShown = new ArrayList<>();
+    private final Consumer<String> progress;
+
+    public Findings() {
+        this(_ -> {});
+    }
+
+    /// @param progress receives each line of the report as soon as it is known, except for the verdict
+    public Findings(Consumer<String> progress) {
+        this.progress = progress;
+    }
 
     public void say(String line) {
         lines.add(line);
+        progress.accept(line);
     }
 
     public void fault(String message) {
         faults.add(message);
+        if (faults.size() <= SHOWN_MAX) {
+            progress.accept("BROKEN: " + message);
+        }
     }
 
     public void faults(Collection<String> messages) {
-        faults.addAll(messages);
+        messages.forEach(this::fault);
     }
 
     /// Records that a part of the drill did not run, or did not bring about the situation that it tests.
@@ -46,6 +61,7 @@ public final class Findings {
     /// @param message the part and the reason
     public void notShown(String message) {
         notShown.add(message);
+        progress.accept("NOT SHOWN: " + message);
     }
 
     /// Checks that clients got only the documented errors.

@@ -1,9 +1,8 @@
 package io.murmur.load.scene;
 
 import io.murmur.load.target.Fleet;
+import io.murmur.load.target.Pause;
 import java.io.IOException;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntToLongFunction;
@@ -13,8 +12,28 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param pids returns the process id of a node
 /// @param network null if the nodes share the machine's network, which cannot be partitioned
-public record FaultInjector(
-        Fleet fleet, IntToLongFunction pids, @Nullable Network network) {
+/// @param hardware null if disks and clocks cannot fail
+public record FaultInjector(Fleet fleet, IntToLongFunction pids, @Nullable Network network, @Nullable Hardware hardware) {
+
+    private static final int LOSS_PERCENT = 10;
+    private static final long FLAP_MILLIS = 2_000;
+    private static final int CLOCK_SECONDS = 30;
+    private static final int EIO = 5;
+
+    /// Creates an injector for faults of processes and networks.
+    public FaultInjector(Fleet fleet, IntToLongFunction pids, @Nullable Network network) {
+        this(fleet, pids, network, null);
+    }
+
+    /// Returns why a fault cannot be injected, or an empty string if it can.
+    public String obstacleTo(NodeFault hit) {
+        if (hit.nodesMin() > fleet.size()) {
+            return "it needs " + hit.nodesMin() + " nodes";
+        } else if (hit.needs() != NodeFault.Needs.NOTHING && network == null) {
+            return "it needs root, iproute2 and iptables";
+        }
+        return hit.needs() == NodeFault.Needs.CLOCK && !ShiftedClock.isPossible() ? "it needs faketime" : "";
+    }
 
     /// Injects a fault into these nodes.
     public void begin(NodeFault hit, Set<Integer> nodes) throws IOException {
@@ -27,7 +46,7 @@ public record FaultInjector(
                 nodes.parallelStream().forEach(fleet::kill);
             }
             case PAUSED -> signal("STOP", nodes);
-            case CUT_OFF -> silence(nodes, true, true);
+            case CUT_OFF, HALVES, FLAPPING -> silence(nodes, true, true);
             case CUT_FROM_ONE -> {
                 for (int node : nodes) {
                     cuttable().silence(node, (node + 1) % fleet.size());
@@ -36,6 +55,27 @@ public record FaultInjector(
             }
             case MUTE -> silence(nodes, true, false);
             case DEAF -> silence(nodes, false, true);
+            case RING -> ring();
+            case LOSS -> cuttable().lose(LOSS_PERCENT);
+            case CLOCK_AHEAD -> breakable().shiftClock(CLOCK_SECONDS);
+            case CLOCK_BEHIND -> breakable().shiftClock(-CLOCK_SECONDS);
+            case FULL_DISK -> breakable().fillSmallDisk();
+            case SLOW_SYNCS -> breakable().breakDisk(nodes.iterator().next(), "sync_ms=300");
+            case FAILING_SYNCS -> breakable().breakDisk(nodes.iterator().next(), "sync_fail=" + EIO);
+        }
+    }
+
+    /// Lets a fault that has begun last for `millis`.
+    public void sustain(NodeFault hit, Set<Integer> nodes, long millis) throws IOException {
+        if (hit != NodeFault.FLAPPING) {
+            Pause.millis(millis);
+            return;
+        }
+        for (long past = 0; past < millis; past += 2 * FLAP_MILLIS) {
+            Pause.millis(FLAP_MILLIS);
+            end(hit, nodes);
+            Pause.millis(FLAP_MILLIS);
+            begin(hit, nodes);
         }
     }
 
@@ -48,28 +88,16 @@ public record FaultInjector(
                 }
             }
             case PAUSED -> signal("CONT", nodes);
-            case CUT_OFF, CUT_FROM_ONE, MUTE, DEAF -> cuttable().heal();
-        }
-    }
-
-    /// Restarts the nodes that have exited by themselves.
-    ///
-    /// @return one message for each such node, with the last error in its log
-    public List<String> startEnded() throws IOException {
-        List<String> ended = new ArrayList<>();
-        for (int node = 0; node < fleet.size(); node++) {
-            long pid = pids.applyAsLong(node);
-            if (pid > 0 && ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty()) {
-                List<String> words = fleet.logTail(node).lines().toList();
-                String error = words.stream()
-                        .filter(line -> line.contains(" ERROR "))
-                        .reduce((_, last) -> last)
-                        .orElse(words.isEmpty() ? "nothing" : words.getLast());
-                ended.add("node " + node + " ended by itself: " + error);
-                fleet.start(node);
+            case CUT_OFF, CUT_FROM_ONE, MUTE, DEAF, HALVES, RING, FLAPPING, LOSS -> cuttable().heal();
+            case CLOCK_AHEAD, CLOCK_BEHIND -> breakable().shiftClock(0);
+            case FULL_DISK -> breakable().emptySmallDisk();
+            case SLOW_SYNCS -> breakable().repairDisk();
+            case FAILING_SYNCS -> {
+                breakable().repairDisk();
+                nodes.forEach(fleet::kill);
+                end(NodeFault.KILLED, nodes);
             }
         }
-        return ended;
     }
 
     private void signal(String name, Set<Integer> nodes) throws IOException {
@@ -86,14 +114,27 @@ public record FaultInjector(
     private void silence(Set<Integer> nodes, boolean isMute, boolean isDeaf) throws IOException {
         for (int node : nodes) {
             for (int other = 0; other < fleet.size(); other++) {
-                if (isMute && other != node) {
+                if (isMute && !nodes.contains(other)) {
                     cuttable().silence(node, other);
                 }
-                if (isDeaf && other != node) {
+                if (isDeaf && !nodes.contains(other)) {
                     cuttable().silence(other, node);
                 }
             }
         }
+    }
+
+    /// Partitions the network so that each node reaches a majority, but no two nodes reach the same majority.
+    private void ring() throws IOException {
+        for (int node = 0; node < fleet.size(); node++) {
+            for (int apart = 2; apart < fleet.size() - 1; apart++) {
+                cuttable().silence(node, (node + apart) % fleet.size());
+            }
+        }
+    }
+
+    private Hardware breakable() {
+        return Objects.requireNonNull(hardware, "these disks and clocks cannot fail");
     }
 
     private Network cuttable() {

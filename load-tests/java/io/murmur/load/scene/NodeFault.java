@@ -1,43 +1,44 @@
 package io.murmur.load.scene;
 
-import java.util.Arrays;
-import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
-/// A fault that is injected into one node or into all nodes.
+/// A fault of a process, a network, a clock or a disk, which [FaultInjector] injects and heals.
 public enum NodeFault {
-    KILLED("killed with -9, and restarted", false, Symptom.ENDED),
-    PAUSED("paused (SIGSTOP), and resumed", false, Symptom.SILENT),
-    CUT_OFF("cut off from all other nodes", true, Symptom.SILENT),
-    CUT_FROM_ONE("cut off from the next node only", true, Symptom.SILENT),
-    MUTE("its outgoing packets are dropped", true, Symptom.SILENT),
-    DEAF("its incoming packets are dropped", true, Symptom.SILENT),
-    ALL_KILLED("all nodes killed at once, and restarted", false, Symptom.EVERYWHERE);
+    KILLED("killed with -9, and restarted", Needs.NOTHING),
+    PAUSED("paused (SIGSTOP), and resumed", Needs.NOTHING),
+    CUT_OFF("cut off from all other nodes", Needs.NETWORK),
+    CUT_FROM_ONE("cut off from the next node only", Needs.NETWORK),
+    MUTE("its outgoing packets are dropped", Needs.NETWORK),
+    DEAF("its incoming packets are dropped", Needs.NETWORK),
+    ALL_KILLED("all nodes killed at once, and restarted", Needs.NOTHING),
+    HALVES("two of at least four nodes are cut off", Needs.NETWORK),
+    RING("each of at least five nodes reaches only two others", Needs.NETWORK),
+    FLAPPING("cut off and reconnected every two seconds", Needs.NETWORK),
+    LOSS("all nodes lose one packet in ten", Needs.NETWORK),
+    CLOCK_AHEAD("its wall clock jumps 30 s ahead, and returns", Needs.CLOCK),
+    CLOCK_BEHIND("its wall clock jumps 30 s back, and returns", Needs.CLOCK),
+    FULL_DISK("its disk is full", Needs.SMALL_DISK),
+    SLOW_SYNCS("its disk needs 300 ms for a sync", Needs.FAULTY_DISK),
+    FAILING_SYNCS("its syncs fail, so it exits and is restarted", Needs.FAULTY_DISK);
 
-    /// How the other nodes notice the fault, which determines how long their clients may have to wait.
-    public enum Symptom {
-        /// The node's connections are closed.
-        ENDED,
-        /// The node's connections stay open, but it does not reply.
-        SILENT,
-        /// The fault affects all nodes, so no other node can notice it.
-        EVERYWHERE
+    /// The equipment that the nodes must be started with. Only the last node gets a shifted clock or a small disk.
+    public enum Needs {
+        NOTHING,
+        NETWORK,
+        CLOCK,
+        SMALL_DISK,
+        FAULTY_DISK
     }
 
     private final String what;
-    private final boolean needsNetwork;
-    private final Symptom silence;
+    private final Needs needs;
 
-    NodeFault(String what, boolean needsNetwork, Symptom silence) {
+    NodeFault(String what, Needs needs) {
         this.what = what;
-        this.needsNetwork = needsNetwork;
-        this.silence = silence;
-    }
-
-    /// Returns the name on the command line and in reports.
-    public String shownName() {
-        return name().toLowerCase(Locale.ROOT).replace('_', '-');
+        this.needs = needs;
     }
 
     /// Returns a description for reports.
@@ -45,27 +46,38 @@ public enum NodeFault {
         return what;
     }
 
-    /// Returns whether the fault needs a separate network namespace for each node.
-    public boolean needsNetwork() {
-        return needsNetwork;
+    public Needs needs() {
+        return needs;
     }
 
-    public Symptom silence() {
-        return silence;
+    /// Returns the smallest cluster in which this fault differs from the other faults.
+    public int nodesMin() {
+        return switch (this) {
+            case HALVES -> 4;
+            case RING -> 5;
+            default -> 3;
+        };
     }
 
-    /// Returns the faults with these names.
-    ///
-    /// @throws IllegalArgumentException if a name is unknown
-    public static List<NodeFault> named(List<String> names) {
-        return names.stream().map(NodeFault::named).toList();
+    /// Returns the nodes to inject the fault into, when it is aimed at `node` in a cluster of `nodes`.
+    public Set<Integer> victims(int node, int nodes) {
+        return switch (this) {
+            case ALL_KILLED -> IntStream.range(0, nodes).boxed().collect(Collectors.toSet());
+            case HALVES -> Set.of(node, Math.floorMod(node - 1, nodes));
+            case RING, LOSS -> Set.of();
+            case CLOCK_AHEAD, CLOCK_BEHIND, FULL_DISK -> Set.of(nodes - 1);
+            default -> Set.of(node);
+        };
     }
 
-    private static NodeFault named(String name) {
-        return Arrays.stream(values())
-                .filter(hit -> hit.shownName().equals(name))
-                .findFirst()
-                .orElseThrow(() -> new IllegalArgumentException("there is no fault " + name + ", only "
-                        + Arrays.stream(values()).map(NodeFault::shownName).collect(Collectors.joining(", "))));
+    /// Returns whether no packet passes between the victims and the other nodes.
+    public boolean divides() {
+        return this == CUT_OFF || this == HALVES;
+    }
+
+    /// Returns the name on the command line and in reports.
+    @Override
+    public String toString() {
+        return name().toLowerCase(Locale.ROOT).replace('_', '-');
     }
 }

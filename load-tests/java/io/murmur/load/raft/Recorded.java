@@ -1,6 +1,0 @@
-package io.murmur.load.raft;
-
-import io.murmur.lab.linear.Operation;
-
-/// An operation of a history, with the family of the keys that it used.
-record Recorded(KeyFamily family, Operation operation) {}
