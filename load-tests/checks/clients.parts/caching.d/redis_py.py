@@ -1,4 +1,4 @@
-"""The reader for load-tests/run client-caching that uses the cache of redis-py. Arguments: a port, and the keys."""
+"""The reader for load-tests/run clients caching that uses the cache of redis-py. Arguments: a port, and the keys."""
 
 import sys
 import time

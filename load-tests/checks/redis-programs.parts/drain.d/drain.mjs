@@ -1,4 +1,4 @@
-// One step of load-tests/run drain-queues: drain.mjs STEP PORT PORT PORT
+// One step of load-tests/run redis-programs drain: drain.mjs STEP PORT PORT PORT
 import assert from "node:assert/strict";
 import { setTimeout as delay } from "node:timers/promises";
 import { Queue, Worker } from "bullmq";

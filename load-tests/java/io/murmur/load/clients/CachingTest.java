@@ -22,14 +22,14 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/// The command `load-tests/run client-caching`, which checks client-side caches. It exits with 0 if every cache was
+/// The command `load-tests/run clients caching`, which checks client-side caches. It exits with 0 if every cache was
 /// used and none served an old value for too long, with 1 otherwise, and with 2 if the options are invalid.
 ///
 /// The first node receives the writes, and a reader program is connected to the second node. The third node is
 /// killed, and later the reader's node too. The reader prints `ready`, and then `served KEY VALUE MILLIS` for the
 /// last read that returned each value. When all keys have the value `end`, it prints `reads COUNT` and exits.
 @Command(
-        name = "load-tests/run client-caching",
+        name = "load-tests/run clients caching",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures how long the caches of client libraries serve old values while nodes are killed.")
@@ -110,7 +110,7 @@ public final class CachingTest implements Callable<Integer> {
     }
 
     private static List<String> programOf(String name) {
-        String folder = "STORY=load-tests/checks/client-caching.d/";
+        String folder = "STORY=load-tests/checks/clients.parts/caching.d/";
         return switch (name) {
             case "jedis" -> java(JedisReader.class, "default");
             case "jedis-checked" -> java(JedisReader.class, "checked");

@@ -8,7 +8,7 @@ import redis.clients.jedis.RedisClient;
 import redis.clients.jedis.csc.CacheConfig;
 import redis.clients.jedis.exceptions.JedisException;
 
-/// The reader of `load-tests/run client-caching`, with the cache of Jedis. Arguments: `default` or `checked`, a port,
+/// The reader of `load-tests/run clients caching`, with the cache of Jedis. Arguments: `default` or `checked`, a port,
 /// and the keys.
 public final class JedisReader {
 

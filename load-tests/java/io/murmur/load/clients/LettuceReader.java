@@ -12,7 +12,7 @@ import io.murmur.load.target.Pause;
 import java.util.List;
 import java.util.concurrent.ConcurrentHashMap;
 
-/// The reader of `load-tests/run client-caching`, with the cache of Lettuce. Arguments: a port, and the keys.
+/// The reader of `load-tests/run clients caching`, with the cache of Lettuce. Arguments: a port, and the keys.
 public final class LettuceReader {
 
     private LettuceReader() {}

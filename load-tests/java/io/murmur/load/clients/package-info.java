@@ -2,7 +2,7 @@
 ///
 /// Each library has a small program in `load-tests/checks/clients.d`, and all programs run the same steps.
 /// [ClientsTest] starts a program, kills a node while it runs, and checks its output. `Recorder` records the
-/// handshakes of clients. `CachingTest` (`load-tests/run client-caching`) tests client-side caches in the same way.
+/// handshakes of clients. `CachingTest` (`load-tests/run clients caching`) tests client-side caches in the same way.
 ///
 /// The steps cover 300 keys, a pipeline, multi-key commands, expiry, counters, collections, `SCAN` over all nodes, a
 /// rejected command, a session, a rate limiter and clearing a cache. hiredis has no cluster support, so its program

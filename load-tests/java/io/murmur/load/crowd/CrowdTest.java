@@ -16,10 +16,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run many-clients`. It exits with 0 if the regular clients were served within the limits,
-/// with 1 if they were not, and with 2 if the options are invalid.
+/// The command `load-tests/run resources many-clients`. It exits with 0 if the regular clients were served within the
+/// limits, with 1 if they were not, and with 2 if the options are invalid.
 @Command(
-        name = "load-tests/run many-clients",
+        name = "load-tests/run resources many-clients",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Measures the latency of regular clients while thousands of other clients stay idle, "

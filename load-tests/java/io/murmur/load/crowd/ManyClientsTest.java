@@ -13,8 +13,8 @@ import java.time.Duration;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/// Checks that a server keeps serving regular clients while a crowd is connected, and releases the crowd's
-/// connections afterwards. `load-tests/run many-clients` measures the same on real nodes, with thousands of clients.
+/// Checks that a server keeps serving regular clients while a crowd is connected, and releases the crowd's connections
+/// afterwards. `load-tests/run resources many-clients` measures the same on real nodes, with thousands of clients.
 class ManyClientsTest {
 
     private static final int SIZE = 200;

@@ -17,8 +17,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// A short fault test of the packaged program. The long version is `load-tests/run fault-test`, which also limits how
-/// long writes take to cross a healed network partition.
+/// A short fault test of the packaged program. The long version is `load-tests/run faults leaderless`, which also
+/// limits how long writes take to cross a healed network partition.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
 @Full

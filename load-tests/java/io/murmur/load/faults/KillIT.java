@@ -17,7 +17,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import picocli.CommandLine;
 
-/// A short kill test of the packaged program. The long version is `load-tests/run kill-test`, which also limits the
+/// A short kill test of the packaged program. The long version is `load-tests/run faults kills`, which also limits the
 /// time without service.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)

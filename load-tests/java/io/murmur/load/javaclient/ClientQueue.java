@@ -27,10 +27,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run client-queue`. It passes jobs through the queue of the Java client, and fills lists
-/// through its pipelines, while nodes and workers are killed.
+/// The command `load-tests/run client-faults queue`. It passes jobs through the queue of the Java client, and fills
+/// lists through its pipelines, while nodes and workers are killed.
 @Command(
-        name = "load-tests/run client-queue",
+        name = "load-tests/run client-faults queue",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Passes jobs through the Java client's queue while nodes and worker processes are killed. Checks"

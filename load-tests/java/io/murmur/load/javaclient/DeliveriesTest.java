@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/// Tests the checker of `load-tests/run client-queue`.
+/// Tests the checker of `load-tests/run client-faults queue`.
 final class DeliveriesTest {
 
     private static Deliveries of(String... lines) {

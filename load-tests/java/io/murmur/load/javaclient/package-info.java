@@ -2,7 +2,7 @@
 ///
 /// [ClientFaults] (`load-tests/run client-faults`) counts increments under faults, and [Ledger] checks each of them.
 /// [ClientCompare] (`load-tests/run client-compare`) measures [Throughput], [PipelineRates], and the [Staleness] of the
-/// near cache. [ClientQueue] (`load-tests/run client-queue`) kills nodes and workers under a job queue.
+/// near cache. [ClientQueue] (`load-tests/run client-faults queue`) kills nodes and workers under a job queue.
 @NullMarked
 package io.murmur.load.javaclient;
 

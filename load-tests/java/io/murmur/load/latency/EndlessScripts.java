@@ -24,9 +24,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run endless-scripts`, which measures what a script that never ends costs other clients.
+/// The command `load-tests/run resources endless-scripts`, which measures what a script that never ends costs other
+/// clients.
 @Command(
-        name = "load-tests/run endless-scripts",
+        name = "load-tests/run resources endless-scripts",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description =

@@ -25,9 +25,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run memory-setting`, which checks that nodes use `murmur.node.memory` and stay within it.
+/// The command `load-tests/run resources memory`, which checks that nodes use `murmur.node.memory` and stay within it.
 @Command(
-        name = "load-tests/run memory-setting",
+        name = "load-tests/run resources memory",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Gives three raft nodes more data than fits into the caches of murmur.node.memory, and reads and"

@@ -114,13 +114,6 @@ public final class CassandraTarget implements Target {
         return new LooseReads(codec(address, space));
     }
 
-    /// Returns false, because the server replies to streams in any order and the codec handles one stream at a
-    /// time.
-    @Override
-    public boolean answersInOrder() {
-        return false;
-    }
-
     @Override
     public List<Long> pids() {
         return processes.stream().map(ServerProcess::pid).toList();

@@ -24,9 +24,9 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run disk-return`, which checks that deleted data leaves the disks of all replicas.
+/// The command `load-tests/run resources disk-return`, which checks that deleted data leaves the disks of all replicas.
 @Command(
-        name = "load-tests/run disk-return",
+        name = "load-tests/run resources disk-return",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Fills a namespace of each protocol on three nodes, removes the data in different ways, and then"

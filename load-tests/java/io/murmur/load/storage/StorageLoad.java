@@ -12,13 +12,13 @@ import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/// The command `load-tests/run storage-engine`. It fills a data directory, overwrites the keys, kills the process
-/// during writes, reopens the directory, and reports times and sizes.
+/// The command `load-tests/run resources storage-engine`. It fills a data directory, overwrites the keys, kills the
+/// process during writes, reopens the directory, and reports times and sizes.
 ///
 /// It exits with 0 if the results are within the limits, with 1 if they are not, and with 2 if the options are
 /// invalid.
 @Command(
-        name = "load-tests/run storage-engine",
+        name = "load-tests/run resources storage-engine",
         mixinStandardHelpOptions = true,
         sortOptions = false,
         description = "Fills one data directory, kills the process during writes, and measures memory, disk"

@@ -7,7 +7,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/// Reads the memory and CPU time that a process uses, and the disk space that a directory uses.
+/// Reads the memory that a process uses, and the disk space that a directory uses.
 public final class Usage {
 
     private static final long MIB = 1L << 20;

@@ -108,18 +108,6 @@ public final class EtcdTarget implements Target {
         return new LooseReads(codec(address, space));
     }
 
-    /// Returns false, because the server replies to streams in any order and the codec handles one stream at a
-    /// time.
-    @Override
-    public boolean answersInOrder() {
-        return false;
-    }
-
-    @Override
-    public int valueBytesMax() {
-        return EtcdCodec.VALUE_BYTES_MAX;
-    }
-
     /// Counts only the syncs of etcd's log. The syncs of its database happen later, in the background.
     @Override
     public ClusterEffort effort() throws IOException {

@@ -36,16 +36,6 @@ public interface Target extends AutoCloseable {
         return codec(address, space);
     }
 
-    /// Returns whether the store replies in request order, so that a connection may pipeline requests.
-    default boolean answersInOrder() {
-        return true;
-    }
-
-    /// Returns the size of the largest value that the codec can write.
-    default int valueBytesMax() {
-        return KeySpace.VALUE_BYTES_MAX;
-    }
-
     /// Returns the work that the servers have done since they started, as far as they report it.
     default ClusterEffort effort() throws IOException {
         return ClusterEffort.UNKNOWN;

@@ -13,8 +13,8 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/// Tests which connections are closed. Only `load-tests/run fault-test` can show that closing them helps, because the
-/// kernel retransmits only in a real network partition.
+/// Tests which connections are closed. Only `load-tests/run faults leaderless` can show that closing them helps,
+/// because the kernel retransmits only in a real network partition.
 @Timeout(30)
 final class StuckConnectionsTest {
 

@@ -39,6 +39,7 @@ final class Documents {
     private static final Pattern SETTING = Pattern.compile("`(murmur(?:\\.[a-z0-9-]+)+)(?<!\\.conf)[` ]");
     private static final Pattern EXAMPLE = Pattern.compile("(?ms)^```\\n(murmur[ .].*?)^```$");
     private static final Pattern COMMAND = Pattern.compile("bin/murmur (?!help)([a-z]+)");
+    private static final Pattern LOAD_TEST = Pattern.compile("load-tests/run\\s([a-z][a-z0-9-]*)");
     private static final Pattern TEST = Pattern.compile("`([A-Z]\\w+[a-z](?:Test|IT))`");
     /// Matches a package below the root package, or a class in such a package, written with dots or slashes:
     /// `cluster.ring.Placement`.
@@ -79,6 +80,7 @@ final class Documents {
         Config settings = ConfigFactory.parseFile(
                 root.resolve("src/main/resources/reference.conf").toFile());
         documents.texts.forEach((file, text) -> {
+            documents.judgeLoadTests(file, text);
             if (isPage(file)) {
                 documents.judgePage(file, text, settings);
             } else {
@@ -143,6 +145,14 @@ final class Documents {
         return settings.hasPathOrNull(
                 path.replaceFirst("^murmur\\.(namespaces|access\\.users)\\.[a-z-]+", "murmur.$1.default")
                         .replaceFirst("^murmur\\.databases\\.\\d+", "murmur.databases.0"));
+    }
+
+    private void judgeLoadTests(Path file, String text) {
+        each(LOAD_TEST, COMMENT_BREAK.matcher(text).replaceAll(" "), command -> {
+            boolean exists = Stream.of("benchmarks", "drills", "checks")
+                    .anyMatch(kind -> texts.containsKey(Path.of("load-tests", kind, command.group(1))));
+            judge(exists, file, command);
+        });
     }
 
     private void judgeMentions(Path file, String text) {

@@ -50,8 +50,9 @@ final class DocumentsTest {
             ```
             murmur.gone = 1
             ```
-            `bin/murmur gone` `bin/murmur help`
+            `bin/murmur gone` `bin/murmur help` `load-tests/run gone` `load-tests/run faults kills`
             """);
+        write(root, "load-tests/drills/faults", "");
         write(root, "k8s/chart/values.yaml", "core: {size: 1}");
         write(root, "README.md", "[good](src/docs/page.md#a-heading-here)");
         assertEquals(
@@ -63,6 +64,7 @@ final class DocumentsTest {
                         "src/docs/page.md: `core.gone`",
                         "src/docs/page.md: `murmur.a.gone`",
                         "src/docs/page.md: bin/murmur gone",
+                        "src/docs/page.md: load-tests/run gone",
                         "src/main/java/io/murmur/core/ring/Ring.java: page.md",
                         "src/main/java/io/murmur/core/ring/Ring.java: src/docs/page.md`, \"Another heading\""),
                 Documents.brokenReferences(root));

@@ -62,6 +62,20 @@ final class LoadTestLauncherTest {
                 run(launcher, "example", "two words", "--help"));
     }
 
+    @Test
+    void startsPartsAndPrintsHelpWithoutRunningTheScript(@TempDir Path temporary) throws Exception {
+        Path parts = Files.createDirectories(temporary.resolve("checks/example.parts"));
+        Path launcher = Scripts.write(temporary.resolve("run"), Files.readString(LAUNCHER));
+        Scripts.write(parts.resolveSibling("example"), "#!/bin/sh\n# Whole.\n#\n# Method.\nexit 7\n");
+        Scripts.write(parts.resolve("one"), "#!/bin/sh\n# Part.\n# Options: --help\necho got \"$@\"\n");
+        assertEquals(new Result(0, "got x\n"), run(launcher, "example", "one", "x"));
+        assertEquals(new Result(0, "Part.\n\ngot --help\n"), run(launcher, "example", "one", "--help"));
+        assertEquals(new Result(7, ""), run(launcher, "example", "other"));
+        Result help = run(launcher, "example", "--help");
+        assertEquals(0, help.exit());
+        assertTrue(help.output().matches("(?s)Whole.\n\nMethod.\n.*  one +Part.\n"), help.output());
+    }
+
     private static List<Path> scripts() throws IOException {
         List<Path> scripts = new ArrayList<>();
         for (String kind : List.of("benchmarks", "drills", "checks")) {
