@@ -5,6 +5,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeSet;
 
 /// A released version, which is built from its commit by its own start script.
 ///
@@ -13,6 +15,25 @@ import java.util.List;
 record Release(String commit, Path folder) {
 
     private static final int HASH_CHARACTERS = 12;
+
+    /// The commits of the releases that the drill can start. It needs users, which 0.1 lacks.
+    private static final Map<String, String> VERSIONS =
+            Map.of("0.2", "47c6e03a6", "0.3", "b0c0f80fe", "0.4", "520e53953", "0.5", "d527b2a6b");
+
+    /// Returns the commit of a version such as `0.5` or `0.5.0`. Any other name is left for git to resolve.
+    ///
+    /// @throws IllegalArgumentException if the drill cannot start this version
+    static String commitOf(String name) {
+        if (!name.matches("\\d+(\\.\\d+)+")) {
+            return name;
+        }
+        String commit = VERSIONS.get(name.replaceFirst("\\.0$", ""));
+        if (commit == null) {
+            throw new IllegalArgumentException(
+                    "--from must be a commit or one of " + new TreeSet<>(VERSIONS.keySet()) + ", not " + name);
+        }
+        return commit;
+    }
 
     /// Builds a version, unless an earlier run has built it.
     ///
@@ -52,7 +73,7 @@ record Release(String commit, Path folder) {
     /// Returns whether an upgraded node can be rolled back to this release while another node still runs the
     /// release.
     boolean allowsRollback() throws IOException {
-        return Commands.run(List.of("git", "merge-base", "--is-ancestor", "520e5395", commit))
+        return Commands.run(List.of("git", "merge-base", "--is-ancestor", commitOf("0.4"), commit))
                         .exit()
                 == 0;
     }

@@ -35,8 +35,8 @@ public final class UpgradeTest implements Callable<Integer> {
     private static final long COPY_MILLIS = 10_000;
     private static final Path RELEASES = Path.of("target/releases");
 
-    @Option(names = "--from", description = "Commit of the released version (default: ${DEFAULT-VALUE}).")
-    private String from = "d527b2a6";
+    @Option(names = "--from", description = "Version or commit of the release (default: ${DEFAULT-VALUE}).")
+    private String from = "0.5";
 
     @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
@@ -78,12 +78,13 @@ public final class UpgradeTest implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
+        String commit = options.checked(() -> Release.commitOf(from));
         Path data = options.newFolder();
         List<String> lines = new ArrayList<>();
         lines.add(Machine.description() + "; " + Machine.disk(data));
         Release.prepare(options.program());
         System.err.println("building " + from + ", unless it is there");
-        Release release = Release.built(from, RELEASES);
+        Release release = Release.built(commit, RELEASES);
         lines.add("from " + release.commit());
         List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;

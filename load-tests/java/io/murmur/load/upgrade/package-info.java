@@ -10,7 +10,7 @@
 /// - After each step, all nodes are ready, and `murmur verify` succeeds on the first and the last node.
 /// - A copy of the first upgraded node acknowledges nothing. Only the old nodes can distinguish it from the original.
 /// - A user created through the upgraded node can log in everywhere, with only the granted permissions.
-/// - While a node of `47c6e03a` remains, `SELECT 1`, `murmur databases --on` and `murmur plan commit` are rejected.
+/// - While a node of 0.2 remains, `SELECT 1`, `murmur databases --on` and `murmur plan commit` are rejected.
 ///   The error of `plan commit` asks for an upgrade. Afterwards all nodes share database 1.
 /// - The new namespace executes a transaction through each node.
 /// - This build restores the cluster from backups of all four nodes, and from backups that the old release made.
