@@ -107,7 +107,8 @@ final class CatchUp implements Scenario {
         phases.check("absence, quiet", () -> Pause.millis(timing.faultMillis()));
         phases.check("restart", () -> runner.start(List.of(VICTIM)));
         phases.check("catch-up", () -> {
-            runner.await("the node has all keys", () -> sum(fleet, "murmur_keys", VICTIM) == sum(fleet, "murmur_keys", 0));
+            runner.await(
+                    "the node has all keys", () -> sum(fleet, "murmur_keys", VICTIM) == sum(fleet, "murmur_keys", 0));
             runner.await("the replicas agree again", agreement::isReached);
         });
         phases.check("after", () -> {
@@ -118,7 +119,8 @@ final class CatchUp implements Scenario {
     }
 
     private static ScriptClients writers(WriteSchedule schedule, Fleet fleet, int nodes) {
-        List<InetSocketAddress> addresses = IntStream.range(0, nodes).mapToObj(fleet::address).toList();
+        List<InetSocketAddress> addresses =
+                IntStream.range(0, nodes).mapToObj(fleet::address).toList();
         return new ScriptClients(schedule, new ScriptClients.Style(addresses, CONNECTIONS, WINDOW, RETRY_MILLIS_MAX));
     }
 
@@ -164,11 +166,13 @@ final class CatchUp implements Scenario {
         void check(String name, Runner.Action action) throws IOException {
             long failed = measure(name, action);
             if (failed > 0) {
-                runner.findings().fault(name + ": " + failed + " requests failed " + light.tally().refusal());
+                runner.findings()
+                        .fault(name + ": " + failed + " requests failed "
+                                + light.tally().refusal());
             }
         }
 
-        /// @return the number of failed requests
+        /// Runs a phase, and returns the number of failed requests.
         long measure(String name, Runner.Action action) throws IOException {
             long beginNanos = System.nanoTime();
             Runner.during(new Clients(fleet, List.of(0, 1), List.of(), false), List.of(light), action);
@@ -178,8 +182,14 @@ final class CatchUp implements Scenario {
             }
             Tally tally = light.tally();
             long failed = tally.refused() + tally.missing() + tally.unanswered();
-            runner.say("%s: %.0f s, p50 %.1f ms, p99 %.1f ms, %d failed, peak memory %d MiB",
-                    name, Runner.secondsSince(beginNanos), tally.latencyMillis(50), tally.latencyMillis(99), failed, peakMib);
+            runner.say(
+                    "%s: %.0f s, p50 %.1f ms, p99 %.1f ms, %d failed, peak memory %d MiB",
+                    name,
+                    Runner.secondsSince(beginNanos),
+                    tally.latencyMillis(50),
+                    tally.latencyMillis(99),
+                    failed,
+                    peakMib);
             checkMemory(peakMib, limitMib, runner.findings());
             return failed;
         }

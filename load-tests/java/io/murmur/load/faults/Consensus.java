@@ -19,17 +19,20 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The scenario that tests linearizability and failover.
-@Command(name = "consensus", header = "Kills, pauses and cuts off nodes of raft and paxos (10 minutes).", description = """
+@Command(
+        name = "consensus",
+        header = "Kills, pauses and cuts off nodes of raft and paxos (10 minutes).",
+        description = """
 
-    Three nodes have a paxos namespace, a raft namespace with one leader, and one with many. Clients send commands
-    and transactions, and retry with KV.ONCE. Each fault hits every node in turn, beginning with the leader. It has
-    its own keys, which are read through every node after the fault and at the end.
+            Three nodes have a paxos namespace, a raft namespace with one leader, and one with many. Clients send commands
+            and transactions, and retry with KV.ONCE. Each fault hits every node in turn, beginning with the leader. It has
+            its own keys, which are read through every node after the fault and at the end.
 
-    Each history must be linearizable. No acknowledged write may be lost, no write applied twice, and no refused
-    write applied. No transaction may execute after a watched key has changed. The limits on waits apply to the
-    clients of other nodes under the default faults, and 0 means no limit. The histories stay in the directory
-    "histories" under --data, for "load-tests/run check-history".
-    """)
+            Each history must be linearizable. No acknowledged write may be lost, no write applied twice, and no refused
+            write applied. No transaction may execute after a watched key has changed. The limits on waits apply to the
+            clients of other nodes under the default faults, and 0 means no limit. The histories stay in the directory
+            "histories" under --data, for "load-tests/run check-history".
+            """)
 final class Consensus implements Scenario {
 
     @Option(names = "--faults", split = ",", description = "The faults, in order.")
@@ -97,7 +100,9 @@ final class Consensus implements Scenario {
 
     /// Injects the faults into running nodes. The histories are also checked if the cluster stops serving.
     void injectAll(Runner runner, int leader, Path histories) throws IOException {
-        List<NodeFault> sequence = Collections.nCopies(rounds, runner.possible(faults)).stream().flatMap(List::stream).toList();
+        List<NodeFault> sequence = Collections.nCopies(rounds, runner.possible(faults)).stream()
+                .flatMap(List::stream)
+                .toList();
         List<LinearizableKeys> workloads = new ArrayList<>();
         try {
             for (NodeFault fault : sequence) {
@@ -107,7 +112,9 @@ final class Consensus implements Scenario {
                     workloads.add(keys);
                     Outage outage = runner.inject(fault, (leader + turn) % nodes(), keys);
                     checkWaits(outage, keys.clients().waits(), runner.findings());
-                    runner.say("%s: errors of clients: %s", outage.name(), keys.clients().errors());
+                    runner.say(
+                            "%s: errors of clients: %s",
+                            outage.name(), keys.clients().errors());
                     keys.read("after");
                 }
             }

@@ -83,7 +83,10 @@ final class ConsensusTest {
 
     /// Returns the numbers that precede `words` in the report.
     private static IntStream numbers(Findings report, String words) {
-        return Pattern.compile("(\\d+) " + words).matcher(textOf(report)).results().mapToInt(match -> Integer.parseInt(match.group(1)));
+        return Pattern.compile("(\\d+) " + words)
+                .matcher(textOf(report))
+                .results()
+                .mapToInt(match -> Integer.parseInt(match.group(1)));
     }
 
     private static String textOf(Findings report) {

@@ -24,7 +24,8 @@ final class Counters implements Workload {
 
     @Override
     public void start(Fleet nodes) {
-        List<String> keys = prefixes.stream().map(prefix -> prefix + "count-" + runs.size()).toList();
+        List<String> keys =
+                prefixes.stream().map(prefix -> prefix + "count-" + runs.size()).toList();
         runs.add(new Increments(nodes, keys, pauseMillis, Runner.REPLY_MILLIS));
         runs.getLast().start();
     }
@@ -42,6 +43,8 @@ final class Counters implements Workload {
     /// Checks every counter through each of the nodes.
     void check(Fleet nodes) {
         runs.forEach(run -> runner.findings().faults(run.faults(nodes, runner.limitMillis())));
-        runner.say("%d acknowledged increments", runs.stream().mapToLong(Increments::acknowledged).sum());
+        runner.say(
+                "%d acknowledged increments",
+                runs.stream().mapToLong(Increments::acknowledged).sum());
     }
 }

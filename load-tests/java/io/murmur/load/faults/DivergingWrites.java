@@ -63,9 +63,14 @@ final class DivergingWrites implements Workload {
                 .map(node -> Siblings.read(runner.fleet().address(node), keys, runner.limitMillis()))
                 .toList();
         // A write cannot have seen another one if both were made while their nodes were separated.
-        Divergence divergence = Divergence.of(written, shown, (one, other) ->
-                !(isWithin(one, outage) && isWithin(other, outage) && outage.separates(one.node(), other.node())));
-        runner.say("%d acknowledged writes with W = 1, %d conflicts", divergence.acknowledged(), divergence.conflicts());
+        Divergence divergence = Divergence.of(
+                written,
+                shown,
+                (one, other) -> !(isWithin(one, outage)
+                        && isWithin(other, outage)
+                        && outage.separates(one.node(), other.node())));
+        runner.say(
+                "%d acknowledged writes with W = 1, %d conflicts", divergence.acknowledged(), divergence.conflicts());
         runner.findings().faults(divergence.faults());
         runner.findings().faults(members.faults(runner.limitMillis()));
         checkArrivals(outage);

@@ -34,7 +34,7 @@ final class FaultIT {
         assumeTrue(obstacle.isEmpty(), obstacle);
         List<String> options = List.of(
                 "leaderless",
-"--faults=cut-off,deaf",
+                "--faults=cut-off,deaf",
                 "--seconds=15",
                 "--steady=2",
                 "--first=0",

@@ -39,7 +39,7 @@ public final class Faults implements Callable<Integer> {
     @Option(names = "--retries", description = "net.ipv4.tcp_retries2 of the nodes, if they have their own networks.")
     private int retries = 15;
 
-    @Option(names = "--short-lived", description = "Runs nodes without the second JIT compiler.")
+    @Option(names = "--short-lived", description = "For short trials: no second JIT compiler, and any file system.")
     private boolean shortLived;
 
     @Mixin
@@ -100,7 +100,8 @@ public final class Faults implements Callable<Integer> {
         // Let the start script build the program first, so that the nodes do not wait for the build.
         Commands.succeed(List.of(options.program().toString(), "--version"));
         Findings findings = new Findings(System.out::println);
-        findings.say(Machine.description() + "; " + Machine.disk(data));
+        // The build may have its temporary directory in memory, which Machine.disk refuses.
+        findings.say(Machine.description() + (shortLived ? "" : "; " + Machine.disk(data)));
         try {
             run(timing, data, findings);
         } catch (IOException failed) {

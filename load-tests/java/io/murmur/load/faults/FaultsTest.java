@@ -37,7 +37,8 @@ final class FaultsTest {
     })
     void rejectsInvalidOptions(String arguments, String message) {
         StringWriter errors = new StringWriter();
-        assertEquals(2, Faults.commandLine(false).setErr(new PrintWriter(errors)).execute(arguments.split(" ", -1)));
+        assertEquals(
+                2, Faults.commandLine(false).setErr(new PrintWriter(errors)).execute(arguments.split(" ", -1)));
         assertTrue(errors.toString().lines().findFirst().orElseThrow().contains(message), errors::toString);
     }
 
@@ -63,9 +64,12 @@ final class FaultsTest {
         keys.history().add(new Event(Event.Kind.SET, 0, 1, 0, 1_000_000_000, Event.Outcome.ACKNOWLEDGED, 0));
         keys.checkService(new Service("kill", List.of(2), 0, 4_000_000_000L), 2);
         assertEquals(
-                List.of("BROKEN: kill: node 0 acknowledged no write for more than 2.0 s",
+                List.of(
+                        "BROKEN: kill: node 0 acknowledged no write for more than 2.0 s",
                         "BROKEN: kill: node 1 acknowledged no write at all"),
-                findings.report().stream().filter(line -> line.startsWith("BROKEN")).toList());
+                findings.report().stream()
+                        .filter(line -> line.startsWith("BROKEN"))
+                        .toList());
     }
 
     @Test

@@ -46,14 +46,13 @@ final class KillIT {
     @Timeout(value = 300, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
     void keepsGuaranteesWhileNodesAreKilled(TestReporter reporter) throws IOException {
         Kills kills = CommandLine.populateCommand(new Kills(), SHORT.split(" ", -1));
- Findings findings = new Findings();
+        Findings findings = new Findings();
         Path murmur = Path.of("bin/murmur").toAbsolutePath();
         try (MurmurFleet fleet =
                 new MurmurFleet(murmur, folder.resolve("murmur"), MurmurFleet.SHORT_LIVED, EARLY_COMPRESSION)) {
             kills.run(new Runner(new FaultInjector(fleet, fleet::pid, null), kills.timing(), findings));
             reporter.publishEntry(String.join("\n", findings.report()));
-            assertTrue(
-                    findings.allKept(), () -> String.join("\n", findings.report()));
+            assertTrue(findings.allKept(), () -> String.join("\n", findings.report()));
         }
     }
 }

@@ -14,14 +14,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The scenario that tests durability: the same keys pass through all kills, and nothing waits for a repair.
-@Command(name = "kills", header = "Kills each node and all nodes of an active namespace (3 minutes).", description = """
+@Command(
+        name = "kills",
+        header = "Kills each node and all nodes of an active namespace (3 minutes).",
+        description = """
 
-    Clients of each node set, delete and read one hot key and many others. Each node is killed and restarted, and
-    then all at once. Finally, one node stays down for longer and returns without load. All keys are then read from
-    each pair of nodes alone, and twice through all three.
+            Clients of each node set, delete and read one hot key and many others. Each node is killed and restarted, and
+            then all at once. Finally, one node stays down for longer and returns without load. All keys are then read from
+            each pair of nodes alone, and twice through all three.
 
-    No read may show a lost write, or a deleted or overwritten value. All nodes must agree in the last pass.
-    """)
+            No read may show a lost write, or a deleted or overwritten value. All nodes must agree in the last pass.
+            """)
 final class Kills implements Scenario {
 
     @Mixin
@@ -57,7 +60,7 @@ final class Kills implements Scenario {
         run(runner);
     }
 
-    /// @return the history that was checked
+    /// Runs the scenario, and returns the history that it has checked.
     List<Event> run(Runner runner) throws IOException {
         runner.startAll(List.of("probe"));
         Registers keys = new Registers(runner, load.withPrefix("kill:"));

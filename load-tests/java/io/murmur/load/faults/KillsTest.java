@@ -51,8 +51,7 @@ final class KillsTest {
             case LOSES_ALL -> Kind.LOST;
             case FORGETS, NONE, REFUSES -> Kind.SUPERSEDED_CAME_BACK;
         };
-        List<Kind> broken =
-                verdict.violations().stream().map(Violation::kind).toList();
+        List<Kind> broken = verdict.violations().stream().map(Violation::kind).toList();
         assertTrue(broken.contains(expected), () -> String.join("\n", findings.report()));
         assertFalse(findings.allKept());
     }
@@ -86,7 +85,8 @@ final class KillsTest {
     private Checker.Verdict run(Defect defect) throws IOException {
         try (FakeFleet fleet = new FakeFleet(defect)) {
             Kills kills = CommandLine.populateCommand(new Kills(), QUICK.split(" ", -1));
-            return Checker.check(kills.run(new Runner(new FaultInjector(fleet, _ -> -1, null), kills.timing(), findings)));
+            return Checker.check(
+                    kills.run(new Runner(new FaultInjector(fleet, _ -> -1, null), kills.timing(), findings)));
         }
     }
 

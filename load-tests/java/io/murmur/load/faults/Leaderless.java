@@ -14,14 +14,17 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /// The scenario that tests availability and convergence. Each fault has its own keys.
-@Command(name = "leaderless", header = "Injects every kind of fault into active namespaces (20 minutes).", description = """
+@Command(
+        name = "leaderless",
+        header = "Injects every kind of fault into active namespaces (20 minutes).",
+        description = """
 
-    Faults hit the last node, one at a time. Clients of every node write, delete and read with W = R = 2, increment
-    counters, and change sets. Other clients write with W = R = 1.
+            Faults hit the last node, one at a time. Clients of every node write, delete and read with W = R = 2, increment
+            counters, and change sets. Other clients write with W = R = 1.
 
-    Healthy nodes must keep serving, and with W = 1 so must every side of a network partition. Afterwards, "murmur
-    verify" and "murmur outages" must succeed. No write of any side may be lost, and counters must be exact.
-    """)
+            Healthy nodes must keep serving, and with W = 1 so must every side of a network partition. Afterwards, "murmur
+            verify" and "murmur outages" must succeed. No write of any side may be lost, and counters must be exact.
+            """)
 final class Leaderless implements Scenario {
 
     private static final long INCREMENT_MILLIS = 25;
@@ -61,7 +64,11 @@ final class Leaderless implements Scenario {
 
     @Override
     public List<NodeFault> faults() {
-        return faults != null ? faults : Stream.of(NodeFault.values()).filter(fault -> fault.nodesMin() <= nodes).toList();
+        return faults != null
+                ? faults
+                : Stream.of(NodeFault.values())
+                        .filter(fault -> fault.nodesMin() <= nodes)
+                        .toList();
     }
 
     @Override

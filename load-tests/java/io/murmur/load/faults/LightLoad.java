@@ -56,7 +56,8 @@ final class LightLoad implements Workload {
 
     private Tally round(Fleet nodes, int reads, double rate, long millis, Round.Purpose aim)
             throws IOException, InterruptedException {
-        List<InetSocketAddress> addresses = IntStream.range(0, nodes.size()).mapToObj(nodes::address).toList();
+        List<InetSocketAddress> addresses =
+                IntStream.range(0, nodes.size()).mapToObj(nodes::address).toList();
         Round round = new Round(
                 addresses, _ -> new RespCodec(space, 0, 0), space, 1, CONNECTIONS, 1, reads, rate, 0, millis, aim);
         return new Generator(++seed).run(round, RoundListener.NONE).tally();

@@ -64,12 +64,14 @@ final class LinearizableKeys implements Workload {
     /// @param pass a name that distinguishes this pass from others
     void read(String pass) {
         List<Step> reads = families.stream()
-                .flatMap(family -> family.keys().map(key -> new Step(family, null, false, List.of(List.of("GET", key)))))
+                .flatMap(family ->
+                        family.keys().map(key -> new Step(family, null, false, List.of(List.of("GET", key)))))
                 .toList();
         long limitNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(runner.limitMillis());
         for (int node : runner.all()) {
             String reader = pass + number + "." + node;
-            try (RecordingClient client = new RecordingClient(reader, node, runner.fleet().address(node))) {
+            try (RecordingClient client =
+                    new RecordingClient(reader, node, runner.fleet().address(node))) {
                 if (!reads.stream().allMatch(read -> retry(client, read, limitNanos))) {
                     runner.findings().fault(name + ": node " + node + " served no read afterwards: " + client.errors());
                 }
@@ -123,6 +125,9 @@ final class LinearizableKeys implements Workload {
     }
 
     private List<Operation> operations(Predicate<KeyFamily> isIncluded) {
-        return history.stream().filter(recorded -> isIncluded.test(recorded.family())).map(Recorded::operation).toList();
+        return history.stream()
+                .filter(recorded -> isIncluded.test(recorded.family()))
+                .map(Recorded::operation)
+                .toList();
     }
 }

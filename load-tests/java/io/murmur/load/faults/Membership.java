@@ -82,7 +82,9 @@ final class Membership implements Scenario {
 
     @Override
     public void run(Runner runner, AdminClient admin, Path data) throws IOException {
-        List<Load> loads = Stream.of("active:", "together:", "spread:").map(load::withPrefix).toList();
+        List<Load> loads = Stream.of("active:", "together:", "spread:")
+                .map(load::withPrefix)
+                .toList();
         new MembershipSteps(runner, admin, loads, partitions).run(new TreeSet<>(cutOff), timing.faultMillis());
     }
 }

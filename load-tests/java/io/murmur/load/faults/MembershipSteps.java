@@ -74,9 +74,14 @@ final class MembershipSteps {
         this.admin = admin;
         this.runner = runner;
         this.findings = runner.findings();
-        this.mibPerMove = loads.stream().mapToDouble(load -> load.keys() / MIB * load.valueBytes()).sum() / partitions;
+        this.mibPerMove = loads.stream()
+                        .mapToDouble(load -> load.keys() / MIB * load.valueBytes())
+                        .sum()
+                / partitions;
         for (Load load : loads) {
-            List<String> prefixes = IntStream.range(0, COUNTERS).mapToObj(number -> load.prefix() + number + "-").toList();
+            List<String> prefixes = IntStream.range(0, COUNTERS)
+                    .mapToObj(number -> load.prefix() + number + "-")
+                    .toList();
             registers.add(new Registers(runner, load));
             counters.add(new Counters(runner, prefixes, OPERATIONS_PER_INCREMENT * load.thinkMicros() / 1_000));
         }
@@ -195,7 +200,9 @@ final class MembershipSteps {
             throw new IOException(name + ": " + ended.outcome());
         }
         double mib = mibPerMove * draft.moves();
-        runner.say("%s: %d moves of about %.0f MiB in %.1f s, %.1f MiB/s", name, draft.moves(), mib, seconds, mib / seconds);
+        runner.say(
+                "%s: %d moves of about %.0f MiB in %.1f s, %.1f MiB/s",
+                name, draft.moves(), mib, seconds, mib / seconds);
         List<String> names = ended.nodes().stream().map(PlanDocument.Node::name).toList();
         List<Integer> left = members.stream()
                 .filter(node -> !names.contains(MurmurFleet.name(node)))
@@ -229,7 +236,9 @@ final class MembershipSteps {
             untilNanos.set(System.nanoTime());
         });
         Map<String, Integer> errors = new TreeMap<>();
-        Stream.concat(registers.stream().map(Registers::errors), counters.stream().map(Counters::errors))
+        Stream.concat(
+                        registers.stream().map(Registers::errors),
+                        counters.stream().map(Counters::errors))
                 .forEach(own -> own.forEach((error, count) -> errors.merge(error, count, Integer::sum)));
         findings.errors(name, errors);
         for (Registers keys : registers) {

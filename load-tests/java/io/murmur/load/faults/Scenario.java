@@ -29,6 +29,8 @@ interface Scenario {
     /// Returns the faults that the scenario injects, so that the nodes get the equipment for them.
     List<NodeFault> faults();
 
+    /// Checks the options.
+    ///
     /// @throws IllegalArgumentException if an option is invalid
     void validate();
 

@@ -13,7 +13,11 @@ import org.jspecify.annotations.Nullable;
 /// @param pids returns the process id of a node
 /// @param network null if the nodes share the machine's network, which cannot be partitioned
 /// @param hardware null if disks and clocks cannot fail
-public record FaultInjector(Fleet fleet, IntToLongFunction pids, @Nullable Network network, @Nullable Hardware hardware) {
+public record FaultInjector(
+        Fleet fleet,
+        IntToLongFunction pids,
+        @Nullable Network network,
+        @Nullable Hardware hardware) {
 
     private static final int LOSS_PERCENT = 10;
     private static final long FLAP_MILLIS = 2_000;
@@ -88,7 +92,8 @@ public record FaultInjector(Fleet fleet, IntToLongFunction pids, @Nullable Netwo
                 }
             }
             case PAUSED -> signal("CONT", nodes);
-            case CUT_OFF, CUT_FROM_ONE, MUTE, DEAF, HALVES, RING, FLAPPING, LOSS -> cuttable().heal();
+            case CUT_OFF, CUT_FROM_ONE, MUTE, DEAF, HALVES, RING, FLAPPING, LOSS ->
+                cuttable().heal();
             case CLOCK_AHEAD, CLOCK_BEHIND -> breakable().shiftClock(0);
             case FULL_DISK -> breakable().emptySmallDisk();
             case SLOW_SYNCS -> breakable().repairDisk();

@@ -13,7 +13,10 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param disks null if syncs cannot be disturbed
 /// @param clock the clock of the last node, or null if it cannot be shifted
-public record Hardware(MurmurFleet fleet, @Nullable DiskFaults disks, @Nullable ShiftedClock clock) {
+public record Hardware(
+        MurmurFleet fleet,
+        @Nullable DiskFaults disks,
+        @Nullable ShiftedClock clock) {
 
     /// The space that is left on a full disk. It is less than `murmur.storage.reserve`.
     private static final long LEFT_BYTES = 16 << 20;
@@ -21,7 +24,8 @@ public record Hardware(MurmurFleet fleet, @Nullable DiskFaults disks, @Nullable 
     /// Gives the last node a small disk. Call this inside an [Enclosure], before the node starts.
     public void mountSmallDisk() throws IOException {
         Files.createDirectories(smallDisk());
-        Commands.succeed(List.of("mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", smallDisk().toString()));
+        Commands.succeed(List.of(
+                "mount", "-t", "tmpfs", "-o", "size=700m", "tmpfs", smallDisk().toString()));
     }
 
     void fillSmallDisk() throws IOException {
