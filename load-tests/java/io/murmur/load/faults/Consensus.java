@@ -24,9 +24,9 @@ import picocli.CommandLine.Option;
         header = "Kills, pauses and cuts off nodes of raft and paxos (10 minutes).",
         description = """
 
-            Three nodes have a paxos namespace, a raft namespace with one leader, and one with many. Clients send commands
-            and transactions, and retry with KV.ONCE. Each fault hits every node in turn, beginning with the leader. It has
-            its own keys, which are read through every node after the fault and at the end.
+            Three nodes have a paxos namespace, a raft namespace with one leader, and one with many. Clients send
+            commands and transactions, and retry with KV.ONCE. Each fault hits every node in turn, beginning with the
+            leader. It has its own keys, which are read through every node after the fault and at the end.
 
             Each history must be linearizable. No acknowledged write may be lost, no write applied twice, and no refused
             write applied. No transaction may execute after a watched key has changed. The limits on waits apply to the

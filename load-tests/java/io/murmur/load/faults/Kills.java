@@ -19,9 +19,9 @@ import picocli.CommandLine.Option;
         header = "Kills each node and all nodes of an active namespace (3 minutes).",
         description = """
 
-            Clients of each node set, delete and read one hot key and many others. Each node is killed and restarted, and
-            then all at once. Finally, one node stays down for longer and returns without load. All keys are then read from
-            each pair of nodes alone, and twice through all three.
+            Clients of each node set, delete and read one hot key and many others. Each node is killed and restarted,
+            and then all at once. Finally, one node stays down for longer and returns without load. All keys are then
+            read from each pair of nodes alone, and twice through all three.
 
             No read may show a lost write, or a deleted or overwritten value. All nodes must agree in the last pass.
             """)

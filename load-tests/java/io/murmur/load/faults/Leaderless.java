@@ -19,11 +19,12 @@ import picocli.CommandLine.Option;
         header = "Injects every kind of fault into active namespaces (20 minutes).",
         description = """
 
-            Faults hit the last node, one at a time. Clients of every node write, delete and read with W = R = 2, increment
-            counters, and change sets. Other clients write with W = R = 1.
+            Faults hit the last node, one at a time. Clients of every node write, delete and read with W = R = 2,
+            increment counters, and change sets. Other clients write with W = R = 1.
 
-            Healthy nodes must keep serving, and with W = 1 so must every side of a network partition. Afterwards, "murmur
-            verify" and "murmur outages" must succeed. No write of any side may be lost, and counters must be exact.
+            Healthy nodes must keep serving, and with W = 1 so must every side of a network partition. Afterwards,
+            "murmur verify" and "murmur outages" must succeed. No write of any side may be lost, and counters must be
+            exact.
             """)
 final class Leaderless implements Scenario {
 
