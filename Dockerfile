@@ -13,6 +13,8 @@ WORKDIR /murmur
 COPY pom.xml ./
 RUN mvn -q -B -Dmaven.test.skip=true -Darchive.skip=true package && rm -r target
 COPY . .
+# In a worktree or a submodule, .git is a file that points outside this build. The commit is then unknown.
+RUN test -d .git || rm -f .git
 RUN mvn -q -B -Dmaven.test.skip=true -Darchive.skip=true package
 
 # The Java runtime and the C libraries are those of the target platform.
