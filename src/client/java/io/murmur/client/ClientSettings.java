@@ -53,6 +53,7 @@ public final class ClientSettings {
         registry = source.registry;
         routing = new RoutingSettings(
                 seeds,
+                source.usesOnlySeeds,
                 source.zone,
                 source.connections,
                 source.silence.toNanos(),
@@ -122,6 +123,7 @@ public final class ClientSettings {
         private Duration timeout = Duration.ofSeconds(15);
         private Duration connectTimeout = Duration.ofSeconds(5);
         private boolean connectsLazily;
+        private boolean usesOnlySeeds;
         private Duration silence = Duration.ofSeconds(1);
         private Duration hedgeAfter = Duration.ofMillis(20);
         private int connections = 8;
@@ -211,6 +213,12 @@ public final class ClientSettings {
         /// can start before its cluster. Calls wait for the cluster until their timeout. The default is off.
         public Builder lazyConnect(boolean isOn) {
             connectsLazily = isOn;
+            return this;
+        }
+
+        /// Makes the client send all commands to the seeds, and ignore the other nodes. The default is off.
+        public Builder seedsOnly(boolean isOn) {
+            usesOnlySeeds = isOn;
             return this;
         }
 

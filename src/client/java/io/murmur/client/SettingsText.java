@@ -45,6 +45,7 @@ final class SettingsText {
             Map.entry("zone", (target, source, key) -> target.zone(source.getString(key))),
             Map.entry("timeout", (target, source, key) -> target.timeout(readDuration(source, key))),
             Map.entry("connect-timeout", (target, source, key) -> target.connectTimeout(readDuration(source, key))),
+            Map.entry("seeds-only", (target, source, key) -> target.seedsOnly(source.getBoolean(key))),
             Map.entry("lazy-connect", (target, source, key) -> target.lazyConnect(source.getBoolean(key))),
             Map.entry("silence", (target, source, key) -> target.silence(readDuration(source, key))),
             Map.entry("hedge-after", (target, source, key) -> target.hedgeAfter(readDuration(source, key))),

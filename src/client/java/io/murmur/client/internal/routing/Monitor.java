@@ -111,7 +111,7 @@ final class Monitor {
 
     private void updatePeers(long nowNanos) {
         Set<Address> wanted = new LinkedHashSet<>();
-        if (topology != null) {
+        if (topology != null && !settings.usesOnlySeeds()) {
             topology.nodes().stream()
                     .map(Topology.Node::address)
                     .filter(address -> address.port() != 0)

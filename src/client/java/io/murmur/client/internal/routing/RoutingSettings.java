@@ -4,6 +4,7 @@ import java.util.List;
 
 /// The settings of a [Dispatcher].
 ///
+/// @param usesOnlySeeds whether the client ignores the addresses that the nodes report
 /// @param zone the client's zone, or an empty string if it has none
 /// @param sharedConnections the maximum number of shared connections to each node for `raft` and `paxos` keys
 /// @param silenceTimeoutNanos how long a connected node may be silent before it counts as down
@@ -11,6 +12,7 @@ import java.util.List;
 /// @param hedgeDelayNanos the minimum time after which a read is also sent to another node, or 0 to turn this off
 public record RoutingSettings(
         List<Address> seeds,
+        boolean usesOnlySeeds,
         String zone,
         int sharedConnections,
         long silenceTimeoutNanos,

@@ -66,7 +66,7 @@ final class ModelTransport implements Transport {
         long second = TimeUnit.SECONDS.toNanos(1);
         // A hedged read that overtakes the first attempt changes the route, so some runs do without hedging.
         long hedgeNanos = cluster.isHedged ? second / 50 : 0;
-        var settings = new RoutingSettings(ModelCluster.SEEDS, "", 2, second, second, hedgeNanos);
+        var settings = new RoutingSettings(ModelCluster.SEEDS, false, "", 2, second, second, hedgeNanos);
         this.dispatcher = new Dispatcher(
                 settings, this, new SplittableRandom(time.random.nextLong()), time::millis, time.nanos());
     }

@@ -41,7 +41,7 @@ final class ScriptedTransport implements Transport {
 
     ScriptedTransport(String zone) {
         long second = TimeUnit.SECONDS.toNanos(1);
-        var settings = new RoutingSettings(List.of(addressOf(0)), zone, 2, second, second, second / 50);
+        var settings = new RoutingSettings(List.of(addressOf(0)), false, zone, 2, second, second, second / 50);
         dispatcher = new Dispatcher(settings, this, time.random, time::millis, time.nanos());
         tick();
         pass(500);
