@@ -42,6 +42,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
+import picocli.CommandLine.ParseResult;
 import picocli.CommandLine.Spec;
 
 /// Implements `murmur dev`, which runs a cluster on this machine or restarts one of its nodes.
@@ -125,6 +126,15 @@ public final class DevCommand implements Callable<Integer> {
                     + " time in ms, such as: Paris, Berlin, 18")
     private @Nullable Path roundTripFile;
 
+    @Option(
+            names = "--isolate",
+            paramLabel = "N",
+            description = "Cut node N of the running cluster off from the other nodes. Clients still reach it.")
+    private @Nullable Integer isolatedNumber;
+
+    @Option(names = "--heal", description = "End all faults of the running cluster, and wait until its replicas agree.")
+    private boolean isHealing;
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -139,7 +149,9 @@ public final class DevCommand implements Callable<Integer> {
         if (basePort < 1 || basePort > BASE_PORT_MAX) {
             throw usageError("--base-port is " + basePort + "; it must be from 1 to " + BASE_PORT_MAX);
         }
-        if (profile != null && roundTripFile != null) {
+        if (isolatedNumber != null || isHealing) {
+            return changeFaults();
+        } else if (profile != null && roundTripFile != null) {
             throw usageError("give only one of --profile and --round-trips");
         } else if (isNetworkGiven() && (restartNumber != null || isWithoutPlayground)) {
             throw usageError("--profile and --round-trips need the proxy between the nodes, so they do not work with"
@@ -151,6 +163,20 @@ public final class DevCommand implements Callable<Integer> {
         DevDirectory directory = new DevDirectory(
                 dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
         return restartNumber == null ? runAll(directory) : restartNode(directory, restartNumber);
+    }
+
+    private int changeFaults() throws CommandFailed, IOException, InterruptedException {
+        ParseResult given = spec.commandLine().getParseResult();
+        if (given.matchedOptions().size() > (given.hasMatchedOption("--base-port") ? 2 : 1)) {
+            throw usageError("give only one of --isolate and --heal, and no other option but --base-port");
+        } else if (isolatedNumber != null && (isolatedNumber < 1 || isolatedNumber > DevFaults.NODES)) {
+            throw usageError("--isolate is " + isolatedNumber + "; it must be from 1 to " + DevFaults.NODES);
+        }
+        DevFaults faults = new DevFaults(basePort);
+        spec.commandLine()
+                .getOut()
+                .println(isolatedNumber == null ? faults.heal() : faults.isolate(isolatedNumber - 1));
+        return ExitCode.OK;
     }
 
     private boolean isNetworkGiven() {

@@ -34,8 +34,9 @@ import org.jspecify.annotations.Nullable;
 /// - No other page may show this page in a frame.
 public final class PlaygroundServer implements AutoCloseable {
 
-    private static final String ACTION_HEADER = "Murmur-Playground";
-    private static final String PATH_PREFIX = "/playground/";
+    public static final String ACTION_HEADER = "Murmur-Playground";
+    public static final String PATH_PREFIX = "/playground/";
+
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
