@@ -328,14 +328,15 @@
         <executions>
           <execution>
             <!-- The load harness is compiled with the tests, because integration tests run short versions of it.
-                 The client and its examples are compiled here too, because tests need them and the server's jar
-                 must not contain them. -->
+                 The client, the test kit and the examples are compiled here too, because tests need them and the
+                 server's jar must not contain them. -->
             <id>default-testCompile</id>
             <configuration>
               <compileSourceRoots>
                 <compileSourceRoot>${project.basedir}/src/test/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/load-tests/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/client/java</compileSourceRoot>
+                <compileSourceRoot>${project.basedir}/src/testkit/java</compileSourceRoot>
                 <compileSourceRoot>${project.basedir}/src/examples/java</compileSourceRoot>
               </compileSourceRoots>
             </configuration>
@@ -591,8 +592,8 @@
             </configuration>
           </execution>
           <execution>
-            <!-- Builds the client's jars in target/client. This runs Maven again, because a project with jar
-                 packaging cannot have modules. -->
+            <!-- Builds the jars in target/client and target/testkit. This runs Maven again, because a project with
+                 jar packaging cannot have modules. -->
             <id>client</id>
             <goals>
               <goal>exec</goal>
@@ -604,7 +605,7 @@
               <arguments>
                 <argument>--quiet</argument>
                 <argument>--batch-mode</argument>
-                <argument>--file=src/client/pom.xml</argument>
+                <argument>--file=src/pom.xml</argument>
                 <argument>-Pjavadoc</argument>
                 <argument>-Dmaven.repo.local=${settings.localRepository}</argument>
                 <argument>package</argument>
@@ -644,6 +645,19 @@
               <file>${project.build.directory}/client/murmur-client.jar</file>
               <sources>${project.build.directory}/client/murmur-client-sources.jar</sources>
               <javadoc>${project.build.directory}/client/murmur-client-javadoc.jar</javadoc>
+            </configuration>
+          </execution>
+          <execution>
+            <id>testkit</id>
+            <goals>
+              <goal>install-file</goal>
+            </goals>
+            <phase>install</phase>
+            <configuration>
+              <pomFile>src/testkit/pom.xml</pomFile>
+              <file>${project.build.directory}/testkit/murmur-testkit.jar</file>
+              <sources>${project.build.directory}/testkit/murmur-testkit-sources.jar</sources>
+              <javadoc>${project.build.directory}/testkit/murmur-testkit-javadoc.jar</javadoc>
             </configuration>
           </execution>
         </executions>

@@ -10,6 +10,7 @@ import io.murmur.cli.command.PathConverter;
 import io.murmur.cli.config.ConfigCommand;
 import io.murmur.cli.databases.DatabasesCommand;
 import io.murmur.cli.dev.DevCommand;
+import io.murmur.cli.dev.TestClusterCommand;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.export.ExportCommand;
 import io.murmur.cli.lab.LabCommand;
@@ -98,6 +99,7 @@ public final class Main {
                 .addSubcommand(new ExportCommand(environment, isTerminal()))
                 .addSubcommand(new ImportCommand(environment, isTerminal(), System.in))
                 .addSubcommand(new RecoverCommand(environment))
+                .addSubcommand(new TestClusterCommand(context))
                 .addSubcommand(new TrainingCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())
                 .setExecutionExceptionHandler(new ErrorMessages());

@@ -14,10 +14,8 @@ import io.lettuce.core.cluster.ClusterTopologyRefreshOptions;
 import io.lettuce.core.cluster.RedisClusterClient;
 import io.lettuce.core.cluster.api.sync.RedisAdvancedClusterCommands;
 import io.lettuce.core.protocol.ProtocolVersion;
-import io.murmur.load.target.MurmurFleet;
-import io.murmur.load.target.MurmurTarget;
 import io.murmur.testing.Full;
-import java.io.IOException;
+import io.murmur.testkit.MurmurCluster;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -26,10 +24,8 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.extension.RegisterExtension;
 import redis.clients.jedis.HostAndPort;
 import redis.clients.jedis.JedisCluster;
 import redis.clients.jedis.exceptions.JedisException;
@@ -40,26 +36,15 @@ final class ClientsIT {
 
     private static final int KEYS = 200;
 
-    @TempDir
-    private static Path folder;
-
-    private static MurmurFleet fleet;
-    private static MurmurTarget target;
-
-    @BeforeAll
-    static void start() throws IOException {
-        fleet = new MurmurFleet(
-                Tools.MURMUR, folder, MurmurFleet.SHORT_LIVED, "murmur.namespaces.last { conflict = last-writer }\n");
-        target = new MurmurTarget(fleet);
-    }
-
-    @AfterAll
-    static void stop() {
-        target.close();
-    }
+    @RegisterExtension
+    static final MurmurCluster CLUSTER =
+            MurmurCluster.threeNodes().program(Tools.MURMUR).settings("""
+                murmur.cluster.partitions = 256
+                murmur.namespaces { default.protocol = active, last.conflict = last-writer }
+                """);
 
     private static String port(int node) {
-        return Integer.toString(fleet.address(node).getPort());
+        return Integer.toString(CLUSTER.nodes().get(node).clusterPort());
     }
 
     private static RedisClusterClient lettuce() {
@@ -69,7 +54,7 @@ final class ClientsIT {
     private static RedisClusterClient lettuce(Duration timeout) {
         RedisClusterClient client = RedisClusterClient.create(RedisURI.builder()
                 .withHost("127.0.0.1")
-                .withPort(fleet.address(0).getPort())
+                .withPort(CLUSTER.node(1).clusterPort())
                 .withTimeout(timeout)
                 .build());
         client.setOptions(ClusterClientOptions.builder()
@@ -83,19 +68,19 @@ final class ClientsIT {
 
     @SuppressWarnings("deprecation") // The name most programs still use; its successor wraps the same machinery.
     private static JedisCluster jedis() {
-        return new JedisCluster(new HostAndPort("127.0.0.1", fleet.address(0).getPort()), 5_000);
+        return new JedisCluster(new HostAndPort("127.0.0.1", CLUSTER.node(1).clusterPort()), 5_000);
     }
 
     @Test
     void redisCliWorksOnEveryNode() throws Exception {
         Path cli = Tools.installed("redis-cli");
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             String key = "cli:" + node;
             assertEquals(
                     "OK",
                     Tools.output(cli, "-c", "-p", port(node), "SET", key, "v" + node)
                             .strip());
-            int next = (node + 1) % fleet.size();
+            int next = (node + 1) % CLUSTER.nodes().size();
             assertEquals(
                     "v" + node,
                     Tools.output(cli, "-c", "-p", port(next), "GET", key).strip());
@@ -131,7 +116,7 @@ final class ClientsIT {
     }
 
     private static void assertEveryNodeShows(Path cli, String key, String value) throws Exception {
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             String all = Tools.output(cli, "-p", port(node), "KV.GET", key, "R", "3");
             assertEquals("values" + value + "context", all.lines().limit(3).collect(joining()), all);
             assertEquals(
@@ -200,7 +185,7 @@ final class ClientsIT {
                 "1",
                 Tools.output(cli, "-p", port(0), "PEXPIREAT", "ends", "" + (System.currentTimeMillis() + 3_000))
                         .strip());
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             String port = port(node);
             await(
                     "the value expires",
@@ -219,15 +204,15 @@ final class ClientsIT {
     void incrementsOfAllNodesAddUp() throws Exception {
         int each = 200;
         List<CompletableFuture<Void>> clients = new ArrayList<>();
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             RedisURI uri = RedisURI.create("127.0.0.1", Integer.parseInt(port(node)));
             clients.add(CompletableFuture.runAsync(() -> increment(uri, each)));
         }
         CompletableFuture.allOf(clients.toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
         Path cli = Tools.installed("redis-cli");
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             assertEquals(
-                    Integer.toString(each * fleet.size()),
+                    Integer.toString(each * CLUSTER.nodes().size()),
                     Tools.output(cli, "-p", port(node), "GET", "hits").strip());
         }
     }
@@ -250,15 +235,15 @@ final class ClientsIT {
     void mergesMembersAndFieldsOfAllNodes() throws Exception {
         int each = 60;
         List<CompletableFuture<Void>> clients = new ArrayList<>();
-        for (int node = 0; node < fleet.size(); node++) {
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
             String name = "n" + node;
             RedisURI uri = RedisURI.create("127.0.0.1", Integer.parseInt(port(node)));
             clients.add(CompletableFuture.runAsync(() -> collect(uri, name, each)));
         }
         CompletableFuture.allOf(clients.toArray(CompletableFuture[]::new)).get(1, TimeUnit.MINUTES);
         Path cli = Tools.installed("redis-cli");
-        for (int node = 0; node < fleet.size(); node++) {
-            String members = Integer.toString(each * fleet.size());
+        for (int node = 0; node < CLUSTER.nodes().size(); node++) {
+            String members = Integer.toString(each * CLUSTER.nodes().size());
             assertEquals(
                     members,
                     Tools.output(cli, "-p", port(node), "SCARD", "members").strip());
@@ -329,16 +314,16 @@ final class ClientsIT {
     @Test
     @SuppressWarnings("deprecation") // See above.
     @Full
-    void clientsKeepWorkingWhileNodeRestarts() throws IOException {
+    void clientsKeepWorkingWhileNodeRestarts() {
         try (RedisClusterClient client = lettuce(Duration.ofSeconds(1));
                 var connection = client.connect();
                 JedisCluster jedis = jedis()) {
             RedisAdvancedClusterCommands<String, String> lettuce = connection.sync();
             writeAll(lettuce, jedis, "before");
-            fleet.kill(1);
+            CLUSTER.kill(2);
             writeAll(lettuce, jedis, "without");
             await("the dead node has no slots", Duration.ofSeconds(30), () -> mastersOf(client) == 2);
-            fleet.start(1);
+            CLUSTER.restart(2);
             await("the node has slots again", () -> mastersOf(client) == 3);
             writeAll(lettuce, jedis, "after");
         }

@@ -229,11 +229,25 @@ public final class Inspector implements AutoCloseable {
         return leaders;
     }
 
+    /// Returns whether a node considers itself the leader of a `raft` key.
+    public boolean leads(int node, String key) throws IOException, InterruptedException {
+        Explanation explanation = explainLocally(node, key);
+        Explanation.ConsensusDetails consensus = explanation.led();
+        if (consensus == null || explanation.namespace().conflict().equals(Explanation.BY_MAJORITY)) {
+            throw new IOException("the key " + key + " has no leader, because its namespace does not use raft");
+        }
+        return indexOf(consensus.leader()) == node;
+    }
+
+    private Explanation explainLocally(int node, String key) throws IOException, InterruptedException {
+        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
+        return StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+    }
+
     /// Reads a key from the local storage of one node. Unlike a client's read, this contacts no other node and
     /// repairs nothing.
     public Replica replica(int node, String key) throws IOException, InterruptedException {
-        String hex = HexFormat.of().formatHex(key.getBytes(StandardCharsets.UTF_8));
-        Explanation explanation = StatusJson.readExplanation(get(node, "/explain?local=true&keyhex=" + hex));
+        Explanation explanation = explainLocally(node, key);
         if (explanation.replicas().isEmpty()) {
             throw new IOException(nodes.get(node).name() + " cannot show its replica yet");
         }

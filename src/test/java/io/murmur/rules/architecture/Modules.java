@@ -148,6 +148,7 @@ final class Modules {
                 "server.redis");
         // Users get the client without the server.
         module("client");
+        module("testkit", "client");
         module("examples", "client");
         module("lab.linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);

@@ -23,8 +23,9 @@ public final class SourceTrees {
     public static final Path SERVER = Path.of("src/main/java");
     public static final Path TESTS = Path.of("src/test/java");
 
-    /// The source roots of the code that users get: the server, the client and the examples.
-    public static final List<Path> PRODUCT = List.of(SERVER, Path.of("src/client/java"), Path.of("src/examples/java"));
+    /// The source roots of the code that users get: the server, the client, the test kit and the examples.
+    public static final List<Path> PRODUCT =
+            List.of(SERVER, Path.of("src/client/java"), Path.of("src/testkit/java"), Path.of("src/examples/java"));
 
     public static final List<Path> ROOTS = Stream.concat(PRODUCT.stream(), Stream.of(TESTS, Path.of("load-tests/java")))
             .toList();

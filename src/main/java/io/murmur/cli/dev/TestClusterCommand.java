@@ -1,0 +1,135 @@
+package io.murmur.cli.dev;
+
+import io.murmur.cli.command.CommandContext;
+import io.murmur.cli.process.GracefulExit;
+import io.murmur.lab.dev.TestCluster;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.local.FreePorts;
+import io.murmur.lab.local.JavaCommand;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.storage.Directories;
+import io.murmur.tool.ExitCode;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStreamReader;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.Callable;
+import java.util.concurrent.LinkedBlockingQueue;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Parameters;
+
+/// Runs the cluster of the test kit, whose own JVM may be too old for this program.
+///
+/// Each line of standard input is a request of [#execute], with nodes counted from 1. The reply is the line
+/// `=ok RESULT`, or a message followed by the line `=failed`. When the input ends, which it also does if the test's JVM
+/// is killed, this command kills the nodes and deletes their data.
+@Command(name = "test-cluster", hidden = true, description = "Runs the nodes of the Java test kit.")
+public final class TestClusterCommand implements Callable<Integer> {
+
+    private static final long STOP_TIMEOUT_MILLIS = 15_000;
+
+    @Parameters(index = "0", description = "The number of nodes.")
+    private int size;
+
+    @Parameters(index = "1", description = "The file with the settings for all nodes.")
+    private Path settings = Path.of("");
+
+    private final CommandContext context;
+    private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
+
+    public TestClusterCommand(CommandContext context) {
+        this.context = context;
+    }
+
+    @Override
+    public Integer call() throws Exception {
+        Runnable stop = Thread.currentThread()::interrupt;
+        Thread.ofPlatform().name("murmur-requests").daemon(true).start(() -> readRequests(stop));
+        return new GracefulExit(context.process()).run(this::serve, stop, STOP_TIMEOUT_MILLIS);
+    }
+
+    private void readRequests(Runnable stop) {
+        try {
+            new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
+                    .lines()
+                    .forEach(requests::add);
+        } finally {
+            stop.run();
+        }
+    }
+
+    private int serve() throws IOException, BadSettings {
+        Path directory = Files.createTempDirectory(settings.toAbsolutePath().resolveSibling(""), "nodes-");
+        List<String> program = JavaCommand.build(context.mainClass());
+        try (FreePorts ports = new FreePorts();
+                TestCluster cluster =
+                        new TestCluster(createNodes(directory, ports), settings, program, context.environment())) {
+            while (true) {
+                System.out.println(replyTo(requests.take(), cluster));
+            }
+        } catch (InterruptedException stopped) {
+            return ExitCode.OK;
+        } finally {
+            Directories.delete(directory);
+        }
+    }
+
+    private List<DevNode> createNodes(Path directory, FreePorts free) throws IOException {
+        List<DevNode> nodes = new ArrayList<>();
+        for (int number = 1; number <= size; number++) {
+            DevNode.Ports ports = new DevNode.Ports(
+                    free.reserveNext(nodes),
+                    free.reserveNext(nodes),
+                    free.reserveNext(nodes),
+                    free.reserveNext(nodes),
+                    free.reserveNext(nodes));
+            nodes.add(DevNode.inDirectory(directory, number, ports));
+        }
+        return nodes;
+    }
+
+    private static String replyTo(String request, TestCluster cluster) throws InterruptedException {
+        try {
+            return "=ok " + execute(request.split(" ", -1), cluster);
+        } catch (IOException failure) {
+            return failure.getMessage() + "\n=failed";
+        }
+    }
+
+    private static String execute(String[] words, TestCluster cluster) throws IOException, InterruptedException {
+        switch (words[0]) {
+            case "describe" -> {
+                DevNode node = cluster.nodes().get(index(words[1]));
+                DevNode.Ports ports = node.ports();
+                return ports.single() + " " + ports.redis() + " " + ports.sentinel() + " " + ports.http() + " "
+                        + node.log();
+            }
+            case "leader" -> {
+                return Integer.toString(cluster.leaderOf(URLDecoder.decode(words[1], StandardCharsets.UTF_8)) + 1);
+            }
+            case "kill" -> cluster.kill(index(words[1]));
+            case "restart" -> cluster.restart(index(words[1]));
+            case "cut" -> cluster.cut(index(words[1]), index(words[2]));
+            case "isolate" -> cluster.isolate(index(words[1]));
+            case "heal" -> cluster.heal();
+            case "converge" -> {
+                if (!cluster.isHealed()) {
+                    throw new IOException("a node is down or a link is cut. Call heal() first");
+                }
+                Convergence.await(cluster.nodes().getFirst());
+            }
+            default -> throw new IOException("this version of Murmur does not know the request " + words[0]);
+        }
+        return "";
+    }
+
+    private static int index(String number) {
+        return Integer.parseInt(number) - 1;
+    }
+}

@@ -1,0 +1,164 @@
+package io.murmur.lab.dev;
+
+import com.typesafe.config.ConfigUtil;
+import io.murmur.lab.local.ChildNode;
+import io.murmur.lab.local.DevNode;
+import io.murmur.lab.local.LocalCluster;
+import io.murmur.lab.probe.Inspector;
+import io.murmur.lab.probe.Waits;
+import io.murmur.lab.proxy.LinkQuality;
+import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.settings.NodeSettings;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+
+/// The cluster of the test kit. Each action returns when the running nodes have noticed it, so that a test does not
+/// depend on timing. Methods identify a node by its index. Not thread-safe.
+public final class TestCluster implements AutoCloseable {
+
+    /// The protocol is that of `dev` and the Helm chart. With few partitions, nodes start and compare their data
+    /// faster.
+    private static final String DEFAULTS = """
+        murmur.namespaces.default.protocol = raft
+        murmur.cluster.partitions = 16
+        """;
+
+    private final LocalCluster cluster;
+    private final Inspector inspector;
+    private final int size;
+
+    /// Writes and checks the configuration files. [#heal] starts the nodes.
+    ///
+    /// @param settings a file with the test's settings for all nodes
+    /// @param program the command that runs `murmur`, to which arguments are appended
+    public TestCluster(List<DevNode> nodes, Path settings, List<String> program, Map<String, String> environment)
+            throws IOException, BadSettings {
+        this.size = nodes.size();
+        String include = "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
+        for (DevNode node : nodes) {
+            Files.writeString(node.config(), DEFAULTS + include + node.settings(nodes, size));
+        }
+        NodeSettings loaded = NodeSettings.load(nodes.getFirst().config(), environment);
+        if (loaded.tls().isOn() || !loaded.access().isOpen()) {
+            throw new BadSettings(List.of("the test kit needs nodes without TLS, whose default user has no password"));
+        }
+        this.cluster = new LocalCluster(nodes, program, environment, true);
+        this.inspector = new Inspector(nodes);
+    }
+
+    public List<DevNode> nodes() {
+        return cluster.nodes();
+    }
+
+    public void kill(int node) throws IOException, InterruptedException {
+        cluster.kill(node);
+        awaitNoticed();
+    }
+
+    /// Starts a node with its data. Kills it first if it is running.
+    public void restart(int node) throws IOException, InterruptedException {
+        kill(node);
+        cluster.start(node);
+        awaitReady(node);
+        awaitNoticed();
+    }
+
+    public void cut(int one, int other) throws IOException, InterruptedException {
+        cluster.proxy().setQuality(one, other, LinkQuality.PERFECT.cut(true));
+        awaitNoticed();
+    }
+
+    public void isolate(int node) throws IOException, InterruptedException {
+        cluster.proxy().isolate(node, true);
+        awaitNoticed();
+    }
+
+    /// Restores all links, and starts the nodes that are not running.
+    public void heal() throws IOException, InterruptedException {
+        IntStream.range(0, size).forEach(node -> cluster.proxy().isolate(node, false));
+        cluster.startAll();
+        for (int node = 0; node < size; node++) {
+            awaitReady(node);
+        }
+        awaitNoticed();
+    }
+
+    /// Returns the node that leads the group of a `raft` key. Waits for an election.
+    public int leaderOf(String key) throws IOException, InterruptedException {
+        if (IntStream.range(0, size).noneMatch(this::reachesMajority)) {
+            throw new IOException("there is no leader, because no node reaches a majority");
+        }
+        int[] leader = {-1};
+        Waits.until(() -> {
+            leader[0] = findLeader(key);
+            return leader[0] < 0 ? "the nodes have not elected a leader" : null;
+        });
+        return leader[0];
+    }
+
+    private int findLeader(String key) throws IOException, InterruptedException {
+        for (int node = 0; node < size; node++) {
+            // A leader that was just cut off may not have stepped down yet.
+            if (reachesMajority(node) && inspector.leads(node, key)) {
+                return node;
+            }
+        }
+        return -1;
+    }
+
+    private boolean reachesMajority(int node) {
+        return IntStream.range(0, size)
+                        .filter(other -> areConnected(node, other))
+                        .count()
+                > size / 2;
+    }
+
+    private boolean areConnected(int one, int other) {
+        return cluster.isAlive(one)
+                && cluster.isAlive(other)
+                && !cluster.proxy().quality(one, other).isCut();
+    }
+
+    /// Returns whether all nodes run, and no link is cut.
+    public boolean isHealed() {
+        return IntStream.range(0, size)
+                .allMatch(one -> IntStream.range(0, size).allMatch(other -> areConnected(one, other)));
+    }
+
+    private void awaitReady(int node) throws IOException, InterruptedException {
+        ChildNode child = Objects.requireNonNull(cluster.child(node));
+        Waits.until(() -> {
+            if (!child.isAlive()) {
+                throw new IOException(describe(child, "has ended with exit code " + child.exitCode()));
+            }
+            return inspector.isReady(node) ? null : describe(child, "is not ready");
+        });
+    }
+
+    private static String describe(ChildNode child, String problem) {
+        return child.node().name() + " " + problem + ". Its log ends with:\n  "
+                + String.join("\n  ", child.lastLogLines());
+    }
+
+    private void awaitNoticed() throws IOException, InterruptedException {
+        for (int from = 0; from < size; from++) {
+            for (int to = 0; to < size; to++) {
+                if (from != to && cluster.isAlive(from)) {
+                    Waits.untilNoticed(inspector, from, to, areConnected(from, to));
+                }
+            }
+        }
+    }
+
+    /// Kills all nodes.
+    @Override
+    public void close() {
+        cluster.close();
+        inspector.close();
+    }
+}

@@ -1,0 +1,230 @@
+package io.murmur.testkit;
+
+import io.murmur.client.MurmurClient;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.extension.AfterAllCallback;
+import org.junit.jupiter.api.extension.AfterEachCallback;
+import org.junit.jupiter.api.extension.BeforeAllCallback;
+import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.ExtensionContext;
+
+/// A JUnit 5 extension that runs real Murmur nodes on free ports. A test can kill them and cut their links.
+///
+/// Put it into a field with `@RegisterExtension`. In a static field, the tests of the class share the cluster and its
+/// data, and all faults are healed after each test. In an instance field, each test gets a new cluster.
+///
+/// Nodes are counted from 1. A method that causes a fault returns when the running nodes have noticed it. A method
+/// throws an `IllegalStateException` if the nodes do not react within two minutes. Thread-safe.
+public final class MurmurCluster
+        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
+
+    private final int size;
+    private final StringBuilder settings = new StringBuilder();
+    private @Nullable Path program;
+    private @Nullable RunningCluster running;
+
+    /// The ids of the running classes and tests. The cluster stops after the last one, unless [#start] was called.
+    private final Set<String> users = new HashSet<>();
+
+    private boolean isStartedByHand;
+    private boolean isStopped;
+
+    private MurmurCluster(int size) {
+        this.size = size;
+    }
+
+    /// Describes a cluster of one node, which starts fastest.
+    public static MurmurCluster oneNode() {
+        return new MurmurCluster(1);
+    }
+
+    /// Describes a cluster of three nodes, each with a replica of every key.
+    public static MurmurCluster threeNodes() {
+        return new MurmurCluster(3);
+    }
+
+    /// Adds HOCON to the configuration of all nodes. Without it, there is one namespace, which uses `raft`.
+    public synchronized MurmurCluster settings(String hocon) {
+        requireNotRunning();
+        settings.append(Objects.requireNonNull(hocon, "hocon")).append('\n');
+        return this;
+    }
+
+    /// Runs the nodes with this `bin/murmur` of version 0.6 or later, instead of the server in the test kit's jar.
+    public synchronized MurmurCluster program(Path script) {
+        requireNotRunning();
+        if (!Files.isRegularFile(script)) {
+            throw new IllegalArgumentException(script + " is not a file. Give the path of bin/murmur.");
+        }
+        program = script.toAbsolutePath();
+        return this;
+    }
+
+    private void requireNotRunning() {
+        if (running != null) {
+            throw new IllegalStateException("The cluster is already running. Configure it before its first use.");
+        }
+    }
+
+    /// Starts the cluster now, and keeps it until [#close] or the end of this JVM. Several test classes can share it.
+    public synchronized MurmurCluster start() {
+        isStopped = false;
+        running();
+        isStartedByHand = true;
+        return this;
+    }
+
+    /// Starts the cluster at its first use, because a framework may ask for its address before JUnit's first callback.
+    private synchronized RunningCluster running() {
+        if (isStopped) {
+            throw new IllegalStateException(
+                    "The cluster has stopped. To share it between test classes, call start() where you create it.");
+        } else if (running == null) {
+            try {
+                running = new RunningCluster(new ClusterProcess(program, size, settings.toString()), size);
+            } catch (IOException failure) {
+                throw new UncheckedIOException(failure);
+            }
+        }
+        return running;
+    }
+
+    /// Returns all nodes, including killed ones.
+    public List<MurmurNode> nodes() {
+        return running().nodes();
+    }
+
+    /// Returns the node with this number.
+    public MurmurNode node(int number) {
+        int index = checked(number) - 1;
+        return nodes().get(index);
+    }
+
+    /// Returns the URL of the whole cluster, for Murmur's client.
+    public String url() {
+        return nodes().stream()
+                .map(node -> node.host() + ":" + node.port())
+                .collect(Collectors.joining(",", "murmur://", ""));
+    }
+
+    /// Returns a shared client that reaches all running nodes, and fails over between them. Do not close it.
+    public MurmurClient client() {
+        return running().client(url());
+    }
+
+    /// Returns a shared client that uses only one node, and so stays on its side of a partition. Do not close it.
+    public MurmurClient client(int node) {
+        String url = node(node).url();
+        return running().client(url);
+    }
+
+    /// Returns the number of the node that leads a `raft` key. Waits for an election if necessary.
+    public int leaderOf(String key) {
+        return Integer.parseInt(running().request("leader " + URLEncoder.encode(key, StandardCharsets.UTF_8)));
+    }
+
+    /// Kills a node with SIGKILL. Its data stays.
+    public void kill(int node) {
+        inject("kill " + checked(node));
+    }
+
+    /// Starts a node again, and waits until it is ready. A running node is killed first.
+    public void restart(int node) {
+        inject("restart " + checked(node));
+    }
+
+    /// Drops all messages between two nodes. Clients still reach both.
+    public void cut(int one, int other) {
+        if (checked(one) == checked(other)) {
+            throw new IllegalArgumentException("A link needs two different nodes.");
+        }
+        inject("cut " + one + " " + other);
+    }
+
+    /// Drops all messages between a node and the other nodes. Clients still reach it.
+    public void isolate(int node) {
+        if (size == 1) {
+            throw new IllegalStateException("A single node has no links. Use threeNodes(), or kill(1).");
+        }
+        inject("isolate " + checked(node));
+    }
+
+    private void inject(String fault) {
+        running().inject(fault);
+    }
+
+    private int checked(int node) {
+        if (node < 1 || node > size) {
+            throw new IllegalArgumentException("There is no node " + node + ". The nodes are 1 to " + size + ".");
+        }
+        return node;
+    }
+
+    /// Restores all links, starts all killed nodes, and waits until they are ready and reach each other.
+    public void heal() {
+        running().heal();
+    }
+
+    /// Waits until all replicas have the same data, as `murmur verify` checks it. The cluster must have no faults.
+    public void awaitConvergence() {
+        running().request("converge");
+    }
+
+    /// Closes the clients, kills the nodes, and deletes their data.
+    @Override
+    public synchronized void close() {
+        RunningCluster stopping = running;
+        running = null;
+        isStopped = true;
+        isStartedByHand = false;
+        if (stopping != null) {
+            stopping.close();
+        }
+    }
+
+    @Override
+    public void beforeAll(ExtensionContext context) {
+        enter(context);
+    }
+
+    @Override
+    public void beforeEach(ExtensionContext context) {
+        enter(context);
+    }
+
+    @Override
+    public void afterEach(ExtensionContext context) {
+        leave(context);
+    }
+
+    @Override
+    public void afterAll(ExtensionContext context) {
+        leave(context);
+    }
+
+    private synchronized void enter(ExtensionContext context) {
+        users.add(context.getUniqueId());
+        isStopped = false;
+        running();
+    }
+
+    private synchronized void leave(ExtensionContext context) {
+        users.remove(context.getUniqueId());
+        if (users.isEmpty() && !isStartedByHand) {
+            close();
+        } else if (running != null && running.hasFaults()) {
+            running.heal();
+        }
+    }
+}

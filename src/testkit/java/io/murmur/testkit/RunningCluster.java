@@ -1,0 +1,65 @@
+package io.murmur.testkit;
+
+import io.murmur.client.MurmurClient;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+
+/// The nodes and clients of a [MurmurCluster] between its start and its stop. Thread-safe.
+final class RunningCluster implements AutoCloseable {
+
+    private final ClusterProcess process;
+    private final List<MurmurNode> nodes = new ArrayList<>();
+    private final Map<String, MurmurClient> clientsByUrl = new ConcurrentHashMap<>();
+    private volatile boolean hasFaults;
+
+    /// Starts the nodes, and waits until they are ready. Closes the process if that fails.
+    RunningCluster(ClusterProcess process, int size) {
+        this.process = process;
+        try {
+            process.request("heal");
+            for (int number = 1; number <= size; number++) {
+                nodes.add(new MurmurNode(process.request("describe " + number)));
+            }
+        } finally {
+            if (nodes.size() < size) {
+                process.close();
+            }
+        }
+    }
+
+    List<MurmurNode> nodes() {
+        return List.copyOf(nodes);
+    }
+
+    MurmurClient client(String url) {
+        return clientsByUrl.computeIfAbsent(url, MurmurClient::connect);
+    }
+
+    String request(String request) {
+        return process.request(request);
+    }
+
+    void inject(String fault) {
+        hasFaults = true;
+        process.request(fault);
+    }
+
+    boolean hasFaults() {
+        return hasFaults;
+    }
+
+    void heal() {
+        process.request("heal");
+        hasFaults = false;
+    }
+
+    @Override
+    public void close() {
+        try (process) {
+            clientsByUrl.values().forEach(client -> client.closeWithin(Duration.ZERO));
+        }
+    }
+}
