@@ -19,6 +19,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -38,6 +39,7 @@ final class DevIT {
     private static final String HOST = "127.0.0.1";
     private static final String MURMUR = Tools.MURMUR.toString();
     private static final Pattern LINKED = Pattern.compile("\nmurmur_frames_linked_total [1-9]");
+    private static final Pattern README_STEP = Pattern.compile("(?m)^\\$ (.*)\n((?:[^$`].*\n)*)");
     private static final Pattern SECOND_NODE = Pattern.compile("murmur-2 .* pid ([0-9]+)");
 
     @TempDir
@@ -107,6 +109,7 @@ final class DevIT {
                     "k", Tools.output(cli, "-p", port(300 + node), "--scan").strip());
         }
         assertExamplesWork(cli);
+        assertReadmeShowsConvergence();
 
         Matcher line = SECOND_NODE.matcher(text("dev"));
         assertTrue(line.find(), () -> text("dev"));
@@ -141,6 +144,22 @@ final class DevIT {
         assertTrue(text("dev").contains("Stopped."), text("dev"));
         if (Tier.isFull()) {
             assertRestartsWithDataAndStopsAtCtrlC(cli, data, base);
+        }
+    }
+
+    /// Runs the README's commands that follow a `$`, with this cluster's ports, and compares their output.
+    private void assertReadmeShowsConvergence() throws IOException {
+        List<MatchResult> steps = README_STEP
+                .matcher(Files.readString(Path.of("README.md")))
+                .results()
+                .toList();
+        assertTrue(steps.stream().anyMatch(step -> step.group(1).contains("--heal")));
+        for (MatchResult step : steps) {
+            String command = step.group(1).replace("murmur dev", "murmur dev --base-port " + basePort);
+            for (int node = 1; node <= 3; node++) {
+                command = command.replace("-p 730" + node + " ", "--no-raw -p " + port(300 + node) + " ");
+            }
+            assertEquals(step.group(2), Tools.output(Tools.installed("sh"), "-c", command), command);
         }
     }
 
