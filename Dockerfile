@@ -2,7 +2,7 @@
 # It needs BuildKit, the default builder since Docker 23, or Buildah.
 
 # An image with JDK 25, Maven and glibc.
-ARG BUILDER=docker.io/library/maven:3.9-eclipse-temurin-25
+ARG BUILDER=maven:3.9-eclipse-temurin-25
 # For a shell and tools in the result, use an image with glibc, such as debian:12-slim.
 ARG BASE=scratch
 
