@@ -46,6 +46,8 @@
         <include>config/**</include>
         <include>k8s/**</include>
         <include>src/docs/**</include>
+        <include>src/examples/java/**</include>
+        <include>.github/**</include>
         <include>src/*/java/**/*.md</include>
       </includes>
       <outputDirectory>.</outputDirectory>
