@@ -9,6 +9,7 @@ import io.murmur.lab.probe.Waits;
 import io.murmur.lab.proxy.LinkQuality;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -104,8 +105,15 @@ public final class TestCluster implements AutoCloseable {
     private int findLeader(String key) throws IOException, InterruptedException {
         for (int node = 0; node < size; node++) {
             // A leader that was just cut off may not have stepped down yet.
-            if (reachesMajority(node) && inspector.leads(node, key)) {
-                return node;
+            if (reachesMajority(node)) {
+                // An idle group elects no leader. WATCH needs one, and changes nothing.
+                try (RedisConnection connection =
+                        new RedisConnection(nodes().get(node).ports().single())) {
+                    var _ = connection.call("WATCH", key);
+                }
+                if (inspector.leads(node, key)) {
+                    return node;
+                }
             }
         }
         return -1;
