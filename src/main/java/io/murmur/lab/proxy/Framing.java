@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import org.apache.pekko.remote.ContainerFormats.SelectionEnvelope;
 import org.jspecify.annotations.Nullable;
 
 /// The two kinds of connection between nodes, and how each splits its byte stream into messages.
@@ -19,6 +20,9 @@ enum Framing {
     REMOTING(5, ByteOrder.LITTLE_ENDIAN);
 
     private static final int MESSAGE_BYTES_MAX = 64 << 20;
+
+    /// The id of Pekko's serializer for messages to an actor selection.
+    private static final int SELECTION_SERIALIZER = 6;
 
     // Offsets of fields in an envelope, counted from the start of its length prefix. See Pekko's EnvelopeBuffer.
     private static final int PROCESS_ID_OFFSET = Integer.BYTES + 4;
@@ -70,14 +74,36 @@ enum Framing {
     @Nullable
     FrameOutline frameIn(byte[] message) {
         int start = this == LINK ? Integer.BYTES : payloadOffset(message);
-        return start < message.length ? FrameOutline.tryParse(message, start, message.length - start) : null;
+        if (start >= message.length) {
+            return null;
+        }
+        int serializer =
+                this == LINK ? FrameSerializer.IDENTIFIER : viewOf(message).getInt(SERIALIZER_OFFSET);
+        return switch (serializer) {
+            case FrameSerializer.IDENTIFIER -> FrameOutline.tryParse(message, start, message.length - start);
+            case SELECTION_SERIALIZER -> frameInSelection(ByteBuffer.wrap(message, start, message.length - start));
+            default -> null;
+        };
     }
 
-    /// Returns the offset of the frame in an envelope, or the length of the message if it has no frame. The frame
+    /// Heartbeats go to an actor selection, and can be the only frames that identify the sender of a connection.
+    private static @Nullable FrameOutline frameInSelection(ByteBuffer payload) {
+        try {
+            SelectionEnvelope selection = SelectionEnvelope.parseFrom(payload);
+            byte[] frame = selection.getEnclosedMessage().toByteArray();
+            return selection.getSerializerId() == FrameSerializer.IDENTIFIER
+                    ? FrameOutline.tryParse(frame, 0, frame.length)
+                    : null;
+        } catch (IOException malformed) {
+            return null;
+        }
+    }
+
+    /// Returns the offset of the payload in an envelope, or the length of the message if it has none. The payload
     /// follows the manifest, which nodes never compress.
     private int payloadOffset(byte[] message) {
         ByteBuffer view = viewOf(message);
-        if (!isEnvelope(message) || view.getInt(SERIALIZER_OFFSET) != FrameSerializer.IDENTIFIER) {
+        if (!isEnvelope(message)) {
             return message.length;
         }
         int manifestOffset = view.getInt(MANIFEST_TAG_OFFSET);

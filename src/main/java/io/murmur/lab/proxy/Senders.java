@@ -11,14 +11,14 @@ import org.jspecify.annotations.Nullable;
 /// determined only from the content. Thread-safe.
 ///
 /// Each heartbeat contains the link port of its sender. From a heartbeat, this class learns which node has the
-/// sender's node id and Pekko process id. Later frames and Pekko envelopes are identified by those ids.
+/// sender's node id. Any frame in a Pekko envelope tells which node id belongs to the envelope's process id.
 final class Senders {
 
     static final int UNKNOWN = -1;
 
     private final List<Integer> linkPorts;
     private final Map<NodeId, Integer> nodeIndexById = new ConcurrentHashMap<>();
-    private final Map<Long, Integer> nodeIndexByProcessId = new ConcurrentHashMap<>();
+    private final Map<Long, NodeId> nodeIdByProcessId = new ConcurrentHashMap<>();
 
     /// @param linkPorts the link port of each node, by node index
     Senders(List<Integer> linkPorts) {
@@ -27,13 +27,14 @@ final class Senders {
 
     /// Returns the index of the sending node, or [#UNKNOWN].
     int identify(@Nullable FrameOutline frame, @Nullable Long processId) {
-        int sender = frame == null ? UNKNOWN : senderOf(frame);
-        if (processId == null) {
-            return sender;
-        } else if (sender != UNKNOWN) {
-            nodeIndexByProcessId.put(processId, sender);
+        if (frame != null) {
+            if (processId != null) {
+                nodeIdByProcessId.put(processId, frame.sender());
+            }
+            return senderOf(frame);
         }
-        return nodeIndexByProcessId.getOrDefault(processId, UNKNOWN);
+        NodeId sender = processId == null ? null : nodeIdByProcessId.get(processId);
+        return sender == null ? UNKNOWN : nodeIndexById.getOrDefault(sender, UNKNOWN);
     }
 
     private int senderOf(FrameOutline frame) {

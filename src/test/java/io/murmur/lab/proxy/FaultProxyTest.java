@@ -36,6 +36,8 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.random.RandomGenerator;
 import java.util.stream.DoubleStream;
 import java.util.stream.IntStream;
+import org.apache.pekko.protobufv3.internal.ByteString;
+import org.apache.pekko.remote.ContainerFormats.SelectionEnvelope;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -136,6 +138,28 @@ final class FaultProxyTest {
         int bytes = frameOf(0, 1).length;
         List<MessageKind> kinds = List.of(MessageKind.LINK_OFFERED);
         assertEquals(List.of(new Transit(0, CALLEE, bytes, kinds), new Transit(1, CALLEE, bytes, kinds)), seen);
+    }
+
+    /// Otherwise Pekko Cluster would keep gossiping over a link that is cut.
+    @Test
+    void identifiesPekkoProcessByFrameForActorSelection() {
+        byte[] frame = frameOf(1, 1);
+        byte[] selection = SelectionEnvelope.newBuilder()
+                .setSerializerId(FrameSerializer.IDENTIFIER)
+                .setEnclosedMessage(ByteString.copyFrom(frame, Integer.BYTES, frame.length - Integer.BYTES))
+                .build()
+                .toByteArray();
+        byte[] envelope = ByteBuffer.allocate(34 + selection.length)
+                .order(ByteOrder.LITTLE_ENDIAN)
+                .putInt(16, 6)
+                .putInt(28, 28)
+                .put(34, selection)
+                .array();
+        Senders senders = proxy.senders();
+
+        assertEquals(Senders.UNKNOWN, senders.identify(Framing.REMOTING.frameIn(envelope), 7L));
+        assertEquals(1, senders.identify(Framing.LINK.frameIn(frameOf(1, linkPort(1))), null));
+        assertEquals(1, senders.identify(null, 7L));
     }
 
     @Test
