@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The valid keys of the configuration. For an unknown key, this class suggests the most similar valid key.
@@ -88,7 +89,12 @@ final class KnownKeys {
                     ? "did you mean " + parent + "." + replacement + "?"
                     : "set " + replacement + " in murmur.namespaces.NAME or murmur.databases.NUMBER";
         }
-        String nearest = nearest(keyPath, paths);
+        // `paths` has only the model of a namespace, database or user, and the advice must not send the operator there.
+        Stream<String> ownPaths = sortedKeys(siblings).stream()
+                .filter(key -> !(siblings.get(key) instanceof ConfigObject))
+                .map(key -> parent + "." + key);
+        String nearest =
+                nearest(keyPath, Stream.concat(paths.stream(), ownPaths).toList());
         return nearest == null
                 ? parent + " has the keys " + String.join(", ", sortedKeys(siblings))
                 : "did you mean " + nearest + "?";

@@ -135,7 +135,7 @@ final class MistakesTest {
                 Mistake.of(
                         "murmur.log.colour-of-the-sky = 1",
                         "murmur.log has the keys format, level, level-of-libraries"),
-                Mistake.of("murmur.namespaces.x.wirte-quorum = 1", "did you mean", "write-quorum?"),
+                Mistake.of("murmur.namespaces.x.wirte-quorum = 1", "did you mean murmur.namespaces.x.write-quorum?"),
                 Mistake.of("murmur.redis = 7379", "murmur.redis is 7379", "a block { } with the keys arguments-max"),
                 Mistake.of("murmur.ports.redis { port = 1 }", "murmur.ports.redis is {\"port\":1}", "not a block"));
     }
