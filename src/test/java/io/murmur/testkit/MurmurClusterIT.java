@@ -69,6 +69,8 @@ final class MurmurClusterIT {
     @Execution(ExecutionMode.SAME_THREAD)
     void majorityRemainsUntilLastLinkIsCut() {
         CLUSTER.cut(1, 2);
+        // The kit replaces a client that a test has closed.
+        CLUSTER.client(1).close();
         CLUSTER.client(1).set("active:cut", "v");
         assertEquals("v", CLUSTER.client(2).get("active:cut"));
         CLUSTER.isolate(3);
@@ -96,6 +98,7 @@ final class MurmurClusterIT {
         assertFails("two different nodes", () -> CLUSTER.cut(2, 2));
         assertFails("already running", () -> CLUSTER.settings(""));
         assertFails("has no links", () -> MurmurCluster.oneNode().isolate(1));
+        assertFails("chooses murmur.ports.single", () -> startWith("murmur.ports.single = 1"));
         assertFails("protocl", () -> startWith("murmur.namespaces.a.protocl = raft"));
         assertFails("has no password", () -> startWith("murmur.access.users.default.password = a-long-secret-word"));
     }

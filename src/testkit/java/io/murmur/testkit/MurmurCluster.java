@@ -118,12 +118,12 @@ public final class MurmurCluster
                 .collect(Collectors.joining(",", "murmur://", ""));
     }
 
-    /// Returns a shared client that reaches all running nodes, and fails over between them. Do not close it.
+    /// Returns a shared client that reaches all running nodes, and fails over between them.
     public MurmurClient client() {
         return running().client(url());
     }
 
-    /// Returns a shared client that uses only one node, and so stays on its side of a partition. Do not close it.
+    /// Returns a shared client that uses only one node, and so stays on its side of a partition.
     public MurmurClient client(int node) {
         String url = node(node).url();
         return running().client(url);

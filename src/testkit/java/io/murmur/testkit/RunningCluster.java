@@ -1,5 +1,6 @@
 package io.murmur.testkit;
 
+import io.murmur.client.ClientHealth;
 import io.murmur.client.MurmurClient;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,8 +35,13 @@ final class RunningCluster implements AutoCloseable {
         return List.copyOf(nodes);
     }
 
+    /// Returns the shared client for a URL, or a new one if a test has closed it.
     MurmurClient client(String url) {
-        return clientsByUrl.computeIfAbsent(url, MurmurClient::connect);
+        return clientsByUrl.compute(
+                url,
+                (key, client) -> client == null || client.health().status() == ClientHealth.Status.CLOSED
+                        ? MurmurClient.connect(key)
+                        : client);
     }
 
     String request(String request) {

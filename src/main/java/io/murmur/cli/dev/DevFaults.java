@@ -42,15 +42,19 @@ final class DevFaults {
     String isolate(int node) throws CommandFailed, IOException, InterruptedException {
         post("isolate?node=" + node);
         try (Inspector inspector = new Inspector(nodes)) {
-            for (int from = 0; from < NODES; from++) {
-                for (int to = 0; to < NODES; to++) {
-                    if ((from == node) != (to == node) && inspector.isReady(from)) {
-                        Waits.untilNoticed(inspector, from, to, false);
-                    }
-                }
+            for (int step = 1; step < NODES; step++) {
+                awaitUnreachable(inspector, node, (node + step) % NODES);
+                awaitUnreachable(inspector, (node + step) % NODES, node);
             }
         }
         return nodes.get(node).name() + " is cut off from the other nodes.";
+    }
+
+    private static void awaitUnreachable(Inspector inspector, int from, int to)
+            throws IOException, InterruptedException {
+        if (inspector.isReady(from)) {
+            Waits.untilNoticed(inspector, from, to, false);
+        }
     }
 
     /// Ends all faults, and waits until the replicas agree. Returns the text to print.

@@ -1,5 +1,8 @@
 package io.murmur.cli.dev;
 
+import com.typesafe.config.Config;
+import com.typesafe.config.ConfigFactory;
+import com.typesafe.config.ConfigUtil;
 import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.lab.dev.TestCluster;
@@ -7,6 +10,8 @@ import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.FreePorts;
 import io.murmur.lab.local.JavaCommand;
 import io.murmur.node.configuration.BadSettings;
+import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.Directories;
 import io.murmur.tool.ExitCode;
 import java.io.BufferedReader;
@@ -33,6 +38,12 @@ import picocli.CommandLine.Parameters;
 public final class TestClusterCommand implements Callable<Integer> {
 
     private static final long STOP_TIMEOUT_MILLIS = 15_000;
+
+    /// The protocol is that of `dev` and the Helm chart. With few partitions, nodes start and converge faster.
+    private static final String DEFAULTS = """
+        murmur.namespaces.default.protocol = raft
+        murmur.cluster.partitions = 16
+        """;
 
     @Parameters(index = "0", description = "The number of nodes.")
     private int size;
@@ -68,8 +79,7 @@ public final class TestClusterCommand implements Callable<Integer> {
         Path directory = Files.createTempDirectory(settings.toAbsolutePath().resolveSibling(""), "nodes-");
         List<String> program = JavaCommand.build(context.mainClass());
         try (FreePorts ports = new FreePorts();
-                TestCluster cluster =
-                        new TestCluster(createNodes(directory, ports), settings, program, context.environment())) {
+                TestCluster cluster = new TestCluster(createNodes(directory, ports), program, context.environment())) {
             while (true) {
                 System.out.println(replyTo(requests.take(), cluster));
             }
@@ -80,7 +90,7 @@ public final class TestClusterCommand implements Callable<Integer> {
         }
     }
 
-    private List<DevNode> createNodes(Path directory, FreePorts free) throws IOException {
+    private List<DevNode> createNodes(Path directory, FreePorts free) throws IOException, BadSettings {
         List<DevNode> nodes = new ArrayList<>();
         for (int number = 1; number <= size; number++) {
             DevNode.Ports ports = new DevNode.Ports(
@@ -91,7 +101,28 @@ public final class TestClusterCommand implements Callable<Integer> {
                     free.reserveNext(nodes));
             nodes.add(DevNode.inDirectory(directory, number, ports));
         }
+        configure(nodes);
         return nodes;
+    }
+
+    /// Writes the configuration files, and rejects the settings that the kit would override or cannot work with.
+    private void configure(List<DevNode> nodes) throws IOException, BadSettings {
+        Config given = ConfigurationFile.parse(settings, context.environment()).config();
+        for (var own : ConfigFactory.parseString(nodes.getFirst().settings(nodes, size))
+                .entrySet()) {
+            String key = own.getKey();
+            if (!given.withOnlyPath(key).equals(ConfigurationFile.reference().withOnlyPath(key))) {
+                throw new BadSettings(List.of("the test kit chooses " + key + "; remove it from the settings"));
+            }
+        }
+        String include = "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
+        for (DevNode node : nodes) {
+            Files.writeString(node.config(), DEFAULTS + include + node.settings(nodes, size));
+        }
+        NodeSettings loaded = NodeSettings.load(nodes.getFirst().config(), context.environment());
+        if (loaded.tls().isOn() || !loaded.access().isOpen()) {
+            throw new BadSettings(List.of("the test kit needs nodes without TLS, whose default user has no password"));
+        }
     }
 
     private static String replyTo(String request, TestCluster cluster) throws InterruptedException {

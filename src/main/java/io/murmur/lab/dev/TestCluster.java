@@ -1,18 +1,13 @@
 package io.murmur.lab.dev;
 
-import com.typesafe.config.ConfigUtil;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Waits;
 import io.murmur.lab.proxy.LinkQuality;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.settings.NodeSettings;
 import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -22,32 +17,15 @@ import java.util.stream.IntStream;
 /// depend on timing. Methods identify a node by its index. Not thread-safe.
 public final class TestCluster implements AutoCloseable {
 
-    /// The protocol is that of `dev` and the Helm chart. With few partitions, nodes start and compare their data
-    /// faster.
-    private static final String DEFAULTS = """
-        murmur.namespaces.default.protocol = raft
-        murmur.cluster.partitions = 16
-        """;
-
     private final LocalCluster cluster;
     private final Inspector inspector;
     private final int size;
 
-    /// Writes and checks the configuration files. [#heal] starts the nodes.
+    /// Creates a cluster of nodes whose configuration files exist. [#heal] starts them.
     ///
-    /// @param settings a file with the test's settings for all nodes
     /// @param program the command that runs `murmur`, to which arguments are appended
-    public TestCluster(List<DevNode> nodes, Path settings, List<String> program, Map<String, String> environment)
-            throws IOException, BadSettings {
+    public TestCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment) throws IOException {
         this.size = nodes.size();
-        String include = "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
-        for (DevNode node : nodes) {
-            Files.writeString(node.config(), DEFAULTS + include + node.settings(nodes, size));
-        }
-        NodeSettings loaded = NodeSettings.load(nodes.getFirst().config(), environment);
-        if (loaded.tls().isOn() || !loaded.access().isOpen()) {
-            throw new BadSettings(List.of("the test kit needs nodes without TLS, whose default user has no password"));
-        }
         this.cluster = new LocalCluster(nodes, program, environment, true);
         this.inspector = new Inspector(nodes);
     }
