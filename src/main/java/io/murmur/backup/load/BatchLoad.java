@@ -67,10 +67,10 @@ final class BatchLoad {
             Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? stringValueForSet(key) : null;
             if (Payloads.hasExpired(key)) {
                 expired.add(key);
-            } else if (key.payload().length() > cluster.valueBytesMax()) {
-                recordOutcome(key, loadLarge(key), false);
             } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
                 recordOutcome(key, loadWithSiblings(key), true);
+            } else if (key.payload().length() > cluster.valueBytesMax()) {
+                recordOutcome(key, loadLarge(key), false);
             } else if (text != null) {
                 var scope = new StringGroup.Scope(key.key().database(), namespace);
                 groups.computeIfAbsent(scope, _ -> new StringGroup(replaces)).add(key, text);
@@ -341,8 +341,7 @@ final class BatchLoad {
         List<Value> values = new ArrayList<>(key.siblings());
         values.add(visibleValue);
         // The first value creates the key, which fails if the key exists. The loop adds the other values as siblings.
-        Reply reply =
-                restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(new Content.Text(values.getFirst()))));
+        Reply reply = createMarked(key, values.getFirst());
         byte[] context = ContextToken.empty(key.key());
         for (int i = 1; i < values.size() && !(reply instanceof Reply.Failure); i++) {
             long remainingMillis = Math.max(1, loadingMarkOf(key) - System.currentTimeMillis());
@@ -354,6 +353,20 @@ final class BatchLoad {
             }
         }
         return reply instanceof Reply.Failure ? reply : setExpiry(key);
+    }
+
+    /// Creates a string with the [LoadingMark]. A value at the size limit needs a `SET`, because the payload of a
+    /// `RESTORE` is some bytes longer.
+    private Reply createMarked(DumpedKey key, Value value) throws CommandFailed, InterruptedException {
+        long mark = loadingMarkOf(key);
+        Value payload = payloadOf(new Content.Text(value));
+        if (payload.length() <= cluster.valueBytesMax()) {
+            return restore(new DumpedKey(key.key(), mark, payload));
+        }
+        Reply reply = restore(new DumpedKey(key.key(), mark, payloadOf(new Content.Text(Value.EMPTY))));
+        return reply instanceof Reply.Failure
+                ? reply
+                : session.send(TargetCommand.forKey(key.key(), "SET", value, "PXAT", mark));
     }
 
     private static Value payloadOf(Content content) {

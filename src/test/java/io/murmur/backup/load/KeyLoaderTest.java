@@ -43,6 +43,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Loads keys into a real node.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -495,6 +497,27 @@ final class KeyLoaderTest {
 
         assertEquals(0, load(cluster, true, List.of(tooLong)).loaded());
         assertEquals("old", Resp.text(session.send(0, "GET", "active:kept")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1048576, 1", "1, 1048576", "1048576, 1048576"})
+    void keepsSiblingsOfTheLargestSize(int shownBytes, int siblingBytes) throws Exception {
+        String name = "active:largest-" + shownBytes + "-" + siblingBytes;
+        Value shown = key(0, "", FAR, text("s".repeat(shownBytes))).payload();
+        List<Value> siblings = List.of(Value.of("o".repeat(siblingBytes)));
+
+        for (boolean replaces : List.of(false, true)) {
+            var key = new DumpedKey(Key.of(name), replaces ? DumpedKey.NEVER : FAR, shown, siblings);
+            LoadResult result = load(cluster, replaces, List.of(key));
+
+            assertEquals(List.of(1L, 0L), List.of(result.loaded(), result.withoutSiblings()));
+            assertHolds(key);
+            assertEquals(
+                    List.of(shownBytes, siblingBytes),
+                    Resp.elements(Resp.field(session.send(0, "KV.GET", name), "values")).stream()
+                            .map(value -> Resp.text(value).length())
+                            .toList());
+        }
     }
 
     @Test
