@@ -1,6 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.EventClasses;
 import io.murmur.node.configuration.ConfigReader;
@@ -113,6 +114,16 @@ final class RedisReader {
             redis.reject(key, allowed);
         }
         return names.stream().distinct().toList();
+    }
+
+    /// Returns a warning if clients may write a value that cannot be sent to another node.
+    static List<String> warningsOf(RedisServerSettings redis, TransferLimits transfer) {
+        if (redis.value().bytesMax() < transfer.oversizedBytesMax()) {
+            return List.of();
+        }
+        return List.of("murmur.redis.value-bytes-max allows values that cannot be replicated, so a passive write could"
+                + " stay on one disk. Set it below " + transfer.oversizedBytesMax() / MIB
+                + " MiB, or raise murmur.node.memory");
     }
 
     private static ValueLimit readValueLimit(ConfigReader redis, long heapBytes, long capacityBytes) {

@@ -154,12 +154,14 @@ final class SettingsReader {
         if (memory != null) {
             warnings.addAll(memory.warnings());
         }
+        warnings.addAll(RedisReader.warningsOf(
+                Objects.requireNonNull(redis), Objects.requireNonNull(transfer).forHeap(heapBytes)));
         return new NodeSettings(
                 place,
                 Objects.requireNonNull(cluster),
                 namespaces.namespaces(),
                 access,
-                Objects.requireNonNull(redis),
+                redis,
                 commands,
                 leaderlessCommands,
                 farLinkMillis,
@@ -175,7 +177,7 @@ final class SettingsReader {
                 exchange,
                 scrub,
                 frames,
-                Objects.requireNonNull(transfer),
+                transfer,
                 membership,
                 placement,
                 selfRepair,

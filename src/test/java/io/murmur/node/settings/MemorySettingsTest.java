@@ -66,6 +66,17 @@ final class MemorySettingsTest {
         }
     }
 
+    @Test
+    void warnsOfValuesThatAreTooLargeToReplicate() throws Exception {
+        String large = """
+            redis { value-bytes-max = 40 MiB, request-bytes-max = 41 MiB }
+            redis { pipeline.bytes-hard = 41 MiB, total-bytes-max = 41 MiB }
+            """;
+        String warnings = load(large + "node.memory = 512 MiB").warnings().toString();
+        assertTrue(warnings.contains("could stay on one disk. Set it below 33 MiB"), warnings);
+        assertEquals(List.of(), load(large + "node.memory = 2 GiB").warnings());
+    }
+
     /// Each row of the table in the manual has the memory, the heap, the caches, the requests and the largest value.
     @Test
     void sizingPageShowsTheDerivedSizes() throws Exception {
