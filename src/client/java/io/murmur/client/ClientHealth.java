@@ -1,7 +1,9 @@
 package io.murmur.client;
 
 import io.murmur.client.internal.net.Connection;
+import io.murmur.client.internal.routing.Address;
 import io.murmur.client.internal.routing.Reachability;
+import java.util.List;
 import java.util.stream.Stream;
 
 /// Whether a client can reach its cluster. See [MurmurClient#health].
@@ -49,6 +51,16 @@ public record ClientHealth(Status status, String detail) {
     /// Returns the error code with which a node has refused the login or the database, or an empty string.
     String refusalCode() {
         return status == Status.REFUSED ? refusalCodeIn(detail) : "";
+    }
+
+    /// Returns whether it is pointless to wait for the other seeds. All nodes have the same users, but one seed alone
+    /// may have a bad certificate, or be a port without databases.
+    boolean isRefusedForGood(List<Address> seeds) {
+        return switch (refusalCode()) {
+            case "" -> status == Status.REFUSED && seeds.size() == 1;
+            case "ERR" -> seeds.stream().allMatch(seed -> detail.contains(seed + ": ERR"));
+            default -> true;
+        };
     }
 
     private static String refusalCodeIn(String failures) {

@@ -22,6 +22,7 @@ public final class Keys<T> {
     private final String prefix;
     private final Codec<T> codec;
     private final @Nullable BinaryOperator<T> merge;
+    private volatile boolean isNamespaceChecked;
 
     Keys(Caller caller, String prefix, Codec<T> codec, @Nullable BinaryOperator<T> merge) {
         this.caller = caller;
@@ -29,8 +30,15 @@ public final class Keys<T> {
         this.codec = codec;
         this.merge = merge;
         if (caller.loop().topology() != null) {
-            // Called for its check, so that a missing merge function is reported at once.
+            checkNamespaceOnce();
+        }
+    }
+
+    /// Reports a missing merge function. If the client had not connected yet, the first call does this.
+    private void checkNamespaceOnce() {
+        if (!isNamespaceChecked) {
             hasSiblings(prefix);
+            isNamespaceChecked = true;
         }
     }
 
@@ -143,6 +151,7 @@ public final class Keys<T> {
     }
 
     private Reply call(Object... words) {
+        checkNamespaceOnce();
         return caller.call(Command.of(words), caller.timeoutNanos());
     }
 }

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -25,7 +26,7 @@ final class MicrometerMeters implements Meters {
 
     private final MeterRegistry registry;
     private final String clientName;
-    private final Map<Series, Timer> timersBySeries = new ConcurrentHashMap<>();
+    private final Map<Series, CompletableFuture<Timer>> timersBySeries = new ConcurrentHashMap<>();
     private final Map<Outcome.Kind, Timer> timersByOutcome = new EnumMap<>(Outcome.Kind.class);
     private final Counter retries;
     private final Counter hits;
@@ -60,7 +61,10 @@ final class MicrometerMeters implements Meters {
     public void recordCall(Request request, Outcome outcome, List<Topology.Node> members, long durationNanos) {
         Objects.requireNonNull(timersByOutcome.get(outcome.kind())).record(durationNanos, TimeUnit.NANOSECONDS);
         Series series = new Series(commandOf(request), nodeOf(outcome.link(), members), outcome.kind());
-        timersBySeries.computeIfAbsent(series, this::register).record(durationNanos, TimeUnit.NANOSECONDS);
+        // Registering runs the application's filters and listeners, which must not block or fail the network thread.
+        CompletableFuture<Void> unused = timersBySeries
+                .computeIfAbsent(series, key -> CompletableFuture.supplyAsync(() -> register(key)))
+                .thenAccept(timer -> timer.record(durationNanos, TimeUnit.NANOSECONDS));
         if (outcome.attempts() > 1) {
             retries.increment(outcome.attempts() - 1.0);
         }

@@ -77,10 +77,7 @@ public final class MurmurClient implements Commands, AutoCloseable {
                 .completeOnTimeout(false, CONNECT_POLL_MILLIS, TimeUnit.MILLISECONDS)
                 .join()) {
             ClientHealth health = health();
-            // A TLS failure is final only with a single seed, because other seeds may have valid certificates.
-            boolean isPermanentFailure = !health.refusalCode().isEmpty()
-                    || (settings.seeds.size() == 1 && health.status() == ClientHealth.Status.REFUSED);
-            if (isPermanentFailure
+            if (health.isRefusedForGood(settings.seeds)
                     || System.nanoTime() - deadlineNanos > 0
                     || Thread.currentThread().isInterrupted()) {
                 close();

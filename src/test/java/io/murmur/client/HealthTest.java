@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.client.ClientHealth.Status;
 import java.io.IOException;
 import java.lang.System.Logger.Level;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -68,6 +69,51 @@ final class HealthTest {
 
             node.cutOff(false);
             await("the majority is back", () -> db.health().isUp());
+        }
+    }
+
+    @Test
+    void changedPasswordIsReportedAlthoughProbesSucceed() throws IOException {
+        AtomicBoolean isChanged = new AtomicBoolean();
+        try (ScriptedNode node = new ScriptedNode(
+                        command -> isChanged.get() && command.contains("HELLO") ? "-WRONGPASS invalid\r\n" : null);
+                MurmurClient db = node.connect("&password=old")) {
+            isChanged.set(true);
+            await(
+                    "a login is refused",
+                    () -> assertThrows(
+                                    NotExecutedException.class,
+                                    () -> db.withTimeout(Duration.ofMillis(200)).get("key"))
+                            .toString()
+                            .contains("WRONGPASS"));
+            long probes = node.count("PING");
+            await("probes succeed", () -> node.count("PING") > probes + 1);
+            assertEquals(Status.REFUSED, db.health().status());
+
+            isChanged.set(false);
+            db.get("key");
+            await("the client is up", () -> db.health().isUp());
+        }
+    }
+
+    @Test
+    void omitsThePasswordThatAnOldRedisQuotes() throws IOException {
+        try (ScriptedNode node = new ScriptedNode(
+                        command -> "-ERR unknown command `HELLO`, with args beginning with: " + command + "\r\n");
+                MurmurClient db = node.connect("&lazy-connect=on&password=secret")) {
+            await("the error is seen", () -> db.health().detail().contains("unknown command"));
+            assertFalse(db.health().detail().contains("secret"), db.health().detail());
+        }
+    }
+
+    @Test
+    void seedWithoutDatabasesDoesNotEndTheWaitForAnotherSeed() throws IOException {
+        String refusal = "-ERR SELECT is not allowed in cluster mode\r\n";
+        try (ScriptedNode wrong = new ScriptedNode(command -> command.contains("SELECT") ? refusal : null);
+                ScriptedNode late = new ScriptedNode(_ -> wrong.count("SELECT") < 3 ? ScriptedNode.HANG_UP : null);
+                MurmurClient db = MurmurClient.connect(
+                        "murmur://" + wrong.address() + "," + late.address() + "/3" + ScriptedNode.LONG_TIMEOUTS)) {
+            assertEquals("OK", db.get("key"));
         }
     }
 

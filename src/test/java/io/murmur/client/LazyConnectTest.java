@@ -92,6 +92,7 @@ final class LazyConnectTest {
             assertEquals("ann", stale.get("names:1"));
             assertThrows(IllegalArgumentException.class, () -> unsafeJobs.add("job"));
             assertThrows(IllegalArgumentException.class, () -> withoutMerge.get("1"));
+            assertThrows(IllegalArgumentException.class, () -> withoutMerge.put("1", "ann"));
             try (Subscription _ = subscription.get()) {
                 db.publish("news", "hello");
                 assertEquals("hello", message.get().content().asText());

@@ -22,6 +22,9 @@ final class ScriptedNode implements AutoCloseable {
     /// A special reply that makes the node close the connection.
     static final String HANG_UP = "";
 
+    /// The options of a URL for a machine that may be busy.
+    static final String LONG_TIMEOUTS = "?timeout=90s&connect-timeout=60s&silence=60s";
+
     private final ServerSocket server = new ServerSocket(0, 50, InetAddress.getLoopbackAddress());
     private final List<Socket> sockets = new CopyOnWriteArrayList<>();
     private final List<List<String>> received = new CopyOnWriteArrayList<>();
@@ -46,10 +49,12 @@ final class ScriptedNode implements AutoCloseable {
         isCutOff = isCut;
     }
 
-    /// Connects a client. Its timeouts are long, because the machine may be busy.
     MurmurClient connect(String options) {
-        return MurmurClient.connect("murmur://127.0.0.1:" + server.getLocalPort()
-                + "?timeout=90s&connect-timeout=60s&silence=60s" + options);
+        return MurmurClient.connect("murmur://" + address() + LONG_TIMEOUTS + options);
+    }
+
+    String address() {
+        return "127.0.0.1:" + server.getLocalPort();
     }
 
     /// Returns how many times the node has received a command.

@@ -124,18 +124,18 @@ final class SecureNodeTest {
             assertThrows(NotExecutedException.class, () -> db.call("NONSENSE"));
         }
 
-        assertEquals(2, timedCalls(registry, "SET", "answered"));
-        assertEquals(1, timedCalls(registry, "EXEC", "answered"));
-        assertEquals(1, timedCalls(registry, "other", "not_executed"));
+        awaitTimedCalls(2, registry, "SET", "answered");
+        awaitTimedCalls(1, registry, "EXEC", "answered");
+        awaitTimedCalls(1, registry, "other", "not_executed");
         var released = registry.timer("murmur.client.calls", "client", "murmur-client", "outcome", "answered");
         assertEquals(3, released.count());
     }
 
-    private static long timedCalls(SimpleMeterRegistry registry, String command, String outcome) {
-        return registry.get("murmur.client.commands")
-                .tags("command", command, "node", "n1", "outcome", outcome)
-                .timer()
-                .count();
+    private static void awaitTimedCalls(int count, SimpleMeterRegistry registry, String command, String outcome) {
+        var search = registry.find("murmur.client.commands").tags("command", command, "node", "n1", "outcome", outcome);
+        await(
+                count + " calls of " + command + " are timed",
+                () -> search.timers().stream().anyMatch(timer -> timer.count() == count));
     }
 
     @Test

@@ -231,7 +231,8 @@ public final class Connection {
         if (!isOpen
                 && decoded.reply().type() == Reply.Type.ERROR
                 && !(requestsTracking && oldest.replies().size() == oldest.count())) {
-            close(decoded.reply().toString());
+            // A server that does not know HELLO quotes its arguments, which include the password.
+            close(decoded.reply().toString().split(", with args", 2)[0]);
         } else if (oldest.replies().size() == oldest.count()) {
             pending.remove();
             if (oldest.attempt() != null) {

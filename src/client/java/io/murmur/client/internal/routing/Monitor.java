@@ -28,6 +28,10 @@ final class Monitor {
     /// older epoch, or a seed's topology of another cluster. The cluster may have been restored or replaced.
     private static final long OUTDATED_NANOS = TimeUnit.SECONDS.toNanos(10);
 
+    /// How long a refused password counts. An application that reports itself unhealthy may get no more requests, and
+    /// would then never log in again.
+    private static final long LOGIN_FAILURE_NANOS = TimeUnit.SECONDS.toNanos(30);
+
     /// A node is clearly farther than another if its round trip is longer by this fraction, and by the margin.
     private static final int FARTHER_DIVISOR = 4;
 
@@ -72,11 +76,11 @@ final class Monitor {
 
     Reachability reachability() {
         return new Reachability(
-                peers.values().stream().anyMatch(peer -> peer.isUp),
-                peers.values().stream().anyMatch(peer -> peer.isUp && peer.reachesMajority),
+                peers.values().stream().anyMatch(Peer::isUsable),
+                peers.values().stream().anyMatch(peer -> peer.isUsable() && peer.reachesMajority),
                 peers.values().stream()
-                        .filter(peer -> !peer.isUp && !peer.lastFailure.isEmpty())
-                        .map(peer -> peer.lastFailure)
+                        .map(peer -> peer.isUp ? peer.loginFailure : peer.lastFailure)
+                        .filter(failure -> !failure.isEmpty())
                         .collect(Collectors.joining("; ")));
     }
 
@@ -100,6 +104,7 @@ final class Monitor {
         topologyDueNanos = topologySource != null ? nowNanos + TOPOLOGY_INTERVAL_NANOS : topologyDueNanos;
         for (Peer peer : peers.values()) {
             peer.lastReplyNanos = wasPaused ? nowNanos : peer.lastReplyNanos;
+            peer.loginFailure = nowNanos - peer.loginFailedNanos > LOGIN_FAILURE_NANOS ? "" : peer.loginFailure;
             if (peer.probe != null) {
                 checkProbeTimeout(peer, peer.probe, nowNanos);
             } else if (peer.equals(topologySource) || nowNanos - peer.nextProbeNanos >= 0) {
@@ -172,6 +177,8 @@ final class Monitor {
                 peer.lastFailure = peer.isUp ? "" : lastFailure;
             }
             rankDistances();
+        } else {
+            peer.loginFailure = "";
         }
     }
 
@@ -253,6 +260,10 @@ final class Monitor {
         }
         lastFailure = peer.address + ": " + reason;
         peer.lastFailure = lastFailure;
+        if (attempt.call != null && (reason.contains("WRONGPASS") || reason.contains("NOAUTH"))) {
+            peer.loginFailure = lastFailure;
+            peer.loginFailedNanos = nowNanos;
+        }
         if (peer.isUp) {
             refreshTopologySoon(nowNanos);
         }

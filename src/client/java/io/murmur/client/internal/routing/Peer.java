@@ -17,6 +17,12 @@ final class Peer {
     /// The address and the reason of its last failure, or an empty string if it has recovered or never failed.
     String lastFailure = "";
 
+    /// The last failure of a connection for commands if the node refused its password, or an empty string. The
+    /// connection for probes stays logged in after a password has changed, so probes do not clear this.
+    String loginFailure = "";
+
+    long loginFailedNanos;
+
     /// The probe that is waiting for a reply, or null if there is none.
     @Nullable
     Attempt probe;
@@ -43,6 +49,10 @@ final class Peer {
         this.nextProbeNanos = nowNanos;
         this.lastReplyNanos = nowNanos;
         this.avoidedUntilNanos = nowNanos;
+    }
+
+    boolean isUsable() {
+        return isUp && loginFailure.isEmpty();
     }
 
     boolean isAvoidedAt(long nowNanos) {
