@@ -1,10 +1,12 @@
 package io.murmur.testkit;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.client.ClientHealth.Status;
 import io.murmur.client.NotExecutedException;
 import io.murmur.testing.Full;
 import java.nio.file.Path;
@@ -44,6 +46,7 @@ final class MurmurClusterIT {
         assertThrows(
                 NotExecutedException.class,
                 () -> CLUSTER.client(3).withTimeout(Duration.ofSeconds(1)).get("active:stock"));
+        await("the client knows", () -> CLUSTER.client(3).health().status() == Status.MINORITY);
         assertFails("Call heal() first", CLUSTER::awaitConvergence);
 
         CLUSTER.heal();
@@ -84,6 +87,9 @@ final class MurmurClusterIT {
         List<String> keys = List.of("kept", "carts:kept", "active:kept", "paxos:kept");
         keys.forEach(key -> CLUSTER.client().set(key, "v"));
         List.of(1, 2, 3).forEach(CLUSTER::kill);
+        // The kit can also create a client while its node is down.
+        CLUSTER.client(3).close();
+        assertEquals(Status.UNREACHABLE, CLUSTER.client(3).health().status());
         CLUSTER.restart(2);
         CLUSTER.heal();
         CLUSTER.awaitConvergence();
@@ -98,6 +104,12 @@ final class MurmurClusterIT {
         assertFails("two different nodes", () -> CLUSTER.cut(2, 2));
         assertFails("already running", () -> CLUSTER.settings(""));
         assertFails("has no links", () -> MurmurCluster.oneNode().isolate(1));
+    }
+
+    @Test
+    @Full
+    @Execution(ExecutionMode.SAME_THREAD)
+    void namesMistakesInSettings() {
         assertFails("chooses murmur.ports.single", () -> startWith("murmur.ports.single = 1"));
         assertFails("protocl", () -> startWith("murmur.namespaces.a.protocl = raft"));
         assertFails("has no password", () -> startWith("murmur.access.users.default.password = a-long-secret-word"));

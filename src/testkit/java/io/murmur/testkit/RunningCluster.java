@@ -1,7 +1,9 @@
 package io.murmur.testkit;
 
 import io.murmur.client.ClientHealth;
+import io.murmur.client.ClientSettings;
 import io.murmur.client.MurmurClient;
+import io.murmur.client.NotExecutedException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -40,8 +42,21 @@ final class RunningCluster implements AutoCloseable {
         return clientsByUrl.compute(
                 url,
                 (key, client) -> client == null || client.health().status() == ClientHealth.Status.CLOSED
-                        ? MurmurClient.connect(key)
+                        ? connect(key)
                         : client);
+    }
+
+    /// Also returns a client for killed nodes. Otherwise a test would depend on whether an earlier one has created it.
+    private MurmurClient connect(String url) {
+        try {
+            return MurmurClient.connect(url);
+        } catch (NotExecutedException failure) {
+            if (!hasFaults) {
+                throw failure;
+            }
+            return MurmurClient.connect(
+                    ClientSettings.builder().url(url).lazyConnect(true).build());
+        }
     }
 
     String request(String request) {
