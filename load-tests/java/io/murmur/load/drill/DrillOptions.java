@@ -2,6 +2,7 @@ package io.murmur.load.drill;
 
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Supplier;
@@ -43,9 +44,13 @@ public final class DrillOptions {
         }
     }
 
-    /// Creates or empties the data directory, and returns it.
+    /// Creates or empties the data directory, and returns it. Also deletes the last report, so that it is not
+    /// mistaken for that of a run which ends early.
     public Path newFolder() throws IOException {
         Folders.renew(data);
+        if (Files.isRegularFile(report, LinkOption.NOFOLLOW_LINKS)) {
+            Files.delete(report);
+        }
         return data;
     }
 

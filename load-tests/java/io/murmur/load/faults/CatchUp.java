@@ -115,6 +115,8 @@ final class CatchUp implements Scenario {
             runner.steady();
             runner.await("deleted keys are purged", () -> sum(fleet, "murmur_purge_waiting", 0, 1, VICTIM) == 0);
         });
+        // With raft, the leader answers the reads below, so only this check sees the rows of the returned node.
+        agreement.check("after", runner);
         checkData(runner, schedule, before, during);
     }
 

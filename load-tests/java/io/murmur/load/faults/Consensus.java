@@ -147,7 +147,8 @@ final class Consensus implements Scenario {
         return switch (fault) {
             case KILLED -> protocol == Protocol.PAXOS ? waitPaxos : waitEnded;
             case PAUSED, CUT_OFF, CUT_FROM_ONE, MUTE, DEAF -> protocol == Protocol.PAXOS ? waitPaxos : waitSilent;
-            default -> 0;
+            // Other faults have no goal, but must not stop a client for their whole duration.
+            default -> timing.faultMillis() / 1e3;
         };
     }
 }

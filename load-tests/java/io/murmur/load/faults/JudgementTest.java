@@ -43,6 +43,14 @@ final class JudgementTest {
     }
 
     @Test
+    void rejectsAWaitThatOutlastsAFaultWithoutAGoal() {
+        Map<Protocol, List<Wait>> waits = Map.of(Protocol.RAFT, List.of(new Wait(1, 0, 11_000_000_000L)));
+        Findings findings = new Findings();
+        new Consensus().checkWaits(new Outage("01-loss", NodeFault.LOSS, Set.of(), 0, 0, 1, 2), waits, findings);
+        assertEquals(1, findings.exitCode());
+    }
+
+    @Test
     void comparesMarksWithLastRead() {
         List<Operation> history = List.of(
                 append("a;", 1, new Outcome.Answered(2, Reply.number(2))),

@@ -119,7 +119,10 @@ final class LinearizableKeys implements Workload {
         List<Operation> all = operations(isIncluded);
         long answered = all.stream().filter(Operation::isAnswered).count();
         runner.say("%s: %d answered operations checked, %d refused or unknown", title, answered, all.size() - answered);
-        if (answered == 0) {
+        // The reads after the fault do not count.
+        if (clients().history().stream()
+                .noneMatch(each ->
+                        isIncluded.test(each.family()) && each.operation().isAnswered())) {
             findings.fault(title + ": no operation was answered: nothing was tested");
         }
     }

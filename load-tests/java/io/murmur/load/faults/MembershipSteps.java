@@ -134,7 +134,7 @@ final class MembershipSteps {
         PlanDocument.Progress running = show().running();
         runner.injector().end(NodeFault.CUT_OFF, cutOff);
         if (running == null) {
-            findings.fault("the plan has ended before the network was healed: increase --keys");
+            findings.notShown("the plan has ended before the network was healed: increase --keys, or lower --rate");
         } else {
             findings.say("nodes " + cutOff + " were cut off; at the heal " + running.movesLeft() + " of "
                     + running.moves() + " moves were left, " + running.movesUnderWay() + " of them in progress");

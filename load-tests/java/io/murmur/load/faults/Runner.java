@@ -125,17 +125,37 @@ final class Runner {
         injector.begin(fault, victims);
         long effectNanos = System.nanoTime();
         injector.sustain(fault, victims, timing.faultMillis());
+        if (fault == NodeFault.FAILING_SYNCS && !victims.stream().allMatch(injector::hasEnded)) {
+            findings.fault(name + ": the node kept running");
+        }
         long healNanos = System.nanoTime();
         injector.end(fault, victims);
         Outage healed = new Outage(name, fault, victims, beginNanos, effectNanos, healNanos, healNanos);
         CompletableFuture<Void> observers = CompletableFuture.runAsync(
                 () -> workloads.forEach(workload -> workload.healed(healed)), Thread::startVirtualThread);
         try {
-            awaitService(all());
+            awaitRecovery(name);
             say("%s: all nodes served %.1f s after its end", name, secondsSince(healNanos));
             return new Outage(name, fault, victims, beginNanos, effectNanos, healNanos, System.nanoTime());
         } finally {
             observers.join();
+        }
+    }
+
+    /// Waits until all nodes serve. A crash is a violation, but the node is restarted so that its data is checked.
+    private void awaitRecovery(String name) throws IOException {
+        try {
+            awaitService(all());
+        } catch (IOException unavailable) {
+            List<Integer> ended = all().stream().filter(injector::hasEnded).toList();
+            if (ended.isEmpty()) {
+                throw unavailable;
+            }
+            for (int node : ended) {
+                findings.fault(name + ": node " + node + " ended by itself:\n" + fleet().logTail(node));
+                fleet().start(node);
+            }
+            awaitService(all());
         }
     }
 

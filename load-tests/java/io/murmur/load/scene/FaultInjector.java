@@ -39,6 +39,12 @@ public record FaultInjector(
         return hit.needs() == NodeFault.Needs.CLOCK && !ShiftedClock.isPossible() ? "it needs faketime" : "";
     }
 
+    /// Returns whether a node was started, and its process has ended.
+    public boolean hasEnded(int node) {
+        long pid = pids.applyAsLong(node);
+        return pid > 0 && ProcessHandle.of(pid).filter(ProcessHandle::isAlive).isEmpty();
+    }
+
     /// Injects a fault into these nodes.
     public void begin(NodeFault hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
