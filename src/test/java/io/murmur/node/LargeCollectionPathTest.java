@@ -7,6 +7,7 @@ import io.murmur.cli.backup.BackupCommand;
 import io.murmur.cli.explain.ExplainCommand;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -24,7 +25,9 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// expected replies.
 @Execution(ExecutionMode.CONCURRENT)
 final class LargeCollectionPathTest {
-    private static final int ELEMENTS = 20_500;
+    /// Only the full tier exceeds 20,000 elements, above which a copy or backup takes several pages.
+    private static final int ELEMENTS = Tier.choose(5_500, 20_500);
+
     private static final int PER_COMMAND = 500;
     private static final String COMMANDS = """
         ZCARD @z
@@ -95,7 +98,9 @@ final class LargeCollectionPathTest {
                     .assertIs(0, "Restored");
             assertEquals(content, ask(nodes, 1, "active:", READS));
             renameTakesWholeWriteAtLaggingReplica(nodes, 2);
-            renameTakesWholeWriteAtLaggingReplica(nodes, 3);
+            if (Tier.isFull()) {
+                renameTakesWholeWriteAtLaggingReplica(nodes, 3);
+            }
             assertEquals(List.of(), nodes.stops);
         }
     }

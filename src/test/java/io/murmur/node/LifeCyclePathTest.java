@@ -15,8 +15,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests the life cycle of members in Pekko Cluster, with more nodes than an idle one watches.
+@Execution(ExecutionMode.CONCURRENT)
 class LifeCyclePathTest {
 
     private static final String SETTINGS = """
