@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.node.RefusedStart;
 import io.murmur.cli.recover.RecoverCommand;
+import io.murmur.load.target.Ports;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -78,6 +79,20 @@ final class MainTest {
         assertEquals(ExitCode.USAGE, run("dev", "--node", "1", "--temporary"));
         assertEquals(ExitCode.USAGE, run("dev", "--temporary", "--nodes", "10"));
         assertEquals(ExitCode.USAGE, run("dev", "--temporary", "--base-port", "0"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "--isolate 0, 2, it must be from 1 to 3",
+        "--isolate 4, 2, it must be from 1 to 3",
+        "--isolate 1 --heal, 2, give only one of --isolate and --heal",
+        "--heal --temporary, 2, no other option but --base-port",
+        "--isolate 1, 1, no playground answers",
+        "--heal, 1, no playground answers"
+    })
+    void devExplainsWhyItCannotChangeFaults(String options, int exitCode, String message) throws Exception {
+        assertEquals(exitCode, run(("dev --base-port " + Ports.freeDevBase() + " " + options).split(" ", -1)));
+        assertTrue(err.toString().contains(message), err::toString);
     }
 
     @Test

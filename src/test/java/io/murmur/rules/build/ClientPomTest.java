@@ -12,10 +12,12 @@ import javax.xml.xpath.XPath;
 import javax.xml.xpath.XPathConstants;
 import javax.xml.xpath.XPathFactory;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.w3c.dom.Node;
 import org.w3c.dom.NodeList;
 
-/// Checks that users get the client with the same library versions that it is tested with.
+/// Checks that users get the client and the test kit with the library versions that they are tested with.
 final class ClientPomTest {
 
     private final XPath xpath = XPathFactory.newDefaultInstance().newXPath();
@@ -29,9 +31,10 @@ final class ClientPomTest {
         assertEquals(xpath.evaluate("version", server), xpath.evaluate("version", client));
     }
 
-    @Test
-    void pinnedVersionsMatchServer() throws Exception {
-        for (Node property : all("properties/*[contains(name(), '.version')]")) {
+    @ParameterizedTest
+    @ValueSource(strings = {"src/client/pom.xml", "src/testkit/pom.xml"})
+    void pinnedVersionsMatchServer(String file) throws Exception {
+        for (Node property : all(read(file), "properties/*[contains(name(), '.version')]")) {
             String pinned = xpath.evaluate("properties/" + property.getNodeName(), server);
             if (!pinned.isEmpty()) {
                 assertEquals(pinned, property.getTextContent(), property.getNodeName());
@@ -42,7 +45,7 @@ final class ClientPomTest {
     @Test
     void dependsOnTheJarsThatTheTestsRunWith() throws Exception {
         String classPath = System.getProperty("java.class.path");
-        for (Node dependency : all("dependencies/dependency")) {
+        for (Node dependency : all(client, "dependencies/dependency")) {
             String property = xpath.evaluate("version", dependency).replaceAll("[${}]", "");
             String version = xpath.evaluate("properties/" + property, client);
             String jar = xpath.evaluate("artifactId", dependency) + "-" + version + ".jar";
@@ -53,7 +56,7 @@ final class ClientPomTest {
     /// Netty 4.2 on the class path would break a program that uses Netty 4.1.
     @Test
     void nettyIsNotATransitiveDependency() throws Exception {
-        for (Node netty : all("dependencies/dependency[groupId = 'io.netty']")) {
+        for (Node netty : all(client, "dependencies/dependency[groupId = 'io.netty']")) {
             assertEquals("true", xpath.evaluate("optional", netty), xpath.evaluate("artifactId", netty));
         }
     }
@@ -64,8 +67,8 @@ final class ClientPomTest {
         assertEquals("true", xpath.evaluate("dependencies/dependency[artifactId = 'caffeine']/optional", client));
     }
 
-    private List<Node> all(String path) throws Exception {
-        NodeList nodes = (NodeList) xpath.evaluate(path, client, XPathConstants.NODESET);
+    private List<Node> all(Node pom, String path) throws Exception {
+        NodeList nodes = (NodeList) xpath.evaluate(path, pom, XPathConstants.NODESET);
         List<Node> found =
                 IntStream.range(0, nodes.getLength()).mapToObj(nodes::item).toList();
         assertFalse(found.isEmpty(), path);
