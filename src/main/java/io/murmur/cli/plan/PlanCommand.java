@@ -56,7 +56,7 @@ import picocli.CommandLine.Spec;
             "  namespace NAME KEY=VALUE...  add a namespace, or change its settings",
             "  namespace NAME leaders=A,B   prefer zones or nodes as leaders; [] resets",
             "  namespace NAME size-max=2GiB limit its size; unlimited removes the limit",
-            "    when-full=POLICY           refuse (default), evict or evict-expiring",
+            "    when-full=POLICY           refuse, evict, evict-expiring or auto",
             "  namespace NAME expendable=on let self-repair give up writes with one copy",
             "  namespace NAME conditions=best-effort",
             "                               allow SET NX, pops and scripts without a leader",
