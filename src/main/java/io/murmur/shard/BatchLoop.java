@@ -177,7 +177,11 @@ final class BatchLoop {
         thread.refreshTime();
         batch.beginWork();
         isOutOfTime = false;
-        for (deliverMessages(); !batch.touched.isEmpty(); deliverMessages()) {
+        // Waiting work goes first. On a slow disk, new messages would fill every record, and that work would pile up.
+        if (!batch.resumeWaitingWork()) {
+            deliverMessages();
+        }
+        for (; !batch.touched.isEmpty(); deliverMessages()) {
             for (GroupHost item : batch.touched.drain()) {
                 groups.endBatch(item);
                 if (item.group().needsFlush()) {

@@ -273,7 +273,7 @@ public final class Shard implements AutoCloseable {
             // Treat a damaged frame as lost.
             return;
         }
-        thread.run(() -> messages.forEach(batch.arrived::add));
+        thread.run(() -> batch.arrived.addFrame(messages, files.settings().backlogBytesMax()));
     }
 
     // Moves, starts and recovery.

@@ -25,6 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /// A second protocol for the shard, which shows that the shard depends only on [GroupProtocol]. A group with one
 /// replica counts the commands that it receives, and replies with the count once it is on disk.
+///
+/// The command `FILL` uses up the record of its batch. `PARK` waits for a batch that ends with free space.
 final class CountingProtocol implements GroupProtocol {
 
     private final GroupId group;
@@ -77,6 +79,7 @@ final class CountingProtocol implements GroupProtocol {
     private static final class Counter implements StoredGroup, HostedGroup {
 
         private final List<GroupMessage.Answered> replies = new ArrayList<>();
+        private final List<GroupMessage.Submit> parked = new ArrayList<>();
         private long count;
         private @Nullable GroupHost host;
 
@@ -103,10 +106,19 @@ final class CountingProtocol implements GroupProtocol {
         @Override
         public void receive(NodeId from, Message message) {
             if (message instanceof GroupMessage.Submit submit) {
-                long next = ++count;
-                Objects.requireNonNull(host).write(out -> out.varint(next));
-                replies.add(new GroupMessage.Answered(submit.attemptId(), Reply.number(next), 0));
+                if (submit.operation().commands().getFirst().is(0, "PARK")) {
+                    parked.add(submit);
+                } else {
+                    count(submit);
+                }
             }
+        }
+
+        private void count(GroupMessage.Submit submit) {
+            long next = ++count;
+            Objects.requireNonNull(host).write(out -> out.varint(next));
+            host.expectBytes(submit.operation().commands().getFirst().is(0, "FILL") ? 1 << 20 : 0);
+            replies.add(new GroupMessage.Answered(submit.attemptId(), Reply.number(next), 0));
         }
 
         @Override
@@ -183,7 +195,14 @@ final class CountingProtocol implements GroupProtocol {
         }
 
         @Override
-        public void endBatch() {}
+        public void endBatch() {
+            if (Objects.requireNonNull(host).hasBatchCapacity()) {
+                parked.forEach(this::count);
+                parked.clear();
+            } else if (!parked.isEmpty()) {
+                host.resumeWhenRecordHasSpace();
+            }
+        }
 
         @Override
         public void appended() {}

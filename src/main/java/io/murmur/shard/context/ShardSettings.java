@@ -37,6 +37,14 @@ public record ShardSettings(
     /// The part of a small cache that is reserved for rows.
     private static final long RESERVED_ROW_BYTES = 32L << 20;
 
+    /// Several times the commands and Raft entries that are usually in flight to a node.
+    private static final long BACKLOG_BYTES_MIN = 32L << 20;
+
+    /// Returns the size of the unhandled messages above which the shard drops new frames.
+    public long backlogBytesMax() {
+        return Math.max(BACKLOG_BYTES_MIN, 2 * dirtyBytesMax);
+    }
+
     /// Returns the part of `cacheBytes` that `RowCache` gets, where a row costs far less than in RocksDB's cache.
     /// RocksDB gets a quarter, and more of a small cache, because an uncached index costs a second disk read.
     public long rowCacheBytes() {

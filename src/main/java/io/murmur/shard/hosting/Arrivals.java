@@ -7,6 +7,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
@@ -59,6 +60,9 @@ public final class Arrivals {
 
     private final ArrayDeque<AddressedMessage> arrived = new ArrayDeque<>();
 
+    /// The total size of the messages in `arrived`.
+    private long arrivedBytes;
+
     // The pipelines in the order of their next turns. None of them is empty.
     private final ArrayDeque<Pipeline> deferred = new ArrayDeque<>();
     private final ArrayDeque<Pipeline> slow = new ArrayDeque<>();
@@ -74,6 +78,19 @@ public final class Arrivals {
 
     public void add(AddressedMessage message) {
         arrived.add(message);
+        arrivedBytes += message.bytes();
+    }
+
+    /// Adds the messages of a frame from another node. If more than `bytesMax` are waiting, drops them instead, as
+    /// if the network had lost them. A Paxos proposer waits only for a majority, so nothing else bounds the backlog
+    /// of an acceptor with a slow disk.
+    public void addFrame(List<AddressedMessage> messages, long bytesMax) {
+        if (arrivedBytes <= bytesMax) {
+            messages.forEach(this::add);
+        } else {
+            // Deferred commands get no turn while other messages wait, so they would pile up too.
+            dropDeferred();
+        }
     }
 
     /// Returns whether any message waits, other than the commands of slow pipelines.
@@ -106,6 +123,7 @@ public final class Arrivals {
             return takeFrom(current);
         }
         for (AddressedMessage message = arrived.poll(); message != null; message = arrived.poll()) {
+            arrivedBytes -= message.bytes();
             if (!(message.message() instanceof GroupMessage.Submit submit)) {
                 return message;
             }

@@ -38,6 +38,9 @@ public final class Batch {
     /// The groups whose held commands wait for their next turn.
     private final GroupSet awaitingTurn = new GroupSet();
 
+    /// The groups whose waiting work did not fit into a record.
+    private final GroupSet awaitingSpace = new GroupSet();
+
     private final Turns turns;
     private final ShardThread thread;
     private final NodeId self;
@@ -253,6 +256,21 @@ public final class Batch {
             awaitingTurn.add(host);
         }
         return mayResume;
+    }
+
+    void resumeWhenRecordHasSpace(GroupHost host) {
+        if (!hasRecordSpace()) {
+            awaitingSpace.add(host);
+        }
+    }
+
+    /// Touches the groups whose waiting work did not fit, if the record has space now. Returns whether it did.
+    public boolean resumeWaitingWork() {
+        if (awaitingSpace.isEmpty() || !hasRecordSpace()) {
+            return false;
+        }
+        awaitingSpace.drain().forEach(GroupHost::touch);
+        return true;
     }
 
     /// Records that a connection has been served outside the queue of arrivals.

@@ -168,6 +168,11 @@ public final class GroupHost {
         return shared.batch().hasCapacity();
     }
 
+    /// If the record is full, lets the replica continue in the next one, before any new message is handled.
+    public void resumeWhenRecordHasSpace() {
+        shared.batch().resumeWhenRecordHasSpace(this);
+    }
+
     /// Returns whether it is the turn of the commands that a leader holds. If not, the replica is touched when it is.
     public boolean mayResumeHeldCommands() {
         return shared.batch().mayResumeHeldCommands(this);

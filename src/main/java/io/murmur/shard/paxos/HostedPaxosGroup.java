@@ -91,7 +91,9 @@ final class HostedPaxosGroup implements HostedGroup, PaxosStep {
         if (hasLoadedRows) {
             // The flag stays set if the batch was too full for all waiting work, so that the next batch continues.
             hasLoadedRows = !replica.onRowsLoaded();
-            if (!hasLoadedRows) {
+            if (hasLoadedRows) {
+                host.resumeWhenRecordHasSpace();
+            } else {
                 host.forgetLoaded(replica.waitsForPage());
             }
         }

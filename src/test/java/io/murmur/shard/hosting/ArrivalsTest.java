@@ -54,6 +54,27 @@ final class ArrivalsTest {
     }
 
     @Test
+    void dropsFramesOnlyWhileTheBacklogExceedsItsLimit() {
+        arrivals.addFrame(List.of(reply(10)), 10);
+        arrivals.addFrame(List.of(reply(99), command(1, 11, 0)), 10);
+        arrivals.addFrame(List.of(reply(1), reply(2)), 10);
+        arrivals.add(reply(3));
+        assertEquals(List.of(10L, 99L, 3L), takeAll(false));
+
+        arrivals.addFrame(List.of(reply(4)), 10);
+        assertEquals(List.of(4L, 11L), takeAll(true));
+    }
+
+    @Test
+    void overflowAlsoDropsDeferredCommands() {
+        arrivals.add(command(1, 1, 0));
+        assertEquals(List.of(), takeAll(false));
+        arrivals.addFrame(List.of(reply(11), command(2, 2, 0)), 10);
+        arrivals.addFrame(List.of(reply(3)), 10);
+        assertEquals(List.of(11L, 2L), takeAll(true));
+    }
+
+    @Test
     void keepsTheOrderWhileThereIsTime() {
         arrivals.add(command(1, 1, 0));
         arrivals.add(reply(2));
