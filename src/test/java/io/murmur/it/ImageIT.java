@@ -26,8 +26,9 @@ final class ImageIT {
         Path docker = Tools.installed("docker");
         assumeTrue(Tools.run(START_SECONDS_MAX, docker, "version").exitCode() == 0, "no Docker daemon answers");
         String loaded = Tools.output(docker, "load", "-i", IMAGE.toString());
-        String image =
-                loaded.substring(loaded.indexOf(' ', loaded.indexOf(':'))).strip();
+        // Buildah saves the image under two names.
+        String names = loaded.substring(loaded.indexOf(": ") + 2);
+        String image = names.split("[,\\s]", 2)[0];
         assertEquals(
                 Tools.output(docker, "version", "--format={{.Server.Arch}}"),
                 Tools.output(docker, "image", "inspect", "--format={{.Architecture}}", image),
