@@ -54,7 +54,7 @@ final class ImageIT {
             await("the node in the container is ready", Duration.ofSeconds(START_SECONDS_MAX), node::isReady);
             Tools.output(docker, "exec", container, "murmur", "status");
             Tools.output(docker, "exec", container, "murmur", "verify", "--quick");
-            Tools.output(docker, "stop", container);
+            Tools.output(docker, "stop", "-t", "10", container);
             assertEquals(
                     "0",
                     Tools.output(docker, "inspect", "--format={{.State.ExitCode}}", container)
