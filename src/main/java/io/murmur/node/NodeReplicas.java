@@ -156,7 +156,7 @@ final class NodeReplicas {
                         consensus.scriptInfo(),
                         context.opened().lanes(),
                         settings),
-                tracker::hasLeaderlessCommands,
+                known.features(),
                 cluster,
                 settings.replica(),
                 gate,

@@ -312,7 +312,7 @@ final class ThreeNodes {
                 data,
                 new LaneDecider(namespaces, ReplicaLimits.DEFAULT, Safeguards.ALL),
                 () -> TestRunners.create(Safeguards.ALL),
-                () -> true,
+                CommonFeatures.ALL,
                 cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> !full.contains(self), () -> true, () -> false),

@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.replica.LaneCommand;
@@ -204,7 +205,7 @@ final class SimLane {
                 false,
                 runner,
                 new SimRowStore(shell.disk(), shell::load),
-                true);
+                CommonFeatures.ALL);
         carryOut(decider.decide(state, handle, shell.now()));
     }
 

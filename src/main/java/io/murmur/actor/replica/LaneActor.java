@@ -351,7 +351,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 dependencies.gate().acceptsOnlyRemovals(),
                 runnerFor(batch),
                 collections.store(),
-                dependencies.allowsRows().getAsBoolean());
+                dependencies.features());
         corrections.clear();
         return execute(dependencies
                 .decider()

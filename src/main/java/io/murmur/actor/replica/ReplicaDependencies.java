@@ -3,6 +3,7 @@ package io.murmur.actor.replica;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.capacity.Capacities;
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.LaneDecider;
 import io.murmur.leaderless.replica.ReplicaLimits;
@@ -11,14 +12,13 @@ import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.storage.DataDirectory;
 import io.murmur.transport.wire.FrameLimits;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /// The dependencies that all lanes and readers of a node share.
 ///
 /// @param runners creates the runner of a lane
-/// @param allowsRows returns whether all members know large collections
+/// @param features tells which kinds of events all members can read
 /// @param cluster returns the current state of the cluster
 /// @param gate decides which requests the replicas may serve at the moment
 /// @param capacities receives the sizes of the replicas, and says when keys must be evicted
@@ -29,7 +29,7 @@ public record ReplicaDependencies(
         DataDirectory dataDirectory,
         LaneDecider decider,
         Supplier<CommandRunner> runners,
-        BooleanSupplier allowsRows,
+        CommonFeatures features,
         Supplier<ClusterState> cluster,
         ReplicaLimits limits,
         ReplicaGate gate,

@@ -116,10 +116,13 @@ public enum Feature {
     SCALABLE_MEMBERSHIP(17),
 
     /// The inner pages of a `raft` collection can hold elements.
-    BUFFERED_ELEMENTS(18);
+    BUFFERED_ELEMENTS(18),
+
+    /// Readers derive when an addition to a leaderless key expires, so its writer need not copy that time.
+    DERIVED_EXPIRY(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 18;
+    static final int OWN_LEVEL = 19;
 
     private final int level;
 

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.replica.message.ExecutedKey;
@@ -59,7 +60,9 @@ final class ExecuteStep {
         int headElementsFor(Mutation write, StoredObject head) {
             boolean isUnbounded =
                     write instanceof WriteContent && head.siblings().size() > WriteDraft.ROWS_MAX;
-            return !batch.allowsRows() ? 0 : isUnbounded ? WriteDraft.ROWS_MAX : rows.headElements();
+            return !batch.features().has(Feature.LEADERLESS_COMMANDS)
+                    ? 0
+                    : isUnbounded ? WriteDraft.ROWS_MAX : rows.headElements();
         }
     }
 

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.rows.RowStore;
@@ -25,7 +27,7 @@ public sealed interface LaneCommand {
     ///     batch
     /// @param acceptsRemovals whether a full disk still has enough space for changes that delete keys or elements
     /// @param runner executes the programs of the batch, or null if it has none
-    /// @param allowsRows whether all members know large collections
+    /// @param features tells which kinds of events all members can read
     record Handle(
             ClusterState cluster,
             List<Loaded> batch,
@@ -34,7 +36,7 @@ public sealed interface LaneCommand {
             boolean acceptsRemovals,
             @Nullable CommandRunner runner,
             RowStore store,
-            boolean allowsRows)
+            CommonFeatures features)
             implements LaneCommand {
 
         public Handle(
@@ -44,7 +46,15 @@ public sealed interface LaneCommand {
                 List<ReplicaEvent.TreeCorrected> corrections,
                 boolean acceptsRemovals,
                 @Nullable CommandRunner runner) {
-            this(cluster, batch, refusals, corrections, acceptsRemovals, runner, RowStore.EMPTY, false);
+            this(
+                    cluster,
+                    batch,
+                    refusals,
+                    corrections,
+                    acceptsRemovals,
+                    runner,
+                    RowStore.EMPTY,
+                    feature -> feature != Feature.LEADERLESS_COMMANDS);
         }
 
         public Handle(ClusterState cluster, List<Loaded> batch, Set<Refusal> refusals) {

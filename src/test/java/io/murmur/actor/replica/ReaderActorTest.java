@@ -11,6 +11,7 @@ import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.PeerDirectory;
 import io.murmur.capacity.Capacities;
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
@@ -184,7 +185,7 @@ final class ReaderActorTest {
                         ReplicaLimits.DEFAULT,
                         Safeguards.ALL),
                 () -> TestRunners.create(Safeguards.ALL),
-                () -> true,
+                CommonFeatures.ALL,
                 () -> cluster,
                 ReplicaLimits.DEFAULT,
                 new ReplicaGate(() -> true, () -> true, () -> false),

@@ -2,6 +2,7 @@ package io.murmur.leaderless.replica;
 
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
@@ -176,7 +177,8 @@ public final class RowLane implements RowStore {
                 : new Loaded(self, request, object(0, ((ReplicaRequest.KeyChange) request).key()));
         var decision = decider.decide(
                 state,
-                new LaneCommand.Handle(cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, true),
+                new LaneCommand.Handle(
+                        cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, CommonFeatures.ALL),
                 new Now(0, wallMillis));
         writtenBytes = 0;
         decision.events().forEach(this::store);

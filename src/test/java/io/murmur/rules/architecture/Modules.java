@@ -214,6 +214,7 @@ final class Modules {
                 "encoding",
                 "cluster.ring",
                 "cluster.namespace",
+                "cluster.features",
                 "leaderless.version",
                 "leaderless.merkle",
                 "leaderless.value",
