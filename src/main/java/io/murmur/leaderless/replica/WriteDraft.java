@@ -94,8 +94,8 @@ final class WriteDraft implements RowEdit.Draft {
     /// @param given the history that the client has seen, or null for all that this replica shows
     @Nullable
     Refusal apply(Key key, Mutation mutation, @Nullable CausalPast given) {
-        if (!mutation.replacesKey()
-                && replica.mayHaveHandedOff(key, current(key), context.batch().cluster())) {
+        // An effect that replaces the key may have come from reading it, so it is checked too.
+        if (replica.mayHaveHandedOff(key, current(key), context.batch().cluster())) {
             return Refusal.NOT_AN_OWNER;
         }
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());

@@ -51,11 +51,16 @@ import org.jspecify.annotations.Nullable;
 /// One replica with large collections, on a table in memory. A test moves rows between such replicas by hand.
 public final class RowLane implements RowStore {
     static final Routing ROUTING = new Routing(1, 0, 1);
-    private static final Namespaces NAMESPACES = new Namespaces(TestNamespace.active("default", 2, 2), List.of());
+    private static final Namespaces NAMESPACES =
+            new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.active("sloppy", 2, 2, true)));
+
+    /// The node that is no replica, but a fallback node for the keys `sloppy:*`.
+    static final long FALLBACK = 4;
 
     final Map<Key, StoredObject> objects = new TreeMap<>();
     final NavigableMap<Value, Value> local = new TreeMap<>();
     int reads;
+    CommonFeatures features = CommonFeatures.ALL;
     private final ClusterState cluster;
     private final LaneDecider decider;
     private final LaneState state;
@@ -68,7 +73,10 @@ public final class RowLane implements RowStore {
     public RowLane(long node, RowLimits rows, Safeguards safeguards) {
         var limits = new ReplicaLimits(1_000, 8, 100, 500, 10_000, rows);
         List<NodeId> replicas = List.of(new NodeId(1), new NodeId(2), new NodeId(3));
-        this.cluster = TestCluster.of(new NodeId(node), TestCluster.map(1, replicas), _ -> true);
+        var map = node == FALLBACK
+                ? TestCluster.map(1, replicas, List.of(new NodeId(1), new NodeId(2), new NodeId(FALLBACK)))
+                : TestCluster.map(1, replicas);
+        this.cluster = TestCluster.of(new NodeId(node), map, _ -> true);
         this.decider = new LaneDecider(NAMESPACES, limits, safeguards);
         this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0), limits);
         this.runner = TestRunners.create(safeguards);
@@ -177,8 +185,7 @@ public final class RowLane implements RowStore {
                 : new Loaded(self, request, object(0, ((ReplicaRequest.KeyChange) request).key()));
         var decision = decider.decide(
                 state,
-                new LaneCommand.Handle(
-                        cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, CommonFeatures.ALL),
+                new LaneCommand.Handle(cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, features),
                 new Now(0, wallMillis));
         writtenBytes = 0;
         decision.events().forEach(this::store);
