@@ -70,6 +70,9 @@ public enum Safeguard {
     /// If the replicas of a page disagree about a key, that key is read. Protects: quorum reads, deletes stay
     /// deleted.
     READ_DISPUTED_KEYS,
+    /// A flush also deletes the keys that have expired, because a concurrent renewal could bring them back. Protects:
+    /// deletes stay deleted.
+    FLUSH_EXPIRED_KEYS,
     /// A delete is an event with its own dot.
     DELETE_HAS_DOT,
     /// Counters that were skipped because of a crash are recorded as void, which means that they belong to no

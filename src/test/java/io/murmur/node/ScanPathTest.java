@@ -1,13 +1,16 @@
 package io.murmur.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
+import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
@@ -119,5 +122,31 @@ final class ScanPathTest {
         assertEquals(new Outcome.Failed(Failure.TRY_AGAIN), trio.askBriefly(0, new ClientOperation.List(0, 0, 10, 0)));
         trio.reconnect();
         assertShows(keys(0, 20), 0, 5);
+    }
+
+    /// Follows the steps of a flush. The key has expired on two replicas, while the third has renewed it.
+    @Test
+    void renewalDoesNotReviveAFlushedKey() {
+        Key key = key(0);
+        put(0, Mutation.of(Value.of("v"), Lifetime.PLAIN), null, 3);
+        trio.isolate(2);
+        put(2, new Mutation.Expire(Long.MAX_VALUE / 2), null, 1);
+        put(0, new Mutation.Expire(1), null, 2);
+        assertShows(Set.of(), 0, 10);
+
+        var list = new ClientOperation.List(new Partitions(ThreeNodes.PARTITIONS).of(key), 0, 10, 0, 0, true);
+        assertEquals(new Outcome.Listed(List.of(key), 0, true), trio.ask(0, list));
+        var read = assertInstanceOf(Outcome.Read.class, trio.ask(0, new ClientOperation.Get(key, 0)));
+        put(0, new Mutation.Delete(), read.object().past(), 2);
+
+        trio.reconnect();
+        var merged = assertInstanceOf(Outcome.Read.class, trio.ask(2, new ClientOperation.Get(key, 3)));
+        assertFalse(merged.object().isAlive());
+    }
+
+    private void put(int node, Mutation mutation, @Nullable CausalPast past, int writeQuorum) {
+        var id = new OperationId(node + 1, ++operations);
+        var put = new ClientOperation.Put(key(0), mutation, past, id, AttemptCount.ONLY, writeQuorum);
+        assertInstanceOf(Outcome.Written.class, trio.ask(node, put));
     }
 }

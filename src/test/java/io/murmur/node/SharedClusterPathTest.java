@@ -87,4 +87,10 @@ final class SharedClusterPathTest {
         }
         checks.showsScriptsWhereverTheyRun();
     }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"active:flush-", "passive:flush-"})
+    void flushDeletesExpiredKeys(String prefix) throws Exception {
+        FlushChecks.deletesExpiredKeys(nodes, prefix);
+    }
 }

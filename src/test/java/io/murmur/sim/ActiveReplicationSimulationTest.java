@@ -253,6 +253,7 @@ class ActiveReplicationSimulationTest {
                     RELEASE_AFTER_FLUSH,
                     CHECKPOINT_AFTER_SYNC,
                     DISCARD_OUTDATED_READ,
+                    FLUSH_EXPIRED_KEYS,
                     FETCH_FROM_REPLICAS,
                     WRITE_WAITS_FOR_LOCK,
                     READ_WAITS_FOR_PREPARED,

@@ -32,11 +32,15 @@ final class ScanMachine implements ParentRequest {
     /// large.
     static final int UNCERTAIN_KEYS_MAX = 64;
 
+    /// A time at which no value has expired yet.
+    private static final long BEFORE_ALL_EXPIRY = Long.MIN_VALUE;
+
     private final Target target;
     private final Ticket ticket;
     private final Parameters parameters;
     private final ReplicationLimits limits;
     private final boolean readsUncertainKeys;
+    private final boolean includesExpired;
     private final Map<NodeId, ReplicaReply.RowsListed> pages = new TreeMap<>();
     /// The keys that were read and turned out to have no value.
     private final Set<Key> keysWithoutValue = new TreeSet<>();
@@ -47,6 +51,7 @@ final class ScanMachine implements ParentRequest {
     private int pendingReads;
     private int nextReplicaIndex;
     private long retryNanos;
+    /// The time that decides whether a value has expired.
     private long wallMillis;
 
     /// The parameters of a scan.
@@ -62,11 +67,14 @@ final class ScanMachine implements ParentRequest {
         this.parameters = parameters;
         this.limits = settings.limits();
         this.readsUncertainKeys = settings.safeguards().has(Safeguard.READ_DISPUTED_KEYS);
+        this.includesExpired = parameters.operation() instanceof ClientOperation.List list
+                && list.includesExpired()
+                && settings.safeguards().has(Safeguard.FLUSH_EXPIRED_KEYS);
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        wallMillis = now.wallMillis();
+        wallMillis = includesExpired ? BEFORE_ALL_EXPIRY : now.wallMillis();
         // While a replica moves, the quorum must hold among both the old and the new replicas, so ask one more.
         int extraReplicas = target.voters().isJoint() ? 1 : 0;
         for (int asked = 0;
@@ -89,7 +97,7 @@ final class ScanMachine implements ParentRequest {
         NodeId replica = preferred.get(nextReplicaIndex % preferred.size());
         nextReplicaIndex++;
         ReplicaRequest request = switch (parameters.operation()) {
-            case ClientOperation.List(_, var fromHash, var limit, var database, _) ->
+            case ClientOperation.List(_, var fromHash, var limit, var database, _, _) ->
                 new ReplicaRequest.ListRows(target.routing(0), fromHash, limit, wallMillis, database);
             case ClientOperation.Count _ -> new ReplicaRequest.Count(target.routing(0));
             case ClientOperation.OfKey _, ClientOperation.Confirm _ ->

@@ -15,10 +15,13 @@ import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.RowPage;
+import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Key;
@@ -73,7 +76,10 @@ class ScanPageTest {
     }
 
     private List<Output<Outcome>> list() {
-        var list = new ClientOperation.List(0, -5, 100, 0);
+        return submit(new ClientOperation.List(0, -5, 100, 0));
+    }
+
+    private List<Output<Outcome>> submit(ClientOperation.List list) {
         return tell(new CoordinatorInput.Submitted(++tickets, list, 1000, OperationHarness.trace()));
     }
 
@@ -254,5 +260,23 @@ class ScanPageTest {
         reply(A, rows(correlation, Visibility.LIVING, KEYS.get(0)));
         assertEquals(listed(KEYS.get(0)), reply(C, rows(correlation, Visibility.NOTHING)));
         assertTrue(coordinator.inFlight() <= 1);
+    }
+
+    @Test
+    void listsExpiredKeysOnlyForAFlush() {
+        assertLists(false);
+        assertLists(true, KEYS.get(0));
+        coordinator = coordinator(Safeguards.without(Safeguard.FLUSH_EXPIRED_KEYS), 1);
+        assertLists(true);
+    }
+
+    /// The replicas hold one expired key and one deleted key.
+    private void assertLists(boolean includesExpired, Key... expected) {
+        List<Output<Outcome>> asked = submit(new ClientOperation.List(0, 0, 100, 0, 0, includesExpired));
+        var page = new RowPage(requests(ReplicaRequest.ListRows.class, asked).getFirst());
+        assertTrue(page.add(KEYS.get(0), new IndexRow(WALL - 1, new ObjectDigest(1, 1), 10)));
+        assertTrue(page.add(KEYS.get(1), new IndexRow(IndexRow.DELETED_AT, new ObjectDigest(2, 2), 10)));
+        reply(A, page.toReply());
+        assertEquals(listed(expected), reply(C, page.toReply()));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -168,6 +169,22 @@ class KeyspaceTest {
             assertEquals("0", client.ask("DBSIZE"));
             assertEquals("OK", client.ask("FLUSHALL"));
             assertEquals("-ERR syntax error", client.ask("FLUSHALL", "NOW"));
+        }
+    }
+
+    @Test
+    void expiredKeysNeitherHideOtherDatabasesNorOutliveAFlush() throws IOException {
+        try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
+                RawClient client = single(fixture, 0)) {
+            assertEquals("OK", client.ask("SET", "kept", "v"));
+            assertEquals("OK", client.ask("SELECT", "1"));
+            assertEquals("OK", client.ask("SET", "code", "v", "PX", "1"));
+            await("the key has expired", () -> client.ask("EXISTS", "code").equals("0"));
+            assertEquals("1", client.ask("DBSIZE"));
+            String info = client.ask("INFO", "keyspace");
+            assertTrue(info.contains("db0:keys=1,") && !info.contains("db1"), info);
+            assertEquals("OK", client.ask("FLUSHDB"));
+            assertEquals("0", client.ask("DBSIZE"));
         }
     }
 

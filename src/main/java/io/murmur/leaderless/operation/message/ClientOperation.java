@@ -187,10 +187,17 @@ public sealed interface ClientOperation extends Message {
     /// @param database the database whose keys are listed
     /// @param readQuorum if not 0, the number of replicas to ask. Only leaderless keys are then listed. This field
     ///     is not sent to other nodes
-    record List(int partition, long fromHash, int limit, int database, int readQuorum) implements ClientOperation {
+    /// @param includesExpired whether leaderless keys are also listed if all their values have expired. This field
+    ///     is not sent to other nodes
+    record List(int partition, long fromHash, int limit, int database, int readQuorum, boolean includesExpired)
+            implements ClientOperation {
 
         public List(int partition, long fromHash, int limit, int database) {
             this(partition, fromHash, limit, database, 0);
+        }
+
+        public List(int partition, long fromHash, int limit, int database, int readQuorum) {
+            this(partition, fromHash, limit, database, readQuorum, false);
         }
     }
 

@@ -109,6 +109,12 @@ final class Flush implements KeyWalk.Visitor {
         }
     }
 
+    /// An expired key counts in `DBSIZE` until it is purged, and another replica may have renewed it in time.
+    @Override
+    public boolean wantsExpiredKeys() {
+        return true;
+    }
+
     @Override
     public int keysWanted() {
         return shouldStop ? 0 : Math.max(0, BATCH_SIZE - batch.size());

@@ -41,6 +41,11 @@ final class KeyWalk {
 
         /// Called when the keys at the current position could not be listed.
         void onFailure(Outcome outcome);
+
+        /// Returns whether leaderless keys that have expired, but are still stored, are wanted too.
+        default boolean wantsExpiredKeys() {
+            return false;
+        }
     }
 
     private final Call call;
@@ -120,7 +125,13 @@ final class KeyWalk {
             int index = i;
             // Only the first partition continues at `hash`. The others start at their beginning.
             call.submit(
-                    new ClientOperation.List(nextPartitions.get(i), i == 0 ? hash : 0, keysWanted, database),
+                    new ClientOperation.List(
+                            nextPartitions.get(i),
+                            i == 0 ? hash : 0,
+                            keysWanted,
+                            database,
+                            0,
+                            visitor.wantsExpiredKeys()),
                     outcome -> {
                         pages[index] = outcome;
                         pendingPages[0]--;

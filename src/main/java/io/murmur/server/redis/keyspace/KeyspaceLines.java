@@ -140,7 +140,8 @@ public final class KeyspaceLines {
         @Override
         public void onStopped() {
             if (sampledKeys.isEmpty()) {
-                onDone.accept(null);
+                // All keys that were counted have expired or are deleted, so the database has no line.
+                onDone.accept("");
             } else {
                 readMore();
             }

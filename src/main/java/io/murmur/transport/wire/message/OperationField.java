@@ -58,7 +58,7 @@ final class OperationField {
                 sessionEvents.writeTo(out.u8(IN_SESSION));
                 write(inner, out);
             }
-            case ClientOperation.List(var partition, var fromHash, var limit, var database, _) -> {
+            case ClientOperation.List(var partition, var fromHash, var limit, var database, _, _) -> {
                 out.u8(LIST).varint(partition).i64(fromHash);
                 Fields.writeAmount(limit, out);
                 Fields.writeDatabase(database, out);
