@@ -627,6 +627,8 @@ public enum Safeguard {
     /// The effects of a command are replicated as increments and changes of elements, not as the key's new value.
     /// Protects: no lost increments or elements.
     RECORD_EFFECTS,
+    /// The score of a `ZADD GT` or `ZADD LT` keeps its condition. Protects: a concurrent worse score does not win.
+    KEEP_SCORE_CONDITIONS,
     /// A key that a command has only read is replicated before the reply, unless a read quorum already holds it.
     /// Protects: monotonic reads.
     REPLICATE_WHAT_WAS_READ,

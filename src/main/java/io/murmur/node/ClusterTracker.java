@@ -486,6 +486,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasConditionalScores() {
+        return cluster.order().features().has(Feature.CONDITIONAL_SCORES);
+    }
+
+    @Override
     public boolean hasLocks() {
         return cluster.order().features().has(Feature.LOCKS);
     }

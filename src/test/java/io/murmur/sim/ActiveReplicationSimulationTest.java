@@ -289,6 +289,7 @@ class ActiveReplicationSimulationTest {
                     REPEAT_INVALIDATION,
                     READ_BEFORE_EXECUTING,
                     RECORD_EFFECTS,
+                    KEEP_SCORE_CONDITIONS,
                     REPLICATE_WHAT_WAS_READ,
                     EXECUTE_ONCE,
                     DELETE_BEFORE_CREATING,

@@ -118,6 +118,9 @@ public enum Feature {
     /// The inner pages of a `raft` collection can hold elements.
     BUFFERED_ELEMENTS(18),
 
+    /// A leaderless score keeps the condition of its `ZADD GT` or `ZADD LT`.
+    CONDITIONAL_SCORES(19),
+
     /// Readers derive when an addition to a leaderless key expires, so its writer need not copy that time.
     DERIVED_EXPIRY(19);
 

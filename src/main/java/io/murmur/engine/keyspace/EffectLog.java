@@ -49,6 +49,9 @@ public interface EffectLog {
 
     default void putScore(Key key, byte[] member, double score) {}
 
+    /// Reports a score that was written because it is greater than the old one, or else because it is less.
+    default void putScoreIf(Key key, byte[] member, double score, boolean isGreater) {}
+
     default void remove(Key key, KeyType type, byte[] name) {}
 
     default void addToField(Key key, byte[] field, long amount) {}

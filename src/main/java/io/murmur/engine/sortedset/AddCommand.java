@@ -110,6 +110,8 @@ public final class AddCommand {
     private void reportEffect(Elements set, byte[] member, double score) {
         if (has(Option.INCR) && Double.isFinite(score)) {
             set.effects().addToScore(set.key(), member, score);
+        } else if (has(Option.GT) || has(Option.LT)) {
+            set.effects().putScoreIf(set.key(), member, score, has(Option.GT));
         } else {
             set.effects().putScore(set.key(), member, score);
         }

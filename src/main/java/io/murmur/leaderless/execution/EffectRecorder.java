@@ -1,5 +1,7 @@
 package io.murmur.leaderless.execution;
 
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.rdb.Content;
@@ -13,7 +15,9 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddFractionToElement;
 import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.ConditionalScore;
 import io.murmur.leaderless.value.type.collection.ElementSum;
+import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.counter.CounterAddFraction;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
@@ -51,20 +55,23 @@ public final class EffectRecorder implements EffectLog {
 
     private final int valueBytesMax;
     private final boolean keepsEffects;
+    private final boolean keepsScoreConditions;
     private final Predicate<Key> lacksRows;
     private final SortedMap<Key, KeyEffects> byKey = new TreeMap<>();
     private final SortedMap<Key, Pending> pending = new TreeMap<>();
 
     public EffectRecorder(int valueBytesMax, Safeguards safeguards) {
-        this(valueBytesMax, safeguards, _ -> false);
+        this(valueBytesMax, safeguards, _ -> false, _ -> false);
     }
 
     /// @param lacksRows tests whether a collection has elements that have not arrived yet. Removing all others must
     ///     then not delete the key
-    EffectRecorder(int valueBytesMax, Safeguards safeguards, Predicate<Key> lacksRows) {
+    EffectRecorder(int valueBytesMax, Safeguards safeguards, CommonFeatures features, Predicate<Key> lacksRows) {
         this.lacksRows = lacksRows;
         this.valueBytesMax = valueBytesMax;
         this.keepsEffects = safeguards.has(Safeguard.RECORD_EFFECTS);
+        this.keepsScoreConditions =
+                features.has(Feature.CONDITIONAL_SCORES) && safeguards.has(Safeguard.KEEP_SCORE_CONDITIONS);
     }
 
     /// Returns the mutations of each key, in the order in which they must be applied.
@@ -186,6 +193,14 @@ public final class EffectRecorder implements EffectLog {
     @Override
     public void putScore(Key key, byte[] member, double score) {
         record(key, effects -> effects.put(KeyType.SORTED_SET, Value.ofOwned(member), ElementSum.scoreOf(score)));
+    }
+
+    @Override
+    public void putScoreIf(Key key, byte[] member, double score, boolean isGreater) {
+        var condition = isGreater ? ConditionalScore.Condition.GREATER : ConditionalScore.Condition.LESS;
+        var entry = new PutElements.Entry(
+                Value.ofOwned(member), ElementSum.scoreOf(score), keepsScoreConditions ? condition : null);
+        record(key, effects -> effects.put(KeyType.SORTED_SET, entry));
     }
 
     @Override

@@ -163,7 +163,8 @@ public final class EngineRunner implements CommandRunner {
             if (program.watched().stream().anyMatch(key -> key.hasChanged(objectOf(key.key()), now.wallMillis()))) {
                 return new ProgramResult(List.of(), Replies.NULL_ARRAY);
             }
-            var recorder = new EffectRecorder(dependencies.valueBytesMax(), dependencies.safeguards(), keys::lacksRows);
+            var recorder = new EffectRecorder(
+                    dependencies.valueBytesMax(), dependencies.safeguards(), keys.features(), keys::lacksRows);
             Workspace workspace = newWorkspace(recorder);
             Reply reply = VisibleKeys.execute(
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());

@@ -37,10 +37,14 @@ final class KeyEffects {
 
     /// @param value null for the member of a set
     void put(KeyType collection, Value name, @Nullable Value value) {
+        put(collection, new PutElements.Entry(name, value));
+    }
+
+    void put(KeyType collection, PutElements.Entry entry) {
         type = collection;
-        removals.remove(name);
-        fieldExpiries.remove(name);
-        puts.put(name, new PutElements.Entry(name, value));
+        removals.remove(entry.name());
+        fieldExpiries.remove(entry.name());
+        puts.put(entry.name(), entry);
     }
 
     void remove(KeyType collection, Value name) {

@@ -4,9 +4,11 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.type.collection.ConditionalScore;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /// A summary of the decisions ([Sibling#isDecision]) that a key held before a change. It finds out whether a decision
 /// that the change adds is concurrent with one of them, without comparing each pair of events.
@@ -49,10 +51,15 @@ final class EarlierDecisions {
         if (isKept) {
             hasKept = true;
             hasKeptDeleteOrRemoval |= decision.isDelete() || decision.isRemoval();
-            if (decision.part() instanceof Element element) {
+            Element element = elementSetBy(decision);
+            if (element != null) {
                 keptElements.add(element);
             }
         }
+    }
+
+    private static @Nullable Element elementSetBy(Sibling event) {
+        return event.part() instanceof Element || event.part() instanceof ConditionalScore ? event.element() : null;
     }
 
     /// Returns whether `added`, which must be a decision, was certainly made without knowing an earlier one.
@@ -60,7 +67,8 @@ final class EarlierDecisions {
         if (hasAny && Long.compareUnsigned(added.hybridTime(), latestHybridTime) <= 0) {
             return true;
         }
-        if (added.part() instanceof Element element) {
+        Element element = elementSetBy(added);
+        if (element != null) {
             return hasKeptDeleteOrRemoval || keptElements.contains(element);
         }
         return hasKept && added.part() == null && !added.isExpiry();

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
@@ -228,6 +229,11 @@ final class ExecuteStep {
         @Override
         public Namespace namespace() {
             return context.namespaces().of(request.keys().getFirst());
+        }
+
+        @Override
+        public CommonFeatures features() {
+            return context.batch().features();
         }
 
         @Override

@@ -105,7 +105,14 @@ final class ElementDescriptions {
         // A member of a set has no value, so concurrent additions of it do not compete.
         boolean isShown = type == KeyType.SET
                 || (visibleSibling != null && visibleSibling.dot().equals(sibling.dot()));
-        return isShown ? "in place" : "a later write of it is in place";
+        if (isShown) {
+            return "in place";
+        }
+        return visibleSibling != null
+                        && visibleSibling.elementTotal() == null
+                        && Sibling.compareByWriteOrder(visibleSibling, sibling) < 0
+                ? "its GT or LT fails against a concurrent score"
+                : "a later write of it is in place";
     }
 
     /// Describes an event that clients do not see because it does not match the type of the key.

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.execution;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -168,6 +169,11 @@ public final class MemoryReplica {
         @Override
         public Namespace namespace() {
             return NAMESPACE;
+        }
+
+        @Override
+        public CommonFeatures features() {
+            return CommonFeatures.ALL;
         }
 
         @Override

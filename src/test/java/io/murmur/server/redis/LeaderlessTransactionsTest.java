@@ -98,7 +98,8 @@ class LeaderlessTransactionsTest {
                 "RPUSHX k a",
                 "RPOPLPUSH k k",
                 "ZPOPMIN k",
-                "ZADD k CH GT 1 m",
+                "ZADD k CH GT XX 1 m",
+                "ZADD k LT INCR 1 m",
                 "GEOADD k NX 1 1 m",
                 "HSETNX k f 1",
                 "HSETEX k FIELDS 1 f 1 FNX",
@@ -116,10 +117,18 @@ class LeaderlessTransactionsTest {
         assertEquals("\"0.5\"", send("INCRBYFLOAT n 0.5"));
         assertEquals("1", send("ZADD z CH 1 NX"));
         assertEquals("1", send("ZREMRANGEBYSCORE z 0 1"));
+        assertEquals("0", send("ZADD z GT 5 m;ZADD z CH LT 6 m"));
         assertEquals("[1]", send("HSET h NX 1;HEXPIRE h 100 FIELDS 1 NX"));
         assertEquals("[48]", send("BITFIELD n GET u8 0"));
         assertEquals("1", send("EVAL_RO return(1) 1 k"));
         assertEquals("[\"0.5\"]", send("SADD s x;SET w_x 0.5;SORT s BY nosort GET w_*"));
+    }
+
+    @Test
+    void aComparisonOfScoresNeedsTheSettingUntilAllMembersCanMergeIt() throws IOException {
+        fixture.leaderlessCommands(false);
+
+        assertRefused("NOTSUPPORTED", send("ZADD z GT 1 m"), "conditions = best-effort");
     }
 
     @Test

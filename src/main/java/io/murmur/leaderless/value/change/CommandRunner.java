@@ -1,5 +1,6 @@
 package io.murmur.leaderless.value.change;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
@@ -42,6 +43,9 @@ public interface CommandRunner {
 
         /// Returns the namespace of all keys.
         Namespace namespace();
+
+        /// Returns the features that all members support.
+        CommonFeatures features();
 
         /// Changes a declared key.
         ///

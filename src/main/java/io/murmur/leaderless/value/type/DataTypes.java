@@ -13,6 +13,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.TypeChange;
 import io.murmur.leaderless.value.change.WriteContent;
+import io.murmur.leaderless.value.type.collection.ConditionalScore;
 import io.murmur.leaderless.value.type.collection.CountedElement;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.value.type.counter.Amount;
@@ -37,6 +38,7 @@ public final class DataTypes {
         return switch (kind) {
             case Amount.KIND, Amount.KIND_WITH_EXPIRY, Amount.KIND_WITH_FRACTION -> Amount.read(kind, event, in);
             case Element.KIND -> Element.readContent(event, in);
+            case ConditionalScore.KIND -> ConditionalScore.read(event, in);
             case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
             case RowSpan.KIND -> RowSpan.read(event, in);
             case RowNote.KIND -> RowNote.read(event, in);

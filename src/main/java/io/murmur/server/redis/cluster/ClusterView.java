@@ -48,6 +48,9 @@ public interface ClusterView {
     /// leaderless key. Once true, it stays true.
     boolean hasLeaderlessCommands();
 
+    /// Returns whether concurrent `ZADD GT` and `ZADD LT` merge on leaderless keys. Once true, it stays true.
+    boolean hasConditionalScores();
+
     /// Returns the time that decides whether values have expired, in milliseconds since 1970.
     long wallMillis();
 

@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Value;
 import java.math.BigDecimal;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -19,8 +20,8 @@ public final class CollectionView {
 
     private CollectionView() {}
 
-    /// Returns the elements by name, in byte order. If an element was written concurrently, the result has the last
-    /// writer's version, with all increments applied ([ElementSum]).
+    /// Returns the elements by name, in byte order. If an element was written concurrently, the result has the
+    /// [winning][ConditionalScore#winnerOf] version, with all increments applied ([ElementSum]).
     ///
     /// @param wallMillis the time that decides whether an element has expired
     public static SortedMap<Value, Sibling> of(StoredObject object, KeyType type, long wallMillis) {
@@ -31,6 +32,7 @@ public final class CollectionView {
     public static SortedMap<Value, Sibling> of(
             StoredObject object, KeyType type, long wallMillis, Predicate<Value> isSelected) {
         TreeMap<Value, Sibling> elements = new TreeMap<>();
+        TreeMap<Value, List<Sibling>> concurrent = new TreeMap<>();
         TreeMap<Value, ElementSum> sums = new TreeMap<>();
         for (Sibling sibling : object.siblings()) {
             Element element = sibling.element();
@@ -43,11 +45,17 @@ public final class CollectionView {
                 continue;
             }
             if (sibling.elementTotal() == null) {
-                elements.merge(name, sibling, Sibling::lastWriter);
+                Sibling first = elements.putIfAbsent(name, sibling);
+                if (first != null) {
+                    concurrent
+                            .computeIfAbsent(name, _ -> new ArrayList<>(List.of(first)))
+                            .add(sibling);
+                }
             } else {
                 sums.computeIfAbsent(name, _ -> new ElementSum(element)).add(object, sibling);
             }
         }
+        concurrent.forEach((name, values) -> elements.put(name, ConditionalScore.winnerOf(values)));
         // Add each sum to the element's value. `base` is null if the element has only increments.
         sums.forEach((name, increments) -> elements.compute(name, (_, base) -> increments.applyTo(base)));
         return elements;
@@ -74,23 +82,23 @@ public final class CollectionView {
         return sums.exactNumber(collect(objects, target, wallMillis, sums));
     }
 
-    /// Adds the increments of an element to `sums`, and returns its last value.
+    /// Adds the increments of an element to `sums`, and returns its winning value.
     private static @Nullable Sibling collect(
             List<StoredObject> objects, Element target, long wallMillis, ElementSum sums) {
-        Sibling found = null;
+        List<Sibling> values = new ArrayList<>(1);
         for (StoredObject object : objects) {
             for (Sibling sibling : object.siblings()) {
                 if (!target.equals(sibling.element()) || object.expiryTimeOf(sibling) <= wallMillis) {
                     continue;
                 }
                 if (sibling.elementTotal() == null) {
-                    found = found == null ? sibling : Sibling.lastWriter(found, sibling);
+                    values.add(sibling);
                 } else {
                     sums.add(object, sibling);
                 }
             }
         }
-        return found;
+        return values.isEmpty() ? null : ConditionalScore.winnerOf(values);
     }
 
     /// Returns a new, mutable set with the names of all elements that have not expired.

@@ -99,7 +99,7 @@ public final class ElementSum {
                 .toByteArray());
     }
 
-    private static double scoreOf(@Nullable Value value) {
+    static double scoreOf(@Nullable Value value) {
         return value == null ? 0 : Double.longBitsToDouble(new BytesReader(value.bytes()).i64());
     }
 

@@ -7,6 +7,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -15,6 +16,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -34,7 +36,18 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     /// An element and its value.
     ///
     /// @param value the value of a field or the score of a member. Null for a member of a set
-    public record Entry(Value name, @Nullable Value value) {}
+    /// @param condition the condition of a score. Only the engine sets it, so it is never sent to another node
+    public record Entry(Value name, @Nullable Value value, ConditionalScore.@Nullable Condition condition) {
+
+        public Entry(Value name, @Nullable Value value) {
+            this(name, value, null);
+        }
+
+        private Part toPart(KeyType type) {
+            Element element = new Element(type, name);
+            return condition == null ? element : new ConditionalScore(element, condition);
+        }
+    }
 
     public PutElements {
         entries = List.copyOf(entries);
@@ -79,7 +92,7 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
         List<Sibling> written = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
-            Element element = new Element(type, entry.name());
+            Part element = entry.toPart(type);
             written.add(new Sibling(
                     events.dots().get(i), events.hybridTime(), terms.operation(), entry.value(), expiry, element));
         }
@@ -114,6 +127,7 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
         out.u8(Element.codeOf(type) | (expiresAt == Lifetime.KEPT ? 0 : FLAG_EXPIRING))
                 .varint(entries.size());
         for (Entry entry : entries) {
+            Invariant.check(entry.condition() == null, "a message cannot hold the condition of a score");
             out.bytes(entry.name().bytes());
             Value value = entry.value();
             if (value != null) {

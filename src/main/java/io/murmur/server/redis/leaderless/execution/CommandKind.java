@@ -4,6 +4,7 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
 import io.murmur.resp.Request;
+import io.murmur.server.redis.cluster.ClusterView;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -20,6 +21,7 @@ enum CommandKind {
 
     private static final List<String> EXPIRY_CONDITIONS = List.of("NX", "XX", "GT", "LT");
     private static final List<String> SET_CONDITIONS = List.of("NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
+    private static final List<String> SCORE_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
     private static final List<String> FIELD_CONDITIONS = List.of("FNX", "FXX");
     private static final List<String> REMOVALS = List.of(
             "DEL",
@@ -34,7 +36,7 @@ enum CommandKind {
             "LTRIM",
             "LREM");
 
-    static CommandKind of(CommandFacts facts, Request request, int keyCount) {
+    static CommandKind of(CommandFacts facts, Request request, int keyCount, ClusterView cluster) {
         if (isScript(facts)
                 ? facts.flags().contains("readonly")
                 : IntStream.range(0, keyCount)
@@ -48,7 +50,7 @@ enum CommandKind {
                 hasAny(request, 3, request.size(), EXPIRY_CONDITIONS) ? DECISION : OVERWRITE;
             case "DELEX" -> request.size() > 2 ? DECISION : OVERWRITE;
             case "SETEX", "PSETEX", "MSET", "DEL", "UNLINK", "PERSIST" -> OVERWRITE;
-            case "ZADD", "GEOADD" -> hasScoreCondition(request) ? DECISION : MERGEABLE;
+            case "ZADD", "GEOADD" -> decidesOnScore(request, cluster) ? DECISION : MERGEABLE;
             case "HEXPIRE", "HPEXPIRE", "HEXPIREAT", "HPEXPIREAT" ->
                 hasBesideFields(request, 1, EXPIRY_CONDITIONS) ? DECISION : MERGEABLE;
             case "HSETEX" -> hasBesideFields(request, 2, FIELD_CONDITIONS) ? DECISION : MERGEABLE;
@@ -78,13 +80,15 @@ enum CommandKind {
                 .anyMatch(index -> options.stream().anyMatch(option -> request.is(index, option)));
     }
 
-    /// The options of `ZADD` and `GEOADD` precede the first number.
-    private static boolean hasScoreCondition(Request request) {
-        int index = 2;
-        while (index < request.size() - 1 && (request.is(index, "CH") || request.is(index, "INCR"))) {
-            index++;
+    /// The options of `ZADD` and `GEOADD` precede the first number. A score keeps its `GT` or `LT`, so those merge. An
+    /// increment does not keep them.
+    private static boolean decidesOnScore(Request request, ClusterView cluster) {
+        int end = 2;
+        while (end < request.size() && hasAny(request, end, end + 1, SCORE_OPTIONS)) {
+            end++;
         }
-        return hasAny(request, index, index + 1, EXPIRY_CONDITIONS);
+        boolean keepsComparison = cluster.hasConditionalScores() && !hasAny(request, 2, end, List.of("INCR"));
+        return hasAny(request, 2, end, keepsComparison ? List.of("NX", "XX") : EXPIRY_CONDITIONS);
     }
 
     /// Looks for options before and after `FIELDS count field...`, because a field may have an option's name.

@@ -107,8 +107,7 @@ public final class EngineCommands {
     /// Executes `request` in place of the call's own request.
     public void execute(Call call, Request request) {
         CommandFacts facts = Objects.requireNonNull(registry.factsOf(request));
-        var command = KeyedCommand.of(
-                facts, request, call.session().database(), dependencies.data().arguments());
+        var command = KeyedCommand.of(facts, request, call.session().database(), dependencies);
         boolean isAvailable = dependencies.cluster().hasLeaderlessCommands();
         // Before the upgrade is complete, no field has an expiry time that could be removed.
         boolean onlyReads = command.kind() == CommandKind.READ

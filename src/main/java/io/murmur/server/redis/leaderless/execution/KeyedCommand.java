@@ -3,7 +3,6 @@ package io.murmur.server.redis.leaderless.execution;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
-import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.CommandKeys;
 import java.util.List;
 
@@ -13,11 +12,12 @@ import java.util.List;
 record KeyedCommand(CommandFacts facts, Request request, List<Key> keys, CommandKind kind) {
 
     /// @throws CommandError if a key is invalid
-    static KeyedCommand of(CommandFacts facts, Request request, int database, Arguments arguments) {
+    static KeyedCommand of(CommandFacts facts, Request request, int database, ExecutionDependencies dependencies) {
         List<Key> keys = CommandKeys.positionsOf(facts, request).stream()
-                .map(index -> arguments.key(request, index, database))
+                .map(index -> dependencies.data().arguments().key(request, index, database))
                 .toList();
-        return new KeyedCommand(facts, request, keys, CommandKind.of(facts, request, keys.size()));
+        return new KeyedCommand(
+                facts, request, keys, CommandKind.of(facts, request, keys.size(), dependencies.cluster()));
     }
 
     boolean isScript() {

@@ -212,11 +212,7 @@ public final class LeaderlessTransactions {
 
     private List<KeyedCommand> commandsOf(Session session, Transaction transaction) {
         return transaction.commands().stream()
-                .map(queued -> KeyedCommand.of(
-                        queued.facts(),
-                        queued.request(),
-                        session.database(),
-                        dependencies.data().arguments()))
+                .map(queued -> KeyedCommand.of(queued.facts(), queued.request(), session.database(), dependencies))
                 .toList();
     }
 

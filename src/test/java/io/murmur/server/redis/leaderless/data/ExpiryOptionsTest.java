@@ -48,6 +48,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasConditionalScores() {
+            return true;
+        }
+
+        @Override
         public boolean hasLeaderlessCommands() {
             return true;
         }
