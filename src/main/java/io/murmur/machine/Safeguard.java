@@ -653,8 +653,11 @@ public enum Safeguard {
     /// An increment does not continue a count that only a concurrent expiry keeps alive. Protects: no increment ends
     /// with an expiry time that had passed before it.
     NEW_COUNT_AFTER_PASSED_EXPIRY,
-    /// A fallback node does not add to a key whose earlier events it may have handed off. Protects: G4.
+    /// A fallback node changes a key whose earlier events it may have handed off only under a new writer id.
+    /// Protects: G4.
     REFUSE_HANDED_OFF_KEY,
+    /// Both rounds of a write have the same writer, even if a fallback node changes its id between them. Protects: G4.
+    ONE_WRITER_PER_WRITE,
     /// A replica refuses an element row that its head does not cover. Protects: G7, and no overwritten element
     /// vanishes.
     ROW_NEEDS_HEAD,

@@ -298,6 +298,7 @@ class ActiveReplicationSimulationTest {
                     KEEP_EXPIRY_BEFORE_SERIES,
                     NEW_COUNT_AFTER_PASSED_EXPIRY,
                     REFUSE_HANDED_OFF_KEY,
+                    ONE_WRITER_PER_WRITE,
                     ROW_NEEDS_HEAD,
                     ROWS_NEED_BASE,
                     KEEP_DELETED_SUMS,

@@ -91,8 +91,7 @@ class ProgramSimulationTest {
         "FOLLOW_OWN_WRITES, 25",
         "EXECUTE_ONCE, 49",
         "KEEP_EXPIRY_BEFORE_SERIES, 535971",
-        "NEW_COUNT_AFTER_PASSED_EXPIRY, 507453",
-        "REFUSE_HANDED_OFF_KEY, 559895"
+        "NEW_COUNT_AFTER_PASSED_EXPIRY, 507453"
     })
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(

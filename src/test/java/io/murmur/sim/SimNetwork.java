@@ -11,6 +11,7 @@ import io.murmur.sim.check.Conditions;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
+import java.util.function.IntPredicate;
 
 /// Simulates the network between nodes. Its faults are a delay per link, loss, duplication, reordering, very late
 /// messages, and network partitions in one or both directions.
@@ -116,6 +117,12 @@ final class SimNetwork {
             }
             default -> forEachLink((from, to) -> linkDown[from][to] |= random.nextInt(4) == 0);
         }
+        noteLinks();
+    }
+
+    /// Cuts all links between the nodes that `isInside` selects and the others.
+    void separate(IntPredicate isInside) {
+        forEachLink((from, to) -> linkDown[from][to] |= isInside.test(from) != isInside.test(to));
         noteLinks();
     }
 

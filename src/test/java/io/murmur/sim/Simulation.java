@@ -105,7 +105,9 @@ public final class Simulation {
         }
 
         private String testName() {
-            if (options.contains(WITH_ROWS)) {
+            if (options.contains(WITH_OUTAGES)) {
+                return "FallbackSimulationTest";
+            } else if (options.contains(WITH_ROWS)) {
                 return "RowsSimulationTest";
             } else if (options.contains(EXECUTING)) {
                 return "ProgramSimulationTest";
@@ -125,6 +127,7 @@ public final class Simulation {
     private static final String ACROSS_REGIONS = ", across regions";
     private static final String EVICTING = ", with eviction";
     private static final String EXECUTING = ", with programs";
+    private static final String WITH_OUTAGES = ", with outages";
     private static final String WITH_ROWS = ", with rows ";
     /// One in this many runs with eviction also moves replicas.
     private static final int SEEDS_PER_MOVING_EVICTION = 8;
@@ -160,6 +163,7 @@ public final class Simulation {
     private final @Nullable AccessLog log;
 
     private boolean writesContent;
+    private @Nullable Outages outages;
 
     private enum Load {
         PLAIN,
@@ -280,6 +284,25 @@ public final class Simulation {
         return simulation.run();
     }
 
+    /// Runs a sloppy namespace through repeated [Outages]. The seeds take turns with plain writes, programs and rows.
+    static Result runWithOutages(long seed, Safeguards safeguards) {
+        Load load = seed % 3 == 0 ? Load.PLAIN : Load.PROGRAMS;
+        Simulation simulation = new SplittableRandom(seed)
+                .longs()
+                .mapToObj(drawn ->
+                        new Simulation(drawn, safeguards, seed % SEEDS_PER_MOVING_PROGRAMS == 0, false, true, load))
+                .filter(drawn -> Outages.suits(drawn.options))
+                .findFirst()
+                .orElseThrow();
+        if (seed % 3 == 2) {
+            var limits =
+                    new RowLimits(1 + simulation.random.nextInt(3), 64, simulation.random.nextBoolean() ? 0 : 1_000);
+            simulation.nodes.forEach(node -> node.useRows(limits));
+        }
+        simulation.outages = new Outages(seed, simulation.cluster, simulation.network, simulation.nodes);
+        return simulation.run();
+    }
+
     private boolean usesRows() {
         return nodes.getFirst().usesRows();
     }
@@ -315,13 +338,10 @@ public final class Simulation {
         nodes.forEach(SimNode::start);
         world.runUntil(500 * World.MILLI);
         for (int client = 0; client < options.clients(); client++) {
-            if (log == null) {
-                new SimClient(cluster, nodes, client + 1)
-                        .writingContent(writesContent)
-                        .next();
-            } else {
-                new ProgramClient(cluster, nodes, log, client + 1).next();
-            }
+            startClient(client + 1);
+        }
+        if (outages != null) {
+            outages.schedule(this::startClient);
         }
         scheduleFaults();
         scheduleScans();
@@ -355,12 +375,16 @@ public final class Simulation {
         int answered = (int) cluster.history().operations().stream()
                 .filter(History.Operation::hasEnded)
                 .count();
+        if (outages != null) {
+            outages.countWriters();
+        }
         return new Result(
-                seed,
+                outages == null ? seed : outages.seed(),
                 options
                         + (epochs == null ? "" : MOVING)
                         + (regions == null ? "" : ACROSS_REGIONS)
                         + (cluster.limit() == null ? "" : EVICTING)
+                        + (outages == null ? "" : WITH_OUTAGES)
                         + (log == null ? "" : EXECUTING)
                         + (usesRows() ? WITH_ROWS + nodes.getFirst().rowLimits() : ""),
                 world.traceHash(),
@@ -370,6 +394,14 @@ public final class Simulation {
                 epochs == null ? 0 : epochs.moves(),
                 cluster.history().verdicts(),
                 cluster.history().violations());
+    }
+
+    private void startClient(int number) {
+        if (log == null) {
+            new SimClient(cluster, nodes, number).writingContent(writesContent).next();
+        } else {
+            new ProgramClient(cluster, nodes, log, number).next();
+        }
     }
 
     /// Delays the links. What a node believes about them changes during the faults, and is true afterwards.
@@ -385,7 +417,8 @@ public final class Simulation {
     }
 
     private void scheduleFaults() {
-        for (int i = 0; i < options.partitionsOfNetwork(); i++) {
+        int partitions = outages == null ? options.partitionsOfNetwork() : outages.otherPartitions();
+        for (int i = 0; i < partitions; i++) {
             world.after(delayWithinFaults(), network::partitionRandomly);
             world.after(delayWithinFaults(), network::restoreAllLinks);
         }
@@ -618,7 +651,7 @@ public final class Simulation {
     }
 
     private static boolean writesAs(SimNode node, ActorId actor) {
-        return node.lanes().stream().anyMatch(lane -> lane.state().self().equals(actor));
+        return node.lanes().stream().anyMatch(lane -> lane.state().self().hasSameIncarnationAs(actor));
     }
 
     private static boolean isReplica(SimNode node, ReplicaState replica) {

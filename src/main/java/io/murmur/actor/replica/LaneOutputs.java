@@ -85,7 +85,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private void reportStored(Recorded recorded) {
         if (recorded.event() instanceof ReplicaEvent.ObjectChanged changed) {
             for (Dot dot : changed.applied()) {
-                if (dot.actor().equals(dependencies.self())) {
+                if (dot.actor().hasSameIncarnationAs(dependencies.self())) {
                     dependencies.statistics().eventCreated();
                 }
             }
@@ -129,6 +129,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                         ReplicaEvent.TreeCorrected _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.ClockCleared _,
+                        ReplicaEvent.WriterRenewed _,
                         ReplicaEvent.Voted _ -> 0;
             };
             int partition = recorded.event().partition();

@@ -8,6 +8,7 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -37,9 +38,9 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     private final HandoffSettings settings;
     private final Correlations correlations;
     private final ArrayDeque<ReplicaClock> duePartitions = new ArrayDeque<>();
-    /// For each partition, the counter up to which this process has told the replicas that none of this node's
-    /// events is missing.
-    private final TreeMap<Integer, Long> confirmedCounters = new TreeMap<>();
+    /// For each partition, the events of this node of which this process has told the replicas that none is
+    /// missing.
+    private final TreeMap<Integer, VersionVector> confirmedCounters = new TreeMap<>();
     /// The partitions that this node is leaving and in which it holds no more data, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
@@ -56,7 +57,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
 
     /// Creates the machine when the process starts.
     ///
-    /// @param self the writer id under which this node currently creates events
+    /// @param self the first writer of this node's incarnation
     public HandoffMachine(ActorId self, HandoffSettings settings, Correlations correlations) {
         this.self = self;
         this.settings = settings;
@@ -136,9 +137,9 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
         duePartitions.clear();
         emptied.clear();
         for (ReplicaClock clock : clocks) {
-            long lastLocalCounter = clock.clock().appliedOf(self).contiguousTo();
+            VersionVector confirmed = confirmedCounters.getOrDefault(clock.partition(), VersionVector.EMPTY);
             // A Merkle root of 0 means that the partition has no rows.
-            if (clock.root() != 0 || lastLocalCounter > confirmedCounters.getOrDefault(clock.partition(), 0L)) {
+            if (clock.root() != 0 || !confirmed.dominates(WriterAccount.ceilingsOf(self, clock.clock()))) {
                 duePartitions.add(clock);
             } else if (isLeaving(clock.partition(), cluster)) {
                 emptied.put(clock.partition(), clock.epoch());
@@ -158,7 +159,7 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
             HandoffRound finishedRound = round;
             round = null;
             if (finishedRound.hasAccountedForAll()) {
-                confirmedCounters.put(finishedRound.partition(), finishedRound.ceiling());
+                confirmedCounters.put(finishedRound.partition(), finishedRound.accounted());
             }
             if (finishedRound.hasDroppedAll()) {
                 // Check again at once, so that the emptied partition is reported and its move can finish.

@@ -7,10 +7,10 @@ import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.message.ReplicaReply;
-import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -23,8 +23,6 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
-import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -34,7 +32,7 @@ import org.jspecify.annotations.Nullable;
 /// 1. `ASKING`: ask the replicas which of this node's events they have. If they have all, skip to phase 4.
 /// 2. `PUSHING`: send each key to the replicas.
 /// 3. `FILLING`: tell the replicas that stored all keys that the events of this node which they have not seen carry
-///    no data. They fill the gaps in their clocks.
+///    no data. They fill the gaps in their clocks. Each writer of this node takes one request.
 /// 4. `RELEASING`: send each key once more, and *release* it, that is, remove it from this node, if enough replicas
 ///    hold it.
 ///
@@ -71,8 +69,9 @@ final class HandoffRound {
     private final HandoffSettings settings;
     private final ReplicaClock localClock;
     private final int quorum;
-    /// The counter of the last event that this node created before the round.
-    private final long ceiling;
+    /// One account for each writer under which this node had created events before the round.
+    private final List<WriterAccount> accounts = new ArrayList<>();
+
     private final TreeSet<NodeId> participants = new TreeSet<>();
     private Poll poll = new Poll(List.of(), 0, RetryPolicy.fixedInterval(0, 0));
     private final ArrayDeque<ListedKey> page = new ArrayDeque<>();
@@ -82,15 +81,6 @@ final class HandoffRound {
     private final RequestSender keyLister;
     private Phase phase = Phase.ASKING;
     private long correlation;
-    /// The counter of this node's events up to which no gaps are filled. Either the replicas have no gap there, or
-    /// filling is unsafe because rows were already released.
-    private long gapFreeCounter;
-    /// The value of `gapFreeCounter` according to this process's own history, or null if only the replicas can
-    /// provide it.
-    private @Nullable Long previouslyConfirmed;
-    /// For each replica, the counter up to which it has all of this node's events. At most `ceiling`.
-    private final TreeMap<NodeId, Long> gapFreeByReplica = new TreeMap<>();
-
     private int nextSegment;
     private Mode mode = Mode.PUSH;
 
@@ -101,7 +91,7 @@ final class HandoffRound {
     private boolean hasUnreadKeys;
     private int releasedCount;
 
-    /// @param self the writer id under which this node currently creates events
+    /// @param self the first writer of this node's incarnation
     /// @param replicas the number of replicas, N
     /// @param localClock the state of this node's replica before the round
     HandoffRound(
@@ -113,22 +103,27 @@ final class HandoffRound {
         this.quorum = settings.quorumOf(replicas);
         this.correlations = correlations;
         this.keyLister = new RequestSender(settings.requestTimeoutMillis(), 1, correlations);
-        this.ceiling = localClock.clock().appliedOf(self).contiguousTo();
     }
 
     /// Starts the round by requesting the clocks of `replicas`.
     ///
-    /// @param earlierCeiling the ceiling of this process's last round that accounted for all events, or null if
+    /// @param confirmed the result of this process's last round that accounted for all events, or null if
     ///     there was none
     void begin(
             List<NodeId> replicas,
             Mode initialMode,
-            @Nullable Long earlierCeiling,
+            @Nullable VersionVector confirmed,
             Now now,
             Outputs<HandoffNotice> out) {
         // Releasing a key raises the purge epoch.
         boolean hasReleasedNothing = localClock.purgeEpoch() == 0;
-        previouslyConfirmed = hasReleasedNothing && earlierCeiling == null ? Long.valueOf(0) : earlierCeiling;
+        VersionVector known = hasReleasedNothing && confirmed == null ? VersionVector.EMPTY : confirmed;
+        VersionVector ceilings = WriterAccount.ceilingsOf(self, localClock.clock());
+        for (int i = 0; i < ceilings.size(); i++) {
+            ActorId writer = ceilings.actorAt(i);
+            accounts.add(
+                    new WriterAccount(writer, ceilings.counterAt(i), known == null ? null : known.counterOf(writer)));
+        }
         mode = initialMode;
         participants.addAll(replicas);
         correlation = correlations.next();
@@ -188,8 +183,7 @@ final class HandoffRound {
     private void onClocks(NodeId from, List<ReplicaClock> clocks) {
         for (ReplicaClock clock : clocks) {
             if (clock.partition() == partition() && clock.epoch() == localClock.epoch()) {
-                gapFreeByReplica.put(
-                        from, Math.min(ceiling, clock.clock().appliedOf(self).contiguousTo()));
+                accounts.forEach(account -> account.onClock(from, clock.clock()));
                 poll.agree(from);
                 if (clock.clock().coversAll(localClock.clock())) {
                     completeReplicas.add(from);
@@ -204,24 +198,17 @@ final class HandoffRound {
         if (!finishPollIfOver() || endIfTooFewReplicas(out)) {
             return;
         }
-        List<Long> sortedCounters = gapFreeByReplica.values().stream().sorted().toList();
-        // The highest counter that at least a quorum of replicas has reached.
-        long quorumCounter = sortedCounters.get(sortedCounters.size() - quorum);
-        // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
-        // those replicas may be the only ones that know which events were already released.
-        boolean waitsForQuorum =
-                previouslyConfirmed == null && mode != Mode.PUSH && quorumCounter < sortedCounters.getLast();
-        if (quorumCounter == ceiling || waitsForQuorum) {
-            gapFreeCounter = quorumCounter;
-        } else {
-            gapFreeCounter = Objects.requireNonNullElse(previouslyConfirmed, sortedCounters.getLast());
+        boolean waitsForQuorum = false;
+        for (WriterAccount account : accounts) {
+            waitsForQuorum |= account.settle(quorum, mode != Mode.PUSH);
         }
+
         boolean releasesAtOnce = !settings.safeguards().has(Safeguard.RELEASE_AFTER_HANDOFF);
         if (mode != Mode.PUSH && (completeReplicas.size() >= quorum || releasesAtOnce)) {
             startPass(Phase.DROPPING, now, out);
         } else if (mode == Mode.DROP_OR_WAIT || waitsForQuorum) {
             end(out);
-        } else if (gapFreeCounter >= ceiling || releasesAtOnce) {
+        } else if (hasAccountedForAll() || releasesAtOnce) {
             startPass(Phase.RELEASING, now, out);
         } else if (settings.safeguards().has(Safeguard.PUSH_BEFORE_CLOSING_GAPS)) {
             startPass(Phase.PUSHING, now, out);
@@ -295,7 +282,7 @@ final class HandoffRound {
                 quorum,
                 replicas,
                 phase == Phase.RELEASING,
-                gapFreeCounter);
+                accounted());
     }
 
     private boolean collectIfDone(KeyHandoff handoff) {
@@ -325,7 +312,7 @@ final class HandoffRound {
         phase = Phase.FILLING;
         correlation = correlations.next();
         var routing = new Routing(correlation, partition(), localClock.epoch());
-        sendToAll(new ReplicaRequest.FillVoid(routing, self, gapFreeCounter + 1, ceiling), participants, now, out);
+        sendToAll(firstWithGaps().fillRequest(routing), participants, now, out);
     }
 
     void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<HandoffNotice> out) {
@@ -347,8 +334,12 @@ final class HandoffRound {
 
     private void releaseIfFilled(Now now, Outputs<HandoffNotice> out) {
         if (finishPollIfOver() && !endIfTooFewReplicas(out)) {
-            gapFreeCounter = ceiling;
-            startPass(Phase.RELEASING, now, out);
+            firstWithGaps().markFilled();
+            if (hasAccountedForAll()) {
+                startPass(Phase.RELEASING, now, out);
+            } else {
+                fillGaps(now, out);
+            }
         }
     }
 
@@ -369,9 +360,9 @@ final class HandoffRound {
         return phase == Phase.DONE;
     }
 
-    /// Returns whether enough replicas know that none of this node's events up to [#ceiling] is missing.
+    /// Returns whether enough replicas know that none of this node's events from before the round is missing.
     boolean hasAccountedForAll() {
-        return gapFreeCounter >= ceiling;
+        return accounts.stream().noneMatch(WriterAccount::hasGaps);
     }
 
     /// Returns whether a leaving replica has processed all its keys.
@@ -379,8 +370,16 @@ final class HandoffRound {
         return hasDroppedAll;
     }
 
-    /// Returns the counter of the last event that this node created before the round.
-    long ceiling() {
-        return ceiling;
+    /// Returns the events of this node of which the replicas know that none is missing.
+    VersionVector accounted() {
+        VersionVector events = VersionVector.EMPTY;
+        for (WriterAccount account : accounts) {
+            events = account.addAccountedTo(events);
+        }
+        return events;
+    }
+
+    private WriterAccount firstWithGaps() {
+        return accounts.stream().filter(WriterAccount::hasGaps).findFirst().orElseThrow();
     }
 }

@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -25,6 +26,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Delivers one key from this node to the replicas of its partition, as part of a [HandoffRound].
@@ -73,11 +75,11 @@ final class KeyHandoff {
 
     /// The parameters that all keys of a round share.
     ///
-    /// @param writer the writer id under which this node currently creates events
+    /// @param writer the first writer of this node's incarnation
     /// @param quorum the number of replicas that must hold a key before it is released
     /// @param replicas the number of replicas, N
     /// @param releases whether keys are released after they are pushed
-    /// @param ceiling the counter up to which the replicas know that none of this node's events is missing
+    /// @param accounted the events of this node of which the replicas know that none is missing
     record Plan(
             ActorId writer,
             HandoffSettings settings,
@@ -86,7 +88,7 @@ final class KeyHandoff {
             int quorum,
             int replicas,
             boolean releases,
-            long ceiling) {
+            VersionVector accounted) {
 
         NodeId self() {
             return writer.node();
@@ -220,7 +222,10 @@ final class KeyHandoff {
     /// Returns whether the replicas have accounted for all of this node's events in the object. A key with an event
     /// that was created after the round began has to wait for the next round.
     private boolean isAccountedFor() {
-        return object.context().counterOf(plan.writer()) <= plan.ceiling();
+        VersionVector context = object.context();
+        return IntStream.range(0, context.size())
+                .filter(i -> context.actorAt(i).hasSameIncarnationAs(plan.writer()))
+                .allMatch(i -> context.counterAt(i) <= plan.accounted().counterOf(context.actorAt(i)));
     }
 
     /// Removes the key from this node, unless the digest of its object has changed in the meantime.

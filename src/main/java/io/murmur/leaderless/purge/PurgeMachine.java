@@ -248,7 +248,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private boolean hasWriterEnded(ActorId actor) {
         long incarnation = cluster.incarnationOf(actor.node());
         return cluster.isLost(actor.node())
-                || (incarnation != ClusterState.UNKNOWN && incarnation != actor.incarnation())
+                || (incarnation != ClusterState.UNKNOWN
+                        && !actor.hasSameIncarnationAs(new ActorId(actor.node(), incarnation)))
                 || !settings.safeguards().has(Safeguard.VOID_NEEDS_ENDED_WRITER);
     }
 

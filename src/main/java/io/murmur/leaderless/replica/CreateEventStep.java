@@ -67,9 +67,9 @@ final class CreateEventStep {
             return;
         }
         refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
-        boolean replacesAll = mutation.replacesKey()
-                && (request.past() == null || !request.attempt().isFirst());
-        if (refusal == null && !replacesAll && replica.mayHaveHandedOff(request.key(), current, cluster)) {
+        if (refusal == null
+                && !FallbackWriters.replacesAll(request)
+                && replica.mayHaveHandedOff(request.key(), current, cluster)) {
             refusal = Refusal.NOT_AN_OWNER;
         }
         if (refusal != null) {

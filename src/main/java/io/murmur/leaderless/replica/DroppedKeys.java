@@ -1,18 +1,21 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Key;
 import java.util.BitSet;
 
-/// The keys of one partition that a node has dropped after it had created events there. It may name too many. Mutable.
+/// The keys of one partition that a node has dropped since its current writer created its first event there. It may
+/// name too many. Mutable.
 ///
-/// The context of a new event covers all earlier events of its writer. So a fallback node that adds to a key which it
-/// has handed off would supersede its own earlier increments and elements.
+/// The context of a new event covers all earlier events of its writer. So if that writer changed such a key, it
+/// would supersede its own earlier events without having seen them ([FallbackWriters]).
 final class DroppedKeys {
 
     private static final int FILTER_BITS = 4096;
 
     private final BitSet filter = new BitSet(0);
-    /// The node's last counter when it last dropped a key.
+    /// The writer's last counter when a key was last dropped, or 0 if none was.
     private long lastCounter;
 
     void add(long keyHash, long counter) {
@@ -28,11 +31,16 @@ final class DroppedKeys {
         lastCounter = counter;
     }
 
-    /// Returns whether an object may lack events of this node.
-    ///
-    /// @param knownCounter the node's counter in the context of the object
-    boolean mayLackEvents(Key key, long knownCounter) {
-        return knownCounter < lastCounter && filter.get(bitOf(key.hash()));
+    long lastCounter() {
+        return lastCounter;
+    }
+
+    /// Returns whether `object`, or the element rows for which it stands, may lack events of `writer`.
+    boolean mayLackEvents(Key key, StoredObject object, ActorId writer) {
+        long known = object.context().counterOf(writer);
+        // Rows are dropped before their head, and the filter does not say whose rows they were.
+        return (known < lastCounter && filter.get(bitOf(key.hash())))
+                || (object.hasRows() && known > 0 && lastCounter > 0);
     }
 
     private static int bitOf(long keyHash) {

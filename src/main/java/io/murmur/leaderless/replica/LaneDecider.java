@@ -113,7 +113,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             }
             if (!replica.hasBegun() && safeguards.has(Safeguard.FORGET_OWN_EARLIER_EVENTS)) {
                 var begun = new ReplicaEvent.IncarnationBegun(
-                        replica.partition(), replica.self().incarnation(), forgottenUpTo);
+                        replica.partition(), state.self().incarnation(), forgottenUpTo);
                 draft.record(new Recorded(begun, null, true));
             }
             if (!start.wasCleanShutdown() && safeguards.has(Safeguard.COUNTER_LEASE)) {
@@ -137,6 +137,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
     private void handle(BatchDraft draft, LaneCommand.Handle handle, Now now) {
         handle.corrections().forEach(correction -> draft.record(new Recorded(correction, null, true)));
+        FallbackWriters.renew(draft, handle);
         Steps steps = new Steps(draft, handle, now);
         for (Loaded loaded : handle.batch()) {
             Routing routing = loaded.request().routing();
@@ -150,7 +151,10 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                         loaded.from(), new ReplicaReply.StaleEpoch(routing.correlation(), routing.partition(), epoch));
             } else if (replica == null
                     || !isAllowedForRole(loaded.request(), cluster)
-                    || writesReservedKey(loaded.request())) {
+                    || writesReservedKey(loaded.request())
+                    || (!isReplica
+                            && safeguards.has(Safeguard.ONE_WRITER_PER_WRITE)
+                            && FallbackWriters.continuesEarlierWriter(replica, loaded.request()))) {
                 draft.refuse(loaded, Refusal.NOT_AN_OWNER);
             } else if (refusal != null) {
                 draft.refuse(loaded, refusal);

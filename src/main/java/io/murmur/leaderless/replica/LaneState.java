@@ -23,6 +23,9 @@ public final class LaneState {
     /// that older versions can read all other snapshots.
     private static final int FORMAT_WITH_DATABASES = 3;
 
+    /// The format that also names the writer of each replica. It is used only if one of them has changed.
+    private static final int FORMAT_WITH_WRITERS = 4;
+
     private final ActorId self;
     /// The replicas, indexed by partition. The entries for the partitions of other lanes are null.
     private @Nullable ReplicaState[] replicas = {};
@@ -84,6 +87,7 @@ public final class LaneState {
         return lookedUpOperations;
     }
 
+    /// Returns the first writer of the node's incarnation.
     public ActorId self() {
         return self;
     }
@@ -91,8 +95,9 @@ public final class LaneState {
     public byte[] toBytes() {
         BytesWriter out = new BytesWriter(256);
         Collection<ReplicaState> allReplicas = replicas();
-        boolean hasDatabases = allReplicas.stream().anyMatch(ReplicaState::hasOtherDatabases);
-        out.u8(hasDatabases ? FORMAT_WITH_DATABASES : FORMAT);
+        boolean hasWriters = allReplicas.stream().anyMatch(replica -> replica.generation() > 0);
+        boolean hasDatabases = hasWriters || allReplicas.stream().anyMatch(ReplicaState::hasOtherDatabases);
+        out.u8(hasWriters ? FORMAT_WITH_WRITERS : hasDatabases ? FORMAT_WITH_DATABASES : FORMAT);
         self.writeTo(out);
         out.varint(allReplicas.size());
         for (ReplicaState replica : allReplicas) {
@@ -100,6 +105,9 @@ public final class LaneState {
         }
         if (hasDatabases) {
             allReplicas.forEach(replica -> replica.writeOtherDatabasesTo(out));
+        }
+        if (hasWriters) {
+            allReplicas.forEach(replica -> replica.writeWriterTo(out));
         }
         return out.toByteArray();
     }
@@ -110,7 +118,7 @@ public final class LaneState {
     public void restore(byte[] snapshot, ReplicaLimits limits) {
         BytesReader in = new BytesReader(snapshot);
         int format = in.u8();
-        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_DATABASES) {
+        if (format < FORMAT_WITHOUT_TREES || format > FORMAT_WITH_WRITERS) {
             throw new MalformedBytes("lane snapshots of format " + format + " are not known to this version");
         }
         // The snapshot may have been written under an earlier incarnation of this node.
@@ -120,8 +128,11 @@ public final class LaneState {
         for (int i = 0; i < count; i++) {
             restored.add(ReplicaState.readFrom(in, snapshotWriter, self, limits, format != FORMAT_WITHOUT_TREES));
         }
-        if (format == FORMAT_WITH_DATABASES) {
+        if (format >= FORMAT_WITH_DATABASES) {
             restored.forEach(replica -> replica.readOtherDatabasesFrom(in));
+        }
+        if (format == FORMAT_WITH_WRITERS) {
+            restored.forEach(replica -> replica.readWriterFrom(in, snapshotWriter.equals(self)));
         }
         restored.forEach(this::put);
         in.expectEnd();

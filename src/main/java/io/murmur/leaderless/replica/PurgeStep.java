@@ -143,8 +143,8 @@ final class PurgeStep {
     /// its data directory may still contain them. A node that is not a replica has none of these events if it holds
     /// no rows for the replicas.
     void voteVoid(ReplicaDraft replica, Loaded loaded, ReplicaRequest.VoidVote request, boolean isReplica) {
-        boolean hasWriterEnded =
-                !request.actor().equals(replica.self()) || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
+        boolean hasWriterEnded = !request.actor().hasSameIncarnationAs(replica.self())
+                || !safeguards.has(Safeguard.VOID_NEEDS_ENDED_WRITER);
         boolean holdsNoCopy =
                 (loaded.damage() == null && (isReplica || replica.state().tree().root() == 0))
                         || !safeguards.has(Safeguard.VOID_NEEDS_NO_COPIES);

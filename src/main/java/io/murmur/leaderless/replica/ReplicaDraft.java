@@ -7,6 +7,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
@@ -24,6 +25,7 @@ final class ReplicaDraft {
     private final boolean detectsOldCopy;
     private final boolean refusesHandedOffKeys;
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
+    private ActorId self;
     private long lastCounter;
     private long hybridTime;
     private long purgeCount;
@@ -36,6 +38,7 @@ final class ReplicaDraft {
         this.remembersOperations = safeguards.has(Safeguard.REMEMBER_OPERATIONS);
         this.detectsOldCopy = safeguards.has(Safeguard.STOP_ON_OLD_COPY);
         this.refusesHandedOffKeys = safeguards.has(Safeguard.REFUSE_HANDED_OFF_KEY);
+        this.self = state.self();
         this.lastCounter = state.lastCounter();
         this.hybridTime = state.hybridTime();
     }
@@ -45,13 +48,25 @@ final class ReplicaDraft {
     }
 
     ActorId self() {
-        return state.self();
+        return self;
+    }
+
+    /// Changes to the writer of the next generation. The batch must not have used the current one.
+    ReplicaEvent.WriterRenewed renewWriter() {
+        Invariant.check(!hasCreatedEvent && !hasRenewedWriter(), "a batch has one writer for each partition");
+        self = state.nextWriter();
+        lastCounter = 0;
+        return new ReplicaEvent.WriterRenewed(state.partition(), self);
+    }
+
+    boolean hasRenewedWriter() {
+        return !self.equals(state.self());
     }
 
     /// Returns the dot for the next event of this replica.
     Dot nextDot() {
         hasCreatedEvent = true;
-        return new Dot(state.self(), ++lastCounter);
+        return new Dot(self, ++lastCounter);
     }
 
     /// Records that this replica has created events with all counters up to `counter`.
@@ -68,7 +83,7 @@ final class ReplicaDraft {
     /// of it is used. Otherwise returns null. The lease is always synced, even in namespaces that do not sync their
     /// writes, so that no dot is ever assigned twice.
     ReplicaEvent.@Nullable LeaseExtended leaseExtension() {
-        boolean isLeaseLow = state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
+        boolean isLeaseLow = hasRenewedWriter() || state.leaseCeiling() - lastCounter < limits.leaseSize() / 2;
         return usesLeases && hasCreatedEvent && isLeaseLow
                 ? new ReplicaEvent.LeaseExtended(state.partition(), lastCounter + limits.leaseSize())
                 : null;
@@ -100,8 +115,19 @@ final class ReplicaDraft {
         if (cluster.isReplica(state.partition()) || !refusesHandedOffKeys) {
             return false;
         }
-        long known = current.context().counterOf(self());
-        return state.droppedKeys().mayLackEvents(key, known) || (purgeCount > 0 && known < lastCounter);
+        return (!hasRenewedWriter() && state.droppedKeys().mayLackEvents(key, current, self))
+                || (purgeCount > 0
+                        && lastCounter > 0
+                        && (current.hasRows() || current.context().counterOf(self) < lastCounter));
+    }
+
+    /// Returns whether this fallback node may have handed off only some rows of a large collection. Replacing the
+    /// collection would delete those too, although a command that reads it no longer sees them.
+    boolean mayHaveHandedOffRows(StoredObject head, ClusterState cluster) {
+        return head.hasRows()
+                && (state.isPartlyDropped() || purgeCount > 0)
+                && refusesHandedOffKeys
+                && !cluster.isReplica(state.partition());
     }
 
     boolean hasSeen(OperationId operation) {
@@ -133,11 +159,12 @@ final class ReplicaDraft {
     /// after a crash the replica skips all counters that it may have used. A dot in a causal context is no such
     /// proof, because clients supply those contexts.
     boolean isUnknownOwnEvent(Dot dot) {
-        return detectsOldCopy && isUnknownToState(dot);
+        return detectsOldCopy && state.isUnknownOwnEvent(dot);
     }
 
     /// Returns whether `dot` is an event of this replica that did not exist before this batch.
     boolean isUnknownToState(Dot dot) {
-        return dot.counter() > state.lastCounter() && dot.actor().equals(state.self());
+        return (hasRenewedWriter() || dot.counter() > state.lastCounter())
+                && dot.actor().equals(self);
     }
 }

@@ -23,10 +23,15 @@ import io.murmur.machine.Key;
 public final class ReplicaState {
 
     private final int partition;
-    private final ActorId self;
+    private final ActorId firstWriter;
     private final PartitionClock clock;
     private final OperationWindow operations;
-    private final DroppedKeys droppedKeys = new DroppedKeys();
+    private ActorId self;
+    private DroppedKeys droppedKeys = new DroppedKeys();
+    /// The position in [#operations] at which the writer last changed, or 0.
+    private long renewalPosition;
+
+    private boolean isPartlyDropped;
     private MerkleTree tree = new MerkleTree();
     private boolean treeIsComplete = true;
     private long clockDigest;
@@ -46,6 +51,7 @@ public final class ReplicaState {
 
     private ReplicaState(int partition, ActorId self, PartitionClock clock, OperationWindow operations) {
         this.partition = partition;
+        this.firstWriter = self;
         this.self = self;
         this.clock = clock;
         this.operations = operations;
@@ -59,6 +65,7 @@ public final class ReplicaState {
                 beginIncarnation(incarnation);
                 operations.forgetUpTo(forgottenUpTo);
             }
+            case ReplicaEvent.WriterRenewed(_, var writer) -> renewWriter(writer);
             case ReplicaEvent.LeaseExtended(_, var ceiling) -> leaseCeiling = Math.max(leaseCeiling, ceiling);
             case ReplicaEvent.GapVoided(_, var actor, var from, var to) -> {
                 clock.addRange(actor, from, to);
@@ -74,9 +81,11 @@ public final class ReplicaState {
                 hybridTime = Math.max(hybridTime, time);
                 purgeEpoch++;
                 droppedKeys.add(keyHash, lastCounter);
+                isPartlyDropped = true;
             }
             case ReplicaEvent.ObjectChanged changed -> evolveChanged(changed);
         }
+        isPartlyDropped = isPartlyDropped && tree.root() != 0;
     }
 
     private void beginIncarnation(long incarnation) {
@@ -84,15 +93,26 @@ public final class ReplicaState {
         journaledIncarnation = incarnation;
         clock.removeOtherIncarnationsOf(new ActorId(self.node(), incarnation));
         // A replayed event may belong to an earlier incarnation, whose counters do not apply.
-        if (incarnation == self.incarnation()) {
+        if (incarnation == firstWriter.incarnation()) {
             lastCounter = clock.appliedOf(self).max();
             leaseCeiling = lastCounter;
         }
     }
 
+    private void renewWriter(ActorId writer) {
+        // A replayed event may belong to an earlier incarnation.
+        if (writer.hasSameIncarnationAs(firstWriter)) {
+            self = writer;
+            lastCounter = 0;
+            leaseCeiling = 0;
+            droppedKeys = new DroppedKeys();
+            renewalPosition = operations.nextPosition();
+        }
+    }
+
     /// Returns whether the journal has recorded that this replica writes under its current incarnation.
     boolean hasBegun() {
-        return hasBegun && journaledIncarnation == self.incarnation();
+        return hasBegun && journaledIncarnation == firstWriter.incarnation();
     }
 
     private void evolveChanged(ReplicaEvent.ObjectChanged changed) {
@@ -131,6 +151,36 @@ public final class ReplicaState {
     /// Returns the writer id under which this replica creates events.
     public ActorId self() {
         return self;
+    }
+
+    /// Returns how often this replica has changed its writer in the node's current incarnation.
+    public int generation() {
+        return firstWriter.generationOf(self);
+    }
+
+    /// Returns the writer id of the next generation.
+    ActorId nextWriter() {
+        return firstWriter.inGeneration(generation() + 1);
+    }
+
+    /// Returns whether an earlier writer may have created the first event of `operation`.
+    boolean mayPrecedeWriter(OperationId operation) {
+        return renewalPosition > 0 && !operations.containsSince(operation, renewalPosition);
+    }
+
+    /// Returns whether `dot` belongs to the node's current incarnation, but this replica has not created it.
+    boolean isUnknownOwnEvent(Dot dot) {
+        ActorId writer = dot.actor();
+        return writer.hasSameIncarnationAs(self)
+                && dot.counter()
+                        > (writer.equals(self)
+                                ? lastCounter
+                                : clock.appliedOf(writer).max());
+    }
+
+    /// Returns whether keys may have been dropped since the replica was last empty.
+    boolean isPartlyDropped() {
+        return isPartlyDropped;
     }
 
     /// Returns the clock of the events that this replica has applied. The caller must not modify it.
@@ -231,6 +281,21 @@ public final class ReplicaState {
         }
     }
 
+    void writeWriterTo(BytesWriter out) {
+        out.varint(generation()).varint(droppedKeys.lastCounter());
+    }
+
+    /// @param isCurrent whether the snapshot belongs to the node's current incarnation
+    void readWriterFrom(BytesReader in, boolean isCurrent) {
+        int generation = in.count(FallbackWriters.PER_PARTITION_MAX);
+        long droppedAt = in.varint();
+        if (isCurrent) {
+            self = firstWriter.inGeneration(generation);
+            droppedKeys = new DroppedKeys();
+            droppedKeys.addAll(droppedAt);
+        }
+    }
+
     /// Decodes the state of a replica that writes as `self` from now on. If `self` is a new incarnation, the event
     /// counters start again.
     ///
@@ -259,6 +324,7 @@ public final class ReplicaState {
         state.liveKeyCounts[0] = liveKeyCounts;
         state.purgeEpoch = purgeEpoch;
         state.droppedKeys.addAll(purgeEpoch == 0 ? 0 : state.lastCounter);
+        state.isPartlyDropped = purgeEpoch > 0 && state.tree.root() != 0;
         return state;
     }
 

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.rows.HeadMarks;
@@ -95,7 +96,9 @@ final class WriteDraft implements RowEdit.Draft {
     @Nullable
     Refusal apply(Key key, Mutation mutation, @Nullable CausalPast given) {
         // An effect that replaces the key may have come from reading it, so it is checked too.
-        if (replica.mayHaveHandedOff(key, current(key), context.batch().cluster())) {
+        ClusterState cluster = context.batch().cluster();
+        if (replica.mayHaveHandedOff(key, before(key), cluster)
+                || (mutation.replacesKey() && replica.mayHaveHandedOffRows(before(key), cluster))) {
             return Refusal.NOT_AN_OWNER;
         }
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
@@ -188,12 +191,7 @@ final class WriteDraft implements RowEdit.Draft {
                 .anyMatch(key -> sizeOf(current(key)) > Math.max(context.rules().elementsMax(), sizeOf(before(key))))) {
             return Refusal.TOO_MANY_ELEMENTS;
         }
-        return changedObjects.keySet().stream()
-                        .anyMatch(key -> key.isElementRow()
-                                && replica.mayHaveHandedOff(
-                                        key, before(key), context.batch().cluster()))
-                ? Refusal.NOT_AN_OWNER
-                : null;
+        return null;
     }
 
     private int sizeOf(StoredObject object) {

@@ -11,10 +11,30 @@ import java.util.HexFormat;
 /// The incarnation is 64 random bits. It changes whenever the node's data may have been lost or rolled back. So a
 /// counter that starts again can never reuse the id of an old event (see riak_kv issue 679). Ids are ordered by node
 /// and then by incarnation, both unsigned.
+///
+/// Within one incarnation, a fallback node can change to further writers in a partition. They are numbered by their
+/// *generation*, which changes the highest 16 bits of the incarnation. The first writer has generation 0.
 public record ActorId(NodeId node, long incarnation) implements Comparable<ActorId> {
 
     /// The length of the binary form in bytes.
     public static final int BYTES = 16;
+
+    private static final int GENERATION_SHIFT = 48;
+
+    /// Returns the writer of `generation`. This id must be that of generation 0.
+    public ActorId inGeneration(int generation) {
+        return new ActorId(node, incarnation ^ ((long) generation << GENERATION_SHIFT));
+    }
+
+    /// Returns the generation of a writer of the same incarnation. This id must be that of generation 0.
+    public int generationOf(ActorId writer) {
+        return (int) ((incarnation ^ writer.incarnation) >>> GENERATION_SHIFT);
+    }
+
+    /// Returns whether the two writers differ at most in their generation.
+    public boolean hasSameIncarnationAs(ActorId other) {
+        return (incarnation ^ other.incarnation) << (Long.SIZE - GENERATION_SHIFT) == 0 && node.equals(other.node);
+    }
 
     public void writeTo(BytesWriter out) {
         out.i64(node.bits()).i64(incarnation);

@@ -229,6 +229,32 @@ class HandoffMachineTest {
         assertEquals(told, filled.size(), "it is told once");
     }
 
+    @Test
+    void closesTheGapsOfAllItsWriters() {
+        ActorId renewed = SELF.inGeneration(1);
+        at(D).clock.addRange(SELF, 1, 4);
+        at(D).clock.addRange(renewed, 1, 3);
+        at(D).hold(KEY, object(dot(SELF, 4), dot(renewed, 3)));
+
+        pass(0);
+
+        for (NodeId replica : List.of(A, B, C)) {
+            assertEquals(at(D).clock, at(replica).clock);
+        }
+        assertTrue(at(D).rows.isEmpty());
+    }
+
+    @Test
+    void releasesNoEventOfAWriterThatIsNewerThanTheRound() {
+        StoredObject newer = object(dot(SELF.inGeneration(1), 1));
+        at(D).hold(KEY, object(dot(SELF, 1)));
+        at(D).rows.put(OTHER, newer);
+
+        pass(0);
+
+        assertEquals(Map.of(OTHER, newer), at(D).rows);
+    }
+
     /// That replica may leave the partition or lose its disk. The gap would then prevent deleted keys from being
     /// purged.
     @Test

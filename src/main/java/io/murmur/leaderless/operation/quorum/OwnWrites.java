@@ -66,9 +66,9 @@ public final class OwnWrites {
     /// @param context the context of the key at that node after the write
     public void recordForwarded(Key key, NodeId executor, VersionVector context, Targets targets, Now now) {
         if (isPassive(key, targets) && isReplica(executor, key, targets.cluster())) {
-            // The executor has all events of its current writer, but may lack some of any other.
+            // The executor has all events of its current incarnation, but may lack some of any other.
             var writer = new ActorId(executor, targets.cluster().incarnationOf(executor));
-            add(false, key, ofWriters(context, writer::equals), now);
+            add(false, key, ofWriters(context, writer::hasSameIncarnationAs), now);
         }
     }
 

@@ -36,6 +36,7 @@ public final class JournalRecord {
     private static final int INCARNATION_BEGUN = 9;
     private static final int EVENTS_LOST = 10;
     private static final int CLOCK_CLEARED = 11;
+    private static final int WRITER_RENEWED = 12;
     private static final int EVENTS_MAX = 1 << 20;
     private static final int PARTITION_MAX = (1 << 14) - 1;
 
@@ -64,6 +65,7 @@ public final class JournalRecord {
                         ReplicaEvent.ClockCleared _,
                         ReplicaEvent.EventsLost _,
                         ReplicaEvent.Purged _ -> {}
+                case ReplicaEvent.WriterRenewed renewed -> addIfAbsent(actors, renewed.writer());
                 case ReplicaEvent.GapVoided gap -> addIfAbsent(actors, gap.actor());
                 case ReplicaEvent.ObjectChanged changed ->
                     changed.applied().forEach(dot -> addIfAbsent(actors, dot.actor()));
@@ -94,6 +96,8 @@ public final class JournalRecord {
                 out.u8(TREE_CORRECTED).varint(partition).varint(segment).i64(correction);
             case ReplicaEvent.EventsLost(var partition, var forgottenUpTo) ->
                 out.u8(EVENTS_LOST).varint(partition).i64(forgottenUpTo);
+            case ReplicaEvent.WriterRenewed(var partition, var writer) ->
+                out.u8(WRITER_RENEWED).varint(partition).varint(actors.indexOf(writer));
             case ReplicaEvent.ClockCleared(var partition) ->
                 out.u8(CLOCK_CLEARED).varint(partition);
             case ReplicaEvent.Voted(var partition) -> out.u8(VOTED).varint(partition);
@@ -167,6 +171,7 @@ public final class JournalRecord {
             case GAP_VOIDED -> readGap(in, partition, actors);
             case TREE_CORRECTED ->
                 new ReplicaEvent.TreeCorrected(partition, in.count(MerkleTree.SEGMENTS - 1), in.i64());
+            case WRITER_RENEWED -> new ReplicaEvent.WriterRenewed(partition, readActor(in, actors));
             case CLOCK_CLEARED -> new ReplicaEvent.ClockCleared(partition);
             case VOTED -> new ReplicaEvent.Voted(partition);
             case EVENTS_LOST -> new ReplicaEvent.EventsLost(partition, in.i64());

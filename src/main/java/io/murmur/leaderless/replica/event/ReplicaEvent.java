@@ -20,6 +20,10 @@ public sealed interface ReplicaEvent extends Message {
     ///     applies to the ids of all clients
     record IncarnationBegun(int partition, long incarnation, long forgottenUpTo) implements ReplicaEvent {}
 
+    /// A fallback node creates its next events as `writer`, which is the next generation of its incarnation. The
+    /// counters start again.
+    record WriterRenewed(int partition, ActorId writer) implements ReplicaEvent {}
+
     /// The replica has reserved the event counters up to `ceiling`. It may use them once this event is durable.
     record LeaseExtended(int partition, long ceiling) implements ReplicaEvent {}
 

@@ -262,6 +262,7 @@ final class TranscriptText {
         return switch (recorded.event()) {
             case ReplicaEvent.IncarnationBegun(_, var incarnation, _) -> "begins as " + incarnation;
             case ReplicaEvent.TreeCorrected(_, var segment, _) -> "corrects segment " + segment;
+            case ReplicaEvent.WriterRenewed(_, var writer) -> "writes as " + writer;
             case ReplicaEvent.Voted _ -> "vouches";
             case ReplicaEvent.EventsLost _ -> "forgets what it remembered";
             case ReplicaEvent.ClockCleared _ -> "clears its clock";

@@ -77,6 +77,15 @@ class JournalRecordTest {
     }
 
     @Test
+    void keepsTheBinaryFormatOfARenewedWriter() {
+        var writer = new ActorId(new NodeId(0xA), 7).inGeneration(2);
+        List<ReplicaEvent> renewed = List.of(new ReplicaEvent.WriterRenewed(3, writer));
+        String golden = "01" + "01" + "000000000000000a" + "0002000000000007" + "01" + "0c" + "03" + "00";
+        assertEquals(golden, HexFormat.of().formatHex(JournalRecord.encode(recorded(renewed))));
+        assertEquals(renewed, read(HexFormat.of().parseHex(golden)));
+    }
+
+    @Test
     void keepsTheBinaryFormatOfAClearedClock() {
         List<ReplicaEvent> cleared = List.of(new ReplicaEvent.ClockCleared(3));
         String golden = "01" + "00" + "01" + "0b" + "03";
@@ -166,7 +175,7 @@ class JournalRecordTest {
     void namesTheErrorInMalformedBytes() {
         String actor = "01" + "00000000000000a100000000000000a2";
         assertRefused("format 2", "020000");
-        assertRefused("kind 12", "01" + "00" + "01" + "0c00");
+        assertRefused("kind 13", "01" + "00" + "01" + "0d00");
         assertRefused("no table of actors", "01" + "00" + "01" + "02000001" + "01");
         assertRefused("a count is 1, at most 0", "01" + actor + "01" + "02" + "00" + "01" + "01" + "01");
         assertRefused("from 3 to 2", "01" + actor + "01" + "02" + "00" + "00" + "03" + "02");

@@ -1,0 +1,18 @@
+package io.murmur.sim;
+
+import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/// Simulates sloppy quorums with repeated outages, so that fallback nodes write keys that they have handed off.
+class FallbackSimulationTest {
+
+    /// The cases that the full tier's seeds must check.
+    private static final Map<String, Long> MINIMUMS = Map.of("fallback.writers", 10L);
+
+    @Test
+    void keepsGuaranteesThroughRepeatedOutages() {
+        LeaderlessSeeds.check(Seeds.of(12, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
+    }
+}
