@@ -150,7 +150,7 @@ public final class Engine {
         Reply reply = run(known, command, workspace, client);
         // In a namespace that commits across groups, a single script is a transaction too.
         CommandEnvironment environment = workspace.environment();
-        if ((environment.commitsAcrossGroups() || environment.hasOnlyDeclaredKeys())
+        if ((environment.commitsAcrossGroups() || environment.abortsForForeignKey())
                 && safeguards.has(Safeguard.ABORT_FOR_FOREIGN_KEY)) {
             workspace.checkTransaction();
         }

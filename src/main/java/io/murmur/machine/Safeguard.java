@@ -629,6 +629,9 @@ public enum Safeguard {
     RECORD_EFFECTS,
     /// The score of a `ZADD GT` or `ZADD LT` keeps its condition. Protects: a concurrent worse score does not win.
     KEEP_SCORE_CONDITIONS,
+    /// A script takes effect only if its undeclared keys are as new as on a read quorum. Protects: a script sees all
+    /// acknowledged writes.
+    READ_UNDECLARED_KEYS,
     /// A key that a command has only read is replicated before the reply, unless a read quorum already holds it.
     /// Protects: monotonic reads.
     REPLICATE_WHAT_WAS_READ,

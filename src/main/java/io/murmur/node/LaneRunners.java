@@ -1,5 +1,6 @@
 package io.murmur.node;
 
+import io.murmur.capacity.Capacities;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
@@ -31,6 +32,7 @@ record LaneRunners(
         Supplier<Catalog.Versioned> functions,
         BooleanSupplier hasDatabases,
         ScriptInfo scriptInfo,
+        Capacities capacities,
         int laneCount,
         NodeSettings settings)
         implements Supplier<CommandRunner>, CommandEnvironment {
@@ -59,6 +61,11 @@ record LaneRunners(
     @Override
     public int databases() {
         return hasDatabases.getAsBoolean() ? Key.DATABASES : 1;
+    }
+
+    @Override
+    public void recordUse(Key key) {
+        capacities.recordRead(key);
     }
 
     @Override

@@ -154,6 +154,7 @@ final class NodeReplicas {
                         known.functions()::get,
                         tracker::hasDatabases,
                         consensus.scriptInfo(),
+                        capacities,
                         context.opened().lanes(),
                         settings),
                 known.features(),

@@ -41,6 +41,8 @@ final class LeaderlessScriptPathTest {
             nodes.awaitFeature("leaderless-commands");
             scriptsReachTheNode(nodes);
             scriptsHaveLimits(nodes);
+            nodes.awaitFeature("undeclared-keys");
+            new UndeclaredKeyChecks(nodes).checkAll();
             refusesScriptsAndTransactionsWhenFull(nodes);
             FunctionChecks functions = new FunctionChecks(nodes);
             functions.callsTheLatestVersionEverywhere();

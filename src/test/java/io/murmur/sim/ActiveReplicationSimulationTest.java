@@ -290,6 +290,7 @@ class ActiveReplicationSimulationTest {
                     READ_BEFORE_EXECUTING,
                     RECORD_EFFECTS,
                     KEEP_SCORE_CONDITIONS,
+                    READ_UNDECLARED_KEYS,
                     REPLICATE_WHAT_WAS_READ,
                     EXECUTE_ONCE,
                     DELETE_BEFORE_CREATING,

@@ -418,6 +418,10 @@ public final class History {
                 history.judged(change.foundBefore() == null ? "rows.writes" : "rows.secondRounds");
             } else if (message instanceof ReplicaReply.RowsHeld held && held.page() != null) {
                 history.judged(held.page().hasMore() ? "rows.pages" : "rows.transfers");
+            } else if (message instanceof ReplicaReply.NeedsKeys) {
+                history.judged("calls.trials");
+            } else if (message instanceof ReplicaReply.ClockHeld) {
+                history.judged("calls.clocks");
             } else if (message instanceof ReplicaReply.Postponed) {
                 history.judged("calls.postponed");
             }

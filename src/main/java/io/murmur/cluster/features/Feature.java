@@ -124,6 +124,9 @@ public enum Feature {
     /// A fallback node changes to a new writer id before it writes a key that it has handed off.
     WRITER_GENERATIONS(19),
 
+    /// A script on leaderless keys can use undeclared keys of its slot.
+    UNDECLARED_KEYS(19),
+
     /// Readers derive when an addition to a leaderless key expires, so its writer need not copy that time.
     DERIVED_EXPIRY(19);
 

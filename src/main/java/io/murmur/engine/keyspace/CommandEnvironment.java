@@ -30,8 +30,13 @@ public interface CommandEnvironment {
         return false;
     }
 
-    /// Returns whether commands can use only the keys that the client has named. Any other key aborts a script.
-    default boolean hasOnlyDeclaredKeys() {
+    /// Returns whether a key that commands cannot use aborts a script, even if the script catches the error.
+    default boolean abortsForForeignKey() {
+        return false;
+    }
+
+    /// Returns whether commands can use all keys of their slot, namespace and database. Used for error messages.
+    default boolean mayUseKeysOfSlot() {
         return false;
     }
 
@@ -192,6 +197,11 @@ public interface CommandEnvironment {
     /// Returns the limits and sizes of this partition's namespace.
     default NamespaceCapacity capacity() {
         return NamespaceCapacity.UNLIMITED;
+    }
+
+    /// Records a use of a key that the client's request does not name, so that it is evicted later.
+    default void recordUse(Key key) {
+        capacity().recordRead(key);
     }
 
     /// Returns which writes the disks of this partition's replicas have room for. It is never `EVICTION_BEHIND`.

@@ -63,12 +63,17 @@ public record Invocation(Request request, Workspace workspace, Client client, in
 
     private String describeForeignKey(Key key) {
         String namespace = workspace.environment().namespaceOf(key);
-        if (!workspace.environment().canCommitAcrossGroupsWith(key)
-                && !workspace.environment().hasOnlyDeclaredKeys()) {
+        if (workspace.environment().mayUseKeysOfSlot()) {
+            return "of database " + key.database()
+                    + " is in another slot, namespace or database than the script's KEYS."
+                    + " Keys with the same {tag} share a slot. In the namespace " + namespace
+                    + ", other keys need protocol = raft";
+        } else if (!workspace.environment().canCommitAcrossGroupsWith(key)
+                && !workspace.environment().abortsForForeignKey()) {
             return "is in another namespace or slot than the command runs in; its namespace is " + namespace
                     + ". Keys with the same {tag} share a slot. " + ONE_NAMESPACE_ADVICE;
         } else if (name().startsWith("sort")) {
-            String cause = workspace.environment().hasOnlyDeclaredKeys() ? "was not declared" : "is in another slot";
+            String cause = workspace.environment().abortsForForeignKey() ? "was not declared" : "is in another slot";
             return cause + "; in the namespace " + namespace + " SORT cannot read such keys with BY or GET";
         }
         return "of database " + key.database() + " was not declared; in the namespace " + namespace

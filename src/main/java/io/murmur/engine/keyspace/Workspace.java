@@ -197,7 +197,7 @@ public final class Workspace {
 
     /// Records a use of a key that the client's request does not name. The client's node records the others.
     public void recordUse(Key key) {
-        environment.capacity().recordRead(key);
+        environment.recordUse(key);
     }
 
     /// Returns whether the key exists.

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.execution;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.CommandDefect;
@@ -22,9 +23,11 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.storage.rocks.Keys;
 import java.util.List;
 import java.util.Objects;
@@ -109,6 +112,7 @@ public final class EngineRunner implements CommandRunner {
         private final Set<Key> declared;
         private final Now now;
         private final long startNanos;
+        private final boolean mayOpenKeys;
 
         Execution(Program program, Keys keys, Now now, long startNanos) {
             this.program = program;
@@ -116,6 +120,14 @@ public final class EngineRunner implements CommandRunner {
             this.declared = new TreeSet<>(keys.declared());
             this.now = now;
             this.startNanos = startNanos;
+            this.mayOpenKeys = keys.features().has(Feature.UNDECLARED_KEYS)
+                    && program.commands().stream().anyMatch(this::isScriptWithKeys);
+        }
+
+        /// A script without keys has no slot.
+        private boolean isScriptWithKeys(Request command) {
+            CommandFacts facts = dependencies.table().find(command.bytesAt(0));
+            return facts != null && facts.group().equals("scripting") && command.size() > 2 && !command.is(2, "0");
         }
 
         /// Returns a [QueryResult]. The result is empty for a single key without rows, whose object serves as well.
@@ -148,7 +160,7 @@ public final class EngineRunner implements CommandRunner {
             return new Workspace(
                     new VisibleKeys(this, program.commands(), now.wallMillis(), effects),
                     now.wallMillis(),
-                    new LaneEnvironment(dependencies.node(), dependencies.table(), program.origin(), keys.namespace()),
+                    new LaneEnvironment(dependencies.node(), dependencies.table(), program.origin(), keys, mayOpenKeys),
                     dependencies.random(),
                     VisibleKeys.bytesMaxFor(
                             declared.stream().map(this::objectOf).toList(), dependencies.valueBytesMax()));
@@ -170,8 +182,9 @@ public final class EngineRunner implements CommandRunner {
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());
             workspace.lookups().showScriptCommands();
             // After a refusal, the replica does not use the result.
-            boolean _ =
-                    recorder.mutations().entrySet().stream().allMatch(entry -> apply(entry.getKey(), entry.getValue()));
+            boolean _ = !keys.isTrial()
+                    && recorder.mutations().entrySet().stream()
+                            .allMatch(entry -> apply(entry.getKey(), entry.getValue()));
             return new ProgramResult(workspace.notices(), reply);
         }
 
@@ -200,7 +213,15 @@ public final class EngineRunner implements CommandRunner {
 
         @Override
         public boolean mayAccess(Key key) {
-            return declared.contains(key);
+            if (declared.contains(key)) {
+                return true;
+            } else if (!mayOpenKeys || !keys.open(key)) {
+                return false;
+            }
+            // This ends the program at once if the key could not be loaded.
+            StoredObject _ = objectOf(key);
+            dependencies.node().recordUse(key);
+            return true;
         }
 
         @Override
@@ -208,7 +229,8 @@ public final class EngineRunner implements CommandRunner {
             StoredObject object = keys.objectOf(key);
             if (object == null) {
                 throw new Aborted(
-                        "TOOLARGE", "the keys of the command are too large to load together; nothing was done");
+                        "TOOLARGE",
+                        "the keys of the command are too many or too large to load together; nothing was done");
             }
             return object;
         }

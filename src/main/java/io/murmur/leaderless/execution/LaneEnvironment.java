@@ -1,7 +1,7 @@
 package io.murmur.leaderless.execution;
 
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
@@ -14,7 +14,12 @@ import org.jspecify.annotations.Nullable;
 /// What a program may do in a lane, and what it learns about the cluster.
 ///
 /// @param node provides the subscribers and monitors of this node, and its reply to `INFO`
-record LaneEnvironment(CommandEnvironment node, CommandTable table, Program.Origin origin, Namespace namespace)
+record LaneEnvironment(
+        CommandEnvironment node,
+        CommandTable table,
+        Program.Origin origin,
+        CommandRunner.Keys keys,
+        boolean mayUseKeysOfSlot)
         implements CommandEnvironment {
 
     /// The commands without keys that do not depend on other keys.
@@ -22,7 +27,7 @@ record LaneEnvironment(CommandEnvironment node, CommandTable table, Program.Orig
             List.of("PING", "ECHO", "TIME", "PUBLISH", "SPUBLISH", "SELECT", "WAIT", "WAITAOF");
 
     @Override
-    public boolean hasOnlyDeclaredKeys() {
+    public boolean abortsForForeignKey() {
         return true;
     }
 
@@ -39,7 +44,9 @@ record LaneEnvironment(CommandEnvironment node, CommandTable table, Program.Orig
         return facts.keys().hasKeys() && !facts.name().startsWith("KV.")
                 ? null
                 : new Reply.Failure(
-                        "NOTSUPPORTED", facts.name() + " cannot be in a script here. " + namespace.errorSuffix());
+                        "NOTSUPPORTED",
+                        facts.name() + " cannot be in a script here. "
+                                + keys.namespace().errorSuffix());
     }
 
     @Override
@@ -54,7 +61,7 @@ record LaneEnvironment(CommandEnvironment node, CommandTable table, Program.Orig
 
     @Override
     public String namespaceOf(Key key) {
-        return namespace.name();
+        return keys.namespace().name();
     }
 
     @Override
@@ -69,7 +76,9 @@ record LaneEnvironment(CommandEnvironment node, CommandTable table, Program.Orig
 
     @Override
     public void onScriptCommand(int database, Request command) {
-        node.onScriptCommand(database, command);
+        if (!keys.isTrial()) {
+            node.onScriptCommand(database, command);
+        }
     }
 
     @Override

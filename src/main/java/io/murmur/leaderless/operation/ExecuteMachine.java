@@ -42,6 +42,8 @@ import org.jspecify.annotations.Nullable;
 /// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait]. If it lacks the deleted sums
 /// of some counts, step 1 is tried once for their rows.
 ///
+/// If a script uses undeclared keys, step 2 has no effect, and steps 1 and 2 are repeated with them ([KeyDiscovery]).
+///
 /// The program runs at most once. Before step 2, a failure means "not executed", and a new epoch starts the operation
 /// again. After it, a failure leaves the outcome unknown, and a new epoch repeats only step 3.
 final class ExecuteMachine implements EventCreator, ParentRequest {
@@ -85,12 +87,13 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     /// The finished pull of each large collection, which knows the versions of other replicas.
     private final Map<Key, RowSync> pulls = new TreeMap<>();
 
+    private final KeyDiscovery discovery;
     private int inFlight;
     private @Nullable Outcome outcome;
     private @Nullable Dot lastEvent;
     private @Nullable Failure localRefusal;
 
-    private final WholeWriteWait wholeWrites = new WholeWriteWait();
+    private WholeWriteWait wholeWrites = new WholeWriteWait();
     private boolean isResumed;
     private boolean isAbandoned;
 
@@ -99,6 +102,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         this.ticket = task.ticket();
         this.target = target;
         this.quorums = quorums;
+        this.discovery = new KeyDiscovery(target, quorums.read(), task.seen());
     }
 
     @Override
@@ -118,7 +122,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             inFlight++;
             startRequest(waiting.remove(), now, out);
         }
-        if (isDone() || inFlight > 0 || !waiting.isEmpty() || !outdated.isEmpty()) {
+        if (isDone() || inFlight > 0 || !waiting.isEmpty() || !outdated.isEmpty() || discovery.isPolling()) {
             return;
         }
         if (phase == Phase.READING || (phase == Phase.POSTPONED && !wholeWrites.isPulling())) {
@@ -226,19 +230,26 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
         out.send(
                 target.self(),
-                task.work().toRequest(target.routing(0), wholeWrites.continues(now)),
+                discovery.addTo(task.work().toRequest(target.routing(0), wholeWrites.continues(now))),
                 ticket.remainingMillis(now));
     }
 
     @Override
     public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (phase != Phase.EXECUTING) {
+        if (discovery.onReply(from, reply)) {
+            if (phase == Phase.READING) {
+                proceed(now, out);
+            }
+            return;
+        } else if (phase != Phase.EXECUTING) {
             return;
         }
         if (reply instanceof ReplicaReply.Executed executed) {
             replicate(executed, now, out);
         } else if (reply instanceof ReplicaReply.NeedsRows(_, var lackingSums)) {
             completeWrites(lackingSums, now, out);
+        } else if (reply instanceof ReplicaReply.NeedsKeys(_, var keys)) {
+            readUndeclared(keys, now, out);
         } else if (reply instanceof ReplicaReply.Postponed || reply instanceof ReplicaReply.StaleEpoch) {
             phase = Phase.POSTPONED;
         } else if (reply instanceof ReplicaReply.Refused(_, var reason)) {
@@ -246,6 +257,19 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         } else {
             // The replica has executed a duplicate of the forwarded operation, and has not kept the reply.
             ticket.fail(Failure.UNKNOWN, out);
+        }
+    }
+
+    private void readUndeclared(List<Key> keys, Now now, Outputs<Outcome> out) {
+        if (wholeWrites.isPulling()) {
+            phase = Phase.POSTPONED;
+        } else if (!discovery.add(keys, now, out)) {
+            fail(Failure.TRY_AGAIN, out);
+        } else {
+            phase = Phase.READING;
+            wholeWrites = new WholeWriteWait();
+            waiting.addAll(quorums.read() == null ? List.of() : keys);
+            proceed(now, out);
         }
     }
 
@@ -263,7 +287,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         } else {
             RowSyncs rows = task.keyRequests().rows();
             var reachable = new Quorum(target, target.voters().count(rows::isReachable));
-            List<Key> keys = task.work().keys().stream()
+            List<Key> keys = discovery.withFound(task.work().keys()).stream()
                     .sorted(Comparator.comparing(key -> !rows.wasLarge(key)))
                     .limit(KEYS_IN_FLIGHT_MAX)
                     .toList();
@@ -333,6 +357,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (phase == Phase.POSTPONED) {
             execute(now, out);
         } else {
+            discovery.tick(now, out);
             waiting.addAll(outdated);
             outdated.clear();
             proceed(now, out);

@@ -30,6 +30,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -87,18 +88,25 @@ final class ExecuteStep {
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
         ReplicaReply obstacle = runner.isBatchFull() || collections.isBatchFull()
                 ? new ReplicaReply.Postponed(correlation)
-                : prepareCollections(request, write);
+                : prepareCollections(request, write, objects.keySet());
         if (obstacle != null) {
             draft.replyNow(loaded.from(), obstacle);
             return;
         }
-        reply(write, runner.run(request.program(), new ProgramKeys(request, write), context.now()));
+        var undeclared = new UndeclaredKeys(draft, collections, replica, context, request, objects);
+        Value result = runner.run(request.program(), new ProgramKeys(request, write, undeclared), context.now());
+        if (undeclared.isTrial()) {
+            draft.replyNow(loaded.from(), new ReplicaReply.NeedsKeys(correlation, undeclared.keys()));
+        } else {
+            reply(write, result);
+        }
     }
 
     /// Returns why the program must wait for one of its large collections, or null if it can run.
-    private @Nullable ReplicaReply prepareCollections(ReplicaRequest.Execute request, WriteDraft write) {
+    private @Nullable ReplicaReply prepareCollections(
+            ReplicaRequest.Execute request, WriteDraft write, Collection<Key> keys) {
         List<Key> lackingSums = new ArrayList<>(0);
-        for (Key key : objects.keySet()) {
+        for (Key key : keys) {
             if (write.current(key).hasRows()) {
                 LargeCollection collection = write.collectionOf(key);
                 if (!collection.prepareTree()) {
@@ -181,15 +189,27 @@ final class ExecuteStep {
     private final class ProgramKeys implements CommandRunner.Keys {
         private final ReplicaRequest.Execute request;
         private final WriteDraft write;
+        private final UndeclaredKeys undeclared;
 
-        ProgramKeys(ReplicaRequest.Execute request, WriteDraft write) {
+        ProgramKeys(ReplicaRequest.Execute request, WriteDraft write, UndeclaredKeys undeclared) {
             this.request = request;
             this.write = write;
+            this.undeclared = undeclared;
         }
 
         @Override
         public List<Key> declared() {
             return request.keys();
+        }
+
+        @Override
+        public boolean open(Key key) {
+            return undeclared.open(key, _ -> prepareCollections(request, write, List.of(key)) == null);
+        }
+
+        @Override
+        public boolean isTrial() {
+            return undeclared.isTrial();
         }
 
         @Override

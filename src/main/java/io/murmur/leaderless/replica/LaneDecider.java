@@ -205,6 +205,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                             .execute(request, Objects.requireNonNull(handle.runner()));
                 case ReplicaRequest.ChangeRows request ->
                     new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
+                case ReplicaRequest.ReadClock(var routing) ->
+                    draft.replyNow(
+                            loaded.from(), new ReplicaReply.ClockHeld(routing.correlation(), draft.clockOf(replica)));
                 case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
                 case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
                 case ReplicaRequest.MaintainRows request ->
@@ -263,7 +266,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
-            case ReplicaRequest.Evict _ -> false;
+            case ReplicaRequest.Evict _, ReplicaRequest.ReadClock _ -> false;
             case ReplicaRequest.ChangeRows change -> mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
             case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
@@ -301,6 +304,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     ReplicaRequest.Joined _ -> handle.hasRefusal(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
                     ReplicaRequest.ReadRows _,
+                    ReplicaRequest.ReadClock _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,
                     ReplicaRequest.BatchChange _,

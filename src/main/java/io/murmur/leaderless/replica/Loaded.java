@@ -29,7 +29,7 @@ public record Loaded(
     private static final long OBJECT_BYTES_MAX = 2 << 20;
 
     /// The same limit for a program, which fails if it needs a key that was not loaded.
-    private static final long PROGRAM_OBJECT_BYTES_MAX = 64 << 20;
+    static final long PROGRAM_OBJECT_BYTES_MAX = 64 << 20;
 
     /// Creates a request with at most one key.
     public Loaded(NodeId from, ReplicaRequest.Change request, StoredObject object, @Nullable Damage damage) {

@@ -157,7 +157,7 @@ class ConcurrentEffectsTest {
     }
 
     @Test
-    void aScriptThatExceedsALimitOrUsesAnUndeclaredKeyChangesNothing() {
+    void aScriptThatExceedsALimitOrUsesAnotherSlotChangesNothing() {
         MemoryReplica replica = new MemoryReplica(1, Safeguards.ALL);
         Map<String, String> codes = new TreeMap<>();
         codes.put("while true do end", "TOOLARGE");

@@ -137,6 +137,17 @@ public final class MemoryReplica {
         }
 
         @Override
+        public boolean open(Key key) {
+            return key.slot() == execute.key().slot()
+                    && key.database() == execute.key().database();
+        }
+
+        @Override
+        public boolean isTrial() {
+            return false;
+        }
+
+        @Override
         public boolean areReadOnly() {
             return false;
         }

@@ -8,6 +8,7 @@ import static io.murmur.leaderless.operation.OperationHarness.dot;
 import static io.murmur.leaderless.operation.OperationHarness.object;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespaces;
@@ -25,6 +26,7 @@ import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -165,6 +167,73 @@ class ExecuteMachineTest {
         assertEquals(1, executions);
         stored(A);
         assertFalse(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
+    }
+
+    @Test
+    void readsUndeclaredKeysFromTheQuorumAndRunsAgain() {
+        beginExecuting();
+        needsKey(OTHER);
+        assertEquals(1, executions);
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+
+        assertEquals(List.of(KEY, OTHER), lastProgram().keys());
+        assertNull(lastProgram().quorumEvents());
+        executed(unchanged(KEY, StoredObject.ABSENT), changed(OTHER));
+        assertEquals(List.of(), outcomes);
+        stored(B);
+        assertEquals(List.of(WRITTEN), outcomes);
+    }
+
+    @Test
+    void asksForTheEventsOfAQuorumIfTheNamesKeepChanging() {
+        PartitionClock events = new PartitionClock();
+        events.add(dot(B, 5));
+        beginPolling();
+        assertEquals(2, executions);
+        answer(ReplicaRequest.ReadClock.class, B, correlation -> new ReplicaReply.ClockHeld(correlation, events));
+        assertEquals(events, lastProgram().quorumEvents());
+
+        // This late reply says nothing about the program that is running.
+        refuse(ReplicaRequest.ReadClock.class, C, Refusal.BOOTSTRAPPING);
+        executed(changed(KEY));
+        stored(B);
+        assertEquals(List.of(WRITTEN), outcomes);
+    }
+
+    @Test
+    void givesUpWithoutEffectIfTheNamesKeepChangingAndNoQuorumTellsItsEvents() {
+        beginPolling();
+        refuse(ReplicaRequest.ReadClock.class, B, Refusal.BOOTSTRAPPING);
+        refuse(ReplicaRequest.ReadClock.class, C, Refusal.BOOTSTRAPPING);
+        while (executions < 16) {
+            assertNull(lastProgram().quorumEvents());
+            needsKey(Key.of("{k}random" + executions));
+            answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        }
+        needsKey(Key.of("{k}last"));
+        assertFailed(Failure.TRY_AGAIN);
+    }
+
+    @Test
+    void passiveScriptMayUseAnyKeyAtOnce() {
+        submit(PASSIVE);
+        assertEquals(new PartitionClock(), lastProgram().quorumEvents());
+    }
+
+    private void beginPolling() {
+        beginExecuting();
+        for (Key key : List.of(OTHER, Key.of("{k}3"))) {
+            needsKey(key);
+            answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        }
+    }
+
+    private void needsKey(Key key) {
+        answerProgram(correlation -> new ReplicaReply.NeedsKeys(correlation, List.of(key)));
+    }
+
+    private ReplicaRequest.Execute lastProgram() {
+        return (ReplicaRequest.Execute) pending.getLast().message();
     }
 
     @Test

@@ -182,7 +182,12 @@ public final class RowLane implements RowStore {
         NodeId self = cluster.self();
         Loaded loaded = request instanceof ReplicaRequest.Execute program
                 ? Loaded.ofProgram(self, program, key -> object(0, key))
-                : new Loaded(self, request, object(0, ((ReplicaRequest.KeyChange) request).key()));
+                : new Loaded(
+                        self,
+                        request,
+                        request instanceof ReplicaRequest.KeyChange change
+                                ? object(0, change.key())
+                                : StoredObject.ABSENT);
         var decision = decider.decide(
                 state,
                 new LaneCommand.Handle(cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, features),

@@ -56,6 +56,8 @@ public final class AccessLog {
         if (reply instanceof Reply.Failure(_, var message) && message.contains("exceeded its limit")) {
             history.judged("calls.aborted");
             return;
+        } else if (reply instanceof Reply.Failure(var code, _) && code.equals("SKIPPED")) {
+            return;
         }
         List<Reply> replies =
                 batch.form() != Batch.Form.COMMAND && reply instanceof Reply.Array(var all) ? all : List.of(reply);

@@ -33,6 +33,14 @@ public record Batch(Form form, List<SimCommand> commands) {
         return replies\
         """;
 
+    /// Lets half of the runs use only a random key. A later run may then use keys that no trial has found.
+    private static final String SKIP = """
+        if math.random(2) == 1 then
+          redis.call('exists', KEYS[1] .. '-' .. math.random(1000000))
+          return redis.error_reply('SKIPPED this run')
+        end
+        """;
+
     public boolean isPlain() {
         return form == Form.PLAIN;
     }
@@ -43,11 +51,11 @@ public record Batch(Form form, List<SimCommand> commands) {
             return new ClientOperation.Put(keys().getFirst(), mutation, null, id, AttemptCount.ONLY, 0);
         }
         List<Request> requests = form == Form.SCRIPT
-                ? List.of(requestOf(script()))
+                ? List.of(requestOf(script(id)))
                 : commands.stream().map(command -> requestOf(command.words())).toList();
         var program =
                 new Program(requests, form == Form.TRANSACTION, Client.forDatabase(0), List.of(), Program.Origin.PLAIN);
-        return new ClientOperation.Execute(keys(), program.encode(), id);
+        return new ClientOperation.Execute(declaredKeys(id), program.encode(), id);
     }
 
     List<Key> keys() {
@@ -58,9 +66,16 @@ public record Batch(Form form, List<SimCommand> commands) {
                 .toList();
     }
 
-    private List<String> script() {
-        List<String> words = new ArrayList<>(List.of("EVAL", SCRIPT, Integer.toString(keys().size())));
-        keys().forEach(key -> words.add(key.toString()));
+    /// Every other script declares only its first key.
+    private List<Key> declaredKeys(OperationId id) {
+        return form == Form.SCRIPT && id.sequence() % 2 == 1 ? keys().subList(0, 1) : keys();
+    }
+
+    private List<String> script(OperationId id) {
+        String source = id.sequence() % 4 == 3 ? SKIP + SCRIPT : SCRIPT;
+        List<String> words = new ArrayList<>(
+                List.of("EVAL", source, Integer.toString(declaredKeys(id).size())));
+        declaredKeys(id).forEach(key -> words.add(key.toString()));
         for (SimCommand command : commands) {
             words.add(Integer.toString(command.words().size()));
             words.addAll(command.words());

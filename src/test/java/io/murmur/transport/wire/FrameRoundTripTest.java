@@ -111,6 +111,7 @@ class FrameRoundTripTest {
                 ReplicaReply.Executed.class,
                 ReplicaReply.Postponed.class,
                 ReplicaReply.NeedsRows.class,
+                ReplicaReply.NeedsKeys.class,
                 ReplicaRequest.ChangeRows.class,
                 ReplicaRequest.MaintainRows.class,
                 ReplicaReply.Repeated.class,

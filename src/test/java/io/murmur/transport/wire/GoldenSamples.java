@@ -185,6 +185,10 @@ final class GoldenSamples {
         named.put("read-after", new ReplicaRequest.ReadAfter(ROUTING, KEY, 1_024, CONTEXT));
         named.put("list-rows", new ReplicaRequest.ListRows(ROUTING, -5, 100, 1_700_000_000_000L, 0));
         named.put("count", new ReplicaRequest.Count(ROUTING));
+        named.put("read-clock", new ReplicaRequest.ReadClock(ROUTING));
+        var held = new PartitionClock();
+        held.addRange(CONTEXT.actorAt(0), 3, 9);
+        named.put("clock-held", new ReplicaReply.ClockHeld(CORRELATION, held));
         return named;
     }
 

@@ -41,6 +41,7 @@ import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAddition;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -83,6 +84,8 @@ final class RandomMessages {
                 () -> new ReplicaRequest.ListRows(routing(), number(), amount(), number(), database()),
                 () -> new ReplicaReply.RowsListed(number(), rows(), number(), random.nextBoolean()),
                 () -> new ReplicaRequest.Count(routing()),
+                () -> new ReplicaRequest.ReadClock(routing()),
+                () -> new ReplicaReply.ClockHeld(number(), new PartitionClock()),
                 () -> new ReplicaReply.Recalled(number(), one(ReplicaReply.Memory.values()), object()),
                 () -> new ReplicaReply.Stored(
                         number(), random.nextBoolean() ? object() : StoredObject.of(context(), List.of())),

@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -90,6 +91,17 @@ public sealed interface ReplicaReply extends Message {
             this(correlation, List.of());
         }
     }
+
+    /// A script has used keys that its request does not name, and has had no effect. The coordinator must read them
+    /// from a quorum, and send the request again with them.
+    record NeedsKeys(long correlation, List<Key> keys) implements OfWrite {
+        public NeedsKeys {
+            keys = List.copyOf(keys);
+        }
+    }
+
+    /// The replica has no events of the partition but these. Some of them may not be durable yet.
+    record ClockHeld(long correlation, PartitionClock clock) implements OfWrite {}
 
     /// The durable version of a large collection.
     ///

@@ -9,6 +9,7 @@ import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -54,13 +55,25 @@ public sealed interface ReplicaRequest extends Message {
     /// Asks the replica to execute a command, transaction or script, and to create the events of its effects. Only a
     /// coordinator on the same node sends this request.
     ///
-    /// @param keys the keys that the program may use, without duplicates
+    /// @param keys the keys that are ready for the program, without duplicates
     /// @param needsWholeWrites whether the reply is [ReplicaReply.NeedsRows] if a write has arrived only in part
-    record Execute(Routing routing, List<Key> keys, Value program, OperationId operation, boolean needsWholeWrites)
+    /// @param quorumEvents a replica that has these events may let a script use further keys. Otherwise, or if
+    ///     this is null, such a script gets the reply [ReplicaReply.NeedsKeys]
+    record Execute(
+            Routing routing,
+            List<Key> keys,
+            Value program,
+            OperationId operation,
+            boolean needsWholeWrites,
+            @Nullable PartitionClock quorumEvents)
             implements Change {
-
         public Execute {
             keys = List.copyOf(keys);
+        }
+
+        public Execute(
+                Routing routing, List<Key> keys, Value program, OperationId operation, boolean needsWholeWrites) {
+            this(routing, keys, program, operation, needsWholeWrites, null);
         }
 
         /// Returns whether the program only reads.
@@ -100,6 +113,9 @@ public sealed interface ReplicaRequest extends Message {
     /// @param step a number that the reply repeats
     /// @param askedAt as in [Merge]
     record MergeRows(Routing routing, Key key, int step, RowDelta delta, long askedAt) implements KeyChange {}
+
+    /// Asks which events of the partition the replica has. The reply is a [ReplicaReply.ClockHeld].
+    record ReadClock(Routing routing) implements Change {}
 
     /// Asks the replica to continue the pending work of a large collection. Only its own lane creates this request.
     record MaintainRows(Routing routing, Key key) implements KeyChange {}

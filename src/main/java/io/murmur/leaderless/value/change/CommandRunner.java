@@ -20,8 +20,15 @@ public interface CommandRunner {
     /// The keys of one execution.
     interface Keys {
 
-        /// Returns the keys that the program has declared. There is at least one.
+        /// Returns the keys that the program has declared, and those that its trials have used. There is at least one.
         List<Key> declared();
+
+        /// Makes an undeclared key usable like a declared one. Returns false if it is in another slot, namespace or
+        /// database. If the keys are then too many or too large, [#objectOf] returns null for it.
+        boolean open(Key key);
+
+        /// Returns whether the program will run again, so that this run must have no effect.
+        boolean isTrial();
 
         /// Returns the object of a declared key with the changes so far, or null if it was too large to load together
         /// with the other keys.

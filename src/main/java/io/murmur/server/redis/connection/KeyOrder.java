@@ -5,6 +5,7 @@ import io.murmur.machine.LookupTable;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.Objects;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -15,6 +16,8 @@ import org.jspecify.annotations.Nullable;
 /// reads may overlap (see [ReadOrder]), but a write runs alone. Without this rule, a pipeline of `SET k 1`, `SET k 2`
 /// and `GET k` would be three concurrent operations. The key would get two concurrent values (siblings), and the read
 /// could return either of them.
+///
+/// A script can use any key of its slot, so it runs alone in that slot.
 ///
 /// This class also limits the number of operations in flight.
 final class KeyOrder<T extends KeyOrder.Operation> {
@@ -28,9 +31,13 @@ final class KeyOrder<T extends KeyOrder.Operation> {
         Key key();
 
         boolean isWrite();
+
+        /// Returns whether the operation can use other keys in the slot of its key.
+        boolean usesSlot();
     }
 
     private final LookupTable<Key, KeyQueue<T>> queues = new LookupTable<>();
+    private final LookupTable<Integer, SlotQueue<T>> slots = new LookupTable<>();
     /// The operations that do not conflict with earlier ones, and wait only for the limits.
     private final ArrayDeque<T> ready = new ArrayDeque<>();
     private final int inFlightMax;
@@ -78,24 +85,55 @@ final class KeyOrder<T extends KeyOrder.Operation> {
         }
     }
 
+    /// The state of one slot, which an operation passes on the way to its [KeyQueue].
+    private static final class SlotQueue<T extends Operation> {
+        private final ArrayDeque<T> waiting = new ArrayDeque<>(0);
+        private int busyKeys;
+        private boolean isExclusive;
+
+        boolean canEnter(T operation) {
+            return busyKeys == 0 || !(isExclusive || operation.usesSlot());
+        }
+    }
+
     /// Adds an operation, and starts it at once if possible.
     void admit(T operation) {
         Key key = operation.key();
-        if (key != null) {
-            KeyQueue<T> queue = queues.get(key);
-            if (queue == null) {
-                queue = new KeyQueue<>();
-                queues.put(key, queue);
-            }
-            // An operation never overtakes waiting ones, even if it could share the lock. That keeps the order.
-            if (!queue.waiting.isEmpty() || !queue.canAcquire(operation)) {
-                queue.waiting.add(operation);
-                return;
-            }
-            queue.acquire(operation);
+        if (key == null) {
+            ready.add(operation);
+            startReady();
+            return;
         }
+        SlotQueue<T> slot = slots.get(key.slot());
+        if (slot == null) {
+            slot = new SlotQueue<>();
+            slots.put(key.slot(), slot);
+        }
+        if (!slot.waiting.isEmpty() || !slot.canEnter(operation)) {
+            slot.waiting.add(operation);
+        } else if (enter(slot, operation)) {
+            startReady();
+        }
+    }
+
+    /// Passes an operation to the queue of its key, and returns whether it is ready.
+    private boolean enter(SlotQueue<T> slot, T operation) {
+        Key key = Objects.requireNonNull(operation.key());
+        slot.isExclusive = operation.usesSlot();
+        KeyQueue<T> queue = queues.get(key);
+        if (queue == null) {
+            queue = new KeyQueue<>();
+            queues.put(key, queue);
+            slot.busyKeys++;
+        }
+        // An operation never overtakes waiting ones, even if it could share the lock. That keeps the order.
+        if (!queue.waiting.isEmpty() || !queue.canAcquire(operation)) {
+            queue.waiting.add(operation);
+            return false;
+        }
+        queue.acquire(operation);
         ready.add(operation);
-        startReady();
+        return true;
     }
 
     /// Returns the operations that wait for a write in flight, oldest first. The caller may remove the first ones to
@@ -130,6 +168,18 @@ final class KeyOrder<T extends KeyOrder.Operation> {
         }
         if (queue.isIdle()) {
             queues.remove(key);
+            leaveSlot(key.slot());
+        }
+    }
+
+    private void leaveSlot(int number) {
+        SlotQueue<T> slot = Objects.requireNonNull(slots.get(number));
+        slot.busyKeys--;
+        while (!slot.waiting.isEmpty() && slot.canEnter(slot.waiting.element())) {
+            enter(slot, slot.waiting.remove());
+        }
+        if (slot.busyKeys == 0) {
+            slots.remove(number);
         }
     }
 
@@ -169,6 +219,7 @@ final class KeyOrder<T extends KeyOrder.Operation> {
     void discardWaiting() {
         ready.clear();
         queues.clear();
+        slots.clear();
     }
 
     /// Returns the number of operations in flight.

@@ -184,6 +184,10 @@ final class PendingCommand implements Call {
         return facts != null && names.contains(facts.name());
     }
 
+    boolean isScript() {
+        return facts != null && facts.group().equals("scripting");
+    }
+
     boolean publishes() {
         return CommandRegistry.isPublish(facts);
     }

@@ -109,6 +109,11 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         return operation.isWrite();
     }
 
+    @Override
+    public boolean usesSlot() {
+        return command.isScript();
+    }
+
     /// Receives the outcome and queues it for the event loop. May be called from any thread.
     @Override
     public void onOutcome(Outcome result, @Nullable OperationTrace operationTrace) {

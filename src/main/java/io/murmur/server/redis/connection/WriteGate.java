@@ -104,7 +104,7 @@ public final class WriteGate {
         if (positions.isEmpty() && kind == WriteKind.SCRIPT) {
             int namespace = table.namespaces().indexOfFirstRaft();
             if (namespace < 0) {
-                // Only in a raft namespace can a script use keys that it has not declared.
+                // Only in a raft namespace can a script without keys use any.
                 return;
             }
             Target target = table.targets().get(namespace * Key.DATABASES + targetDatabase);

@@ -108,6 +108,9 @@ public enum MessageKind {
     LIST_ELEMENTS(
             83, MEMBER, SyncRequest.ListElements.class, RowBodies::writeListElements, RowBodies::readListElements),
 
+    READ_CLOCK(90, MEMBER, ReplicaRequest.ReadClock.class, RequestBodies::writeReadClock, RequestBodies::readReadClock),
+    CLOCK_HELD(91, MEMBER, ReplicaReply.ClockHeld.class, ReplyBodies::writeClockHeld, ReplyBodies::readClockHeld),
+
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),
 

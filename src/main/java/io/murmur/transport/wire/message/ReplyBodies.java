@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
+import io.murmur.leaderless.replica.message.ReplicaReply.ClockHeld;
 import io.murmur.leaderless.replica.message.ReplicaReply.Counted;
 import io.murmur.leaderless.replica.message.ReplicaReply.Held;
 import io.murmur.leaderless.replica.message.ReplicaReply.HeldBehind;
@@ -18,6 +19,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply.StaleEpoch;
 import io.murmur.leaderless.replica.message.ReplicaReply.Stored;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import java.util.ArrayList;
 import java.util.List;
@@ -134,6 +136,14 @@ final class ReplyBodies {
             rows.add(new ListedRow(Fields.readKey(in), in.i64(), Codes.VISIBILITY.read(in)));
         }
         return new RowsListed(correlation, rows, in.i64(), Fields.readFlag(in));
+    }
+
+    static void writeClockHeld(ClockHeld held, BytesWriter out) {
+        held.clock().writeTo(out.i64(held.correlation()));
+    }
+
+    static ClockHeld readClockHeld(BytesReader in) {
+        return new ClockHeld(in.i64(), PartitionClock.readFrom(in));
     }
 
     static void writeCounted(Counted counted, BytesWriter out) {

@@ -16,6 +16,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest.PurgeBatchVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.PurgeVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Read;
 import io.murmur.leaderless.replica.message.ReplicaRequest.ReadAfter;
+import io.murmur.leaderless.replica.message.ReplicaRequest.ReadClock;
 import io.murmur.leaderless.replica.message.ReplicaRequest.Recall;
 import io.murmur.leaderless.replica.message.ReplicaRequest.VoidVote;
 import io.murmur.leaderless.replica.message.Routing;
@@ -190,6 +191,14 @@ final class RequestBodies {
 
     static ListRows readListRows(BytesReader in) {
         return new ListRows(Fields.readRouting(in), in.i64(), Fields.readAmount(in), in.i64(), Fields.readDatabase(in));
+    }
+
+    static void writeReadClock(ReadClock read, BytesWriter out) {
+        Fields.writeRouting(read.routing(), out);
+    }
+
+    static ReadClock readReadClock(BytesReader in) {
+        return new ReadClock(Fields.readRouting(in));
     }
 
     static void writeCount(Count count, BytesWriter out) {

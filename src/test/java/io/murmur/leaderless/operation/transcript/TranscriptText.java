@@ -177,6 +177,7 @@ final class TranscriptText {
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";
+            case ReplicaRequest.ReadClock _ -> "read clock";
         };
     }
 
@@ -191,6 +192,8 @@ final class TranscriptText {
             case ReplicaReply.Executed _ -> "executed";
             case ReplicaReply.NeedsRows _ -> "needs rows";
             case ReplicaReply.RowsHeld _ -> "held rows";
+            case ReplicaReply.NeedsKeys(_, var keys) -> "needs keys " + keys;
+            case ReplicaReply.ClockHeld(_, var clock) -> "has events " + clock;
             case ReplicaReply.Postponed _ -> "postponed";
             case ReplicaReply.EventCreated created ->
                 "minted " + object(created.object()) + applying(created.applied());

@@ -11,8 +11,8 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /// Tests [KeyOrder] with random schedules. The writes of a key must run one at a time and in order. A read may
-/// overlap only with other reads of its key. The number of operations in flight must never exceed the limit, and all
-/// operations must finish.
+/// overlap only with other reads of its key, and a script with nothing in its slot. The number of operations in flight
+/// must never exceed the limit, and all operations must finish.
 class KeyOrderTest {
 
     @Test
@@ -22,7 +22,20 @@ class KeyOrderTest {
         }
     }
 
-    private record Step(int number, Key key, boolean isWrite) implements KeyOrder.Operation {}
+    @Test
+    void onlyScriptsMakeOtherKeysOfTheirSlotWait() {
+        List<Integer> started = new ArrayList<>();
+        var order = new KeyOrder<Step>(9, _ -> true, step -> started.add(step.number()));
+
+        order.admit(new Step(0, Key.of("{a}1"), true, false));
+        order.admit(new Step(1, Key.of("{a}2"), true, false));
+        order.admit(new Step(2, Key.of("{a}3"), true, true));
+        order.admit(new Step(3, Key.of("{b}1"), true, true));
+
+        assertEquals(List.of(0, 1, 3), started);
+    }
+
+    private record Step(int number, Key key, boolean isWrite, boolean usesSlot) implements KeyOrder.Operation {}
 
     private static final class Schedule {
 
@@ -59,8 +72,9 @@ class KeyOrderTest {
         }
 
         private Step operation() {
-            Key key = Key.of("k" + random.nextInt(3));
-            return new Step(admitted.size(), key, random.nextBoolean());
+            Key key = Key.of("{" + random.nextInt(2) + "}" + random.nextInt(2));
+            boolean isScript = random.nextInt(8) == 0;
+            return new Step(admitted.size(), key, isScript || random.nextBoolean(), isScript);
         }
 
         /// Checks that every earlier operation on the same key has finished. A read may overlap with earlier
@@ -68,7 +82,10 @@ class KeyOrderTest {
         private void check(Step begun) {
             assertTrue(underWay.size() <= inFlightMax);
             for (Step earlier : admitted.subList(0, admitted.indexOf(begun))) {
-                if (Objects.equals(earlier.key(), begun.key()) && (earlier.isWrite() || begun.isWrite())) {
+                boolean sharesSlot =
+                        earlier.key().slot() == begun.key().slot() && (earlier.usesSlot() || begun.usesSlot());
+                if (sharesSlot
+                        || (Objects.equals(earlier.key(), begun.key()) && (earlier.isWrite() || begun.isWrite()))) {
                     assertTrue(started.contains(earlier) && !underWay.contains(earlier), "overtook");
                 }
             }
