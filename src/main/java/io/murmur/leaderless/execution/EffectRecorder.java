@@ -1,7 +1,5 @@
 package io.murmur.leaderless.execution;
 
-import io.murmur.cluster.features.CommonFeatures;
-import io.murmur.cluster.features.Feature;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.rdb.Content;
@@ -61,17 +59,16 @@ public final class EffectRecorder implements EffectLog {
     private final SortedMap<Key, Pending> pending = new TreeMap<>();
 
     public EffectRecorder(int valueBytesMax, Safeguards safeguards) {
-        this(valueBytesMax, safeguards, _ -> false, _ -> false);
+        this(valueBytesMax, safeguards, false, _ -> false);
     }
 
     /// @param lacksRows tests whether a collection has elements that have not arrived yet. Removing all others must
     ///     then not delete the key
-    EffectRecorder(int valueBytesMax, Safeguards safeguards, CommonFeatures features, Predicate<Key> lacksRows) {
+    EffectRecorder(int valueBytesMax, Safeguards safeguards, boolean allowsScoreConditions, Predicate<Key> lacksRows) {
         this.lacksRows = lacksRows;
         this.valueBytesMax = valueBytesMax;
         this.keepsEffects = safeguards.has(Safeguard.RECORD_EFFECTS);
-        this.keepsScoreConditions =
-                features.has(Feature.CONDITIONAL_SCORES) && safeguards.has(Safeguard.KEEP_SCORE_CONDITIONS);
+        this.keepsScoreConditions = allowsScoreConditions && safeguards.has(Safeguard.KEEP_SCORE_CONDITIONS);
     }
 
     /// Returns the mutations of each key, in the order in which they must be applied.

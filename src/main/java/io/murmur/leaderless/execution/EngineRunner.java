@@ -1,7 +1,6 @@
 package io.murmur.leaderless.execution;
 
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.CommandDefect;
@@ -120,8 +119,8 @@ public final class EngineRunner implements CommandRunner {
             this.declared = new TreeSet<>(keys.declared());
             this.now = now;
             this.startNanos = startNanos;
-            this.mayOpenKeys = keys.features().has(Feature.UNDECLARED_KEYS)
-                    && program.commands().stream().anyMatch(this::isScriptWithKeys);
+            this.mayOpenKeys =
+                    keys.allowsUndeclaredKeys() && program.commands().stream().anyMatch(this::isScriptWithKeys);
         }
 
         /// A script without keys has no slot.
@@ -176,7 +175,10 @@ public final class EngineRunner implements CommandRunner {
                 return new ProgramResult(List.of(), Replies.NULL_ARRAY);
             }
             var recorder = new EffectRecorder(
-                    dependencies.valueBytesMax(), dependencies.safeguards(), keys.features(), keys::lacksRows);
+                    dependencies.valueBytesMax(),
+                    dependencies.safeguards(),
+                    keys.allowsScoreConditions(),
+                    keys::lacksRows);
             Workspace workspace = newWorkspace(recorder);
             Reply reply = VisibleKeys.execute(
                     dependencies.engine(), program.commands(), program.isTransaction(), workspace, program.client());

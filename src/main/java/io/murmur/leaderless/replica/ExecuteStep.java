@@ -1,7 +1,6 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.bytes.BytesWriter;
-import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
@@ -252,8 +251,13 @@ final class ExecuteStep {
         }
 
         @Override
-        public CommonFeatures features() {
-            return context.batch().features();
+        public boolean allowsScoreConditions() {
+            return context.batch().features().has(Feature.CONDITIONAL_SCORES);
+        }
+
+        @Override
+        public boolean allowsUndeclaredKeys() {
+            return context.batch().features().has(Feature.UNDECLARED_KEYS);
         }
 
         @Override

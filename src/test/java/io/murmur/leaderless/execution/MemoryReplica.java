@@ -1,6 +1,5 @@
 package io.murmur.leaderless.execution;
 
-import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -183,8 +182,13 @@ public final class MemoryReplica {
         }
 
         @Override
-        public CommonFeatures features() {
-            return CommonFeatures.ALL;
+        public boolean allowsScoreConditions() {
+            return true;
+        }
+
+        @Override
+        public boolean allowsUndeclaredKeys() {
+            return true;
         }
 
         @Override

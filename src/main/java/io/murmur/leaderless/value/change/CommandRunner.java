@@ -1,6 +1,5 @@
 package io.murmur.leaderless.value.change;
 
-import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
@@ -51,8 +50,11 @@ public interface CommandRunner {
         /// Returns the namespace of all keys.
         Namespace namespace();
 
-        /// Returns the features that all members support.
-        CommonFeatures features();
+        /// Returns whether all members can read scores with a condition.
+        boolean allowsScoreConditions();
+
+        /// Returns whether all members support [#open].
+        boolean allowsUndeclaredKeys();
 
         /// Changes a declared key.
         ///
