@@ -144,6 +144,14 @@ spec:
           annotations:
             summary: "writes to {{ $labels.scope }} {{ $labels.name }} fail with OOM because a size limit is reached"
             runbook: src/docs/operate/runbooks.md#a-size-limit-is-reached
+        - alert: MurmurCommandsRefused
+          # A series ends an hour after the last refusal, or when the namespace allows the command.
+          expr: sum by (namespace, key_namespace, command, needs) (murmur_redis_refusals_total) > 0
+          labels:
+            severity: warning
+          annotations:
+            summary: "namespace {{ $labels.key_namespace }} has refused {{ $labels.command }}, which needs {{ $labels.needs }}"
+            runbook: src/docs/operate/runbooks.md#commands-are-refused
         - alert: MurmurTombstonesPileUp
           expr: murmur_tombstones >= 1000000
           for: 10m

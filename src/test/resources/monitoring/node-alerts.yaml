@@ -77,3 +77,18 @@ tests:
           - { labels: '{alertname="MurmurCertificateExpires"}', value: 1 }
           - { labels: '{alertname="MurmurCertificateRefused"}', value: 1 }
           - { labels: '{alertname="MurmurClientsRefused"}', value: 1 }
+  - name: two nodes refuse a command until the namespace is changed
+    interval: 1m
+    input_series:
+      - series: 'murmur_redis_refusals_total{instance="n1",key_namespace="default",command="LPOP",needs="best-effort-or-raft"}'
+        values: '1x5 stale'
+      - series: 'murmur_redis_refusals_total{instance="n2",key_namespace="default",command="LPOP",needs="best-effort-or-raft"}'
+        values: '1+9x5 stale'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",alertname="MurmurCommandsRefused"})'
+        eval_time: 2m
+        exp_samples:
+          - { labels: '{alertname="MurmurCommandsRefused"}', value: 1 }
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing",alertname="MurmurCommandsRefused"})'
+        eval_time: 8m
+        exp_samples: []

@@ -12,6 +12,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.CommitMeter;
@@ -28,6 +29,7 @@ import io.murmur.storage.rows.RowScrub;
 import io.murmur.transport.wire.DropReason;
 import java.util.Collection;
 import java.util.EnumSet;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -62,6 +64,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile @Nullable ServerStatistics serverStatistics;
     private volatile @Nullable RaftMetrics raft;
     private volatile @Nullable SizeMetrics sizes;
+    private volatile @Nullable RefusalMetrics refusals;
 
     /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
     public KeyStatistics keys() {
@@ -189,6 +192,11 @@ public final class NodeMetrics implements AutoCloseable {
     public void bindSizes(Supplier<SizeSummary> summary, LongSupplier tombstones) {
         sizes = new SizeMetrics(registry, summary);
         bindings.gauge("murmur.tombstones", "Deleted keys that this node still stores", asDouble(tombstones));
+    }
+
+    /// Registers the counters of the commands that leaderless namespaces have refused.
+    public void bindRefusals(Supplier<List<RefusedCommand>> recent) {
+        refusals = new RefusalMetrics(registry, recent);
     }
 
     /// Registers the metrics of `paxos` namespaces.
@@ -501,6 +509,10 @@ public final class NodeMetrics implements AutoCloseable {
         SizeMetrics sizeMetrics = sizes;
         if (sizeMetrics != null) {
             sizeMetrics.refresh();
+        }
+        RefusalMetrics refusalMetrics = refusals;
+        if (refusalMetrics != null) {
+            refusalMetrics.refresh();
         }
         return registry.scrape() + operations.histogramText() + latencies.histogramText();
     }

@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.capacity.Capacities;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
@@ -16,6 +17,7 @@ import io.murmur.resp.Request;
 import io.murmur.script.Catalog;
 import io.murmur.script.ScriptCommands;
 import io.murmur.server.redis.admin.ScriptInfo;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -33,6 +35,7 @@ record LaneRunners(
         BooleanSupplier hasDatabases,
         ScriptInfo scriptInfo,
         Capacities capacities,
+        RefusedCommands refused,
         int laneCount,
         NodeSettings settings)
         implements Supplier<CommandRunner>, CommandEnvironment {
@@ -86,5 +89,10 @@ record LaneRunners(
     @Override
     public String describeNode(Request info, int database) {
         return scriptInfo.describe(info, database);
+    }
+
+    @Override
+    public void onRefused(Key key, String command, boolean needsOneGroup) {
+        refused.record(key, command, needsOneGroup ? Remedy.ONE_GROUP : Remedy.RAFT);
     }
 }

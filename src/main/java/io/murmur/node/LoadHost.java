@@ -8,6 +8,7 @@ import io.murmur.cluster.load.LoadMessage;
 import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
 import io.murmur.cluster.load.Samples;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.server.redis.RedisServer;
@@ -24,6 +25,7 @@ final class LoadHost {
     private final Outbox outbox;
     private final Supplier<RequestCounts> counters;
     private final LastBackup lastBackup;
+    private final Supplier<List<RefusedCommand>> refused;
     private final Release release = Release.ofThisProgram();
     /// The Redis server, once it accepts clients.
     private volatile @Nullable RedisServer server;
@@ -31,12 +33,19 @@ final class LoadHost {
     /// @param self the name of this node
     /// @param clock the cluster's time
     /// @param outbox an outbox that only this class uses
-    LoadHost(String self, NodeClock clock, Outbox outbox, Supplier<RequestCounts> counters, LastBackup lastBackup) {
+    LoadHost(
+            String self,
+            NodeClock clock,
+            Outbox outbox,
+            Supplier<RequestCounts> counters,
+            LastBackup lastBackup,
+            Supplier<List<RefusedCommand>> refused) {
         this.exchange = new LoadExchange(self);
         this.clock = clock;
         this.outbox = outbox;
         this.counters = counters;
         this.lastBackup = lastBackup;
+        this.refused = refused;
     }
 
     /// Starts to record this node's own load. The time before that is a gap in its history.
@@ -59,17 +68,31 @@ final class LoadHost {
             switch (message) {
                 case LoadMessage.Request request -> answer(from, request, samples(request.wantsSamples()));
                 case LoadMessage.Reply reply -> onReply(from, reply);
+                case LoadMessage.Refusals refusals -> onRefusals(from, refusals);
             }
         });
     }
 
     private synchronized void answer(NodeId from, LoadMessage.Request request, Samples samples) {
+        List<RefusedCommand> recent = refused.get();
+        if (!recent.isEmpty()) {
+            outbox.send(
+                    from, new LoadMessage.Refusals(request.sentMillis(), recent), LoadExchange.ROUND_TRIP_MILLIS_MAX);
+        }
         send(from, exchange.answer(from, request, clock.now(), summary(), samples));
     }
 
     private synchronized void onReply(NodeId from, LoadMessage.Reply reply) {
         lastBackup.learn(reply.summary().lastBackupMillis());
         exchange.onReply(from, reply, clock.now());
+    }
+
+    private synchronized void onRefusals(NodeId from, LoadMessage.Refusals refusals) {
+        exchange.onRefusals(from, refusals);
+    }
+
+    synchronized List<RefusedCommand> refusedAtOtherNodes() {
+        return exchange.refusedAtOtherNodes(clock.now());
     }
 
     private void send(NodeId to, LoadMessage message) {

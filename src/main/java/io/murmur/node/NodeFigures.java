@@ -9,10 +9,12 @@ import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.watch.ClockWatch;
+import io.murmur.node.watch.RefusalWatch;
 import io.murmur.node.watch.SizeWatch;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.RedisServer;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
@@ -20,7 +22,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /// Keeps the figures that a member shows to operators up to date: the cluster's load, the age of the last backup, the
-/// sizes of the data, and the state of the clocks. Thread-safe.
+/// sizes of the data, the refused commands, and the state of the clocks. Thread-safe.
 final class NodeFigures {
 
     private static final Logger LOG = LoggerFactory.getLogger(NodeFigures.class);
@@ -45,7 +47,12 @@ final class NodeFigures {
         this.replicas = replicas;
         this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, tracker::wallMillis);
         this.load = new LoadHost(
-                settings.place().name(), known.clock(), context.newOutbox(), metrics::requestCounts, lastBackup);
+                settings.place().name(),
+                known.clock(),
+                context.newOutbox(),
+                metrics::requestCounts,
+                lastBackup,
+                replicas.refusedCommands()::recent);
     }
 
     LastBackup lastBackup() {
@@ -77,6 +84,8 @@ final class NodeFigures {
                 redisServer::connections,
                 known.features(),
                 redisServer.statistics().refusedSelects(),
+                replicas.refusedCommands()::recent,
+                load::refusedAtOtherNodes,
                 this::sizes));
     }
 
@@ -84,6 +93,7 @@ final class NodeFigures {
     void start(EpochHost epochs) {
         watchClocks();
         watchSizes();
+        watchRefusals();
         watchSelfRepair(epochs);
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
             metrics.setLinkTimes(tracker.roundTripSeconds());
@@ -117,6 +127,13 @@ final class NodeFigures {
         metrics.bindSizes(this::sizeSummary, this::tombstones);
         SizeWatch watch = new SizeWatch(settings.place().name(), text -> LOG.warn("Check the sizes: {}", text));
         actors.schedulePeriodically(SizeWatch.INTERVAL, () -> watch.check(sizes(), System.nanoTime()));
+    }
+
+    private void watchRefusals() {
+        RefusedCommands refused = replicas.refusedCommands();
+        metrics.bindRefusals(refused::recent);
+        RefusalWatch watch = new RefusalWatch(text -> LOG.warn("Commands fail: {}", text));
+        actors.schedulePeriodically(RefusalWatch.INTERVAL, () -> watch.check(refused.recent(), System.nanoTime()));
     }
 
     private void exchangeLoad() {

@@ -22,6 +22,7 @@ import io.murmur.node.epochs.WeakWrites;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.OperationRouter;
 import io.murmur.server.redis.admin.LiveSettings;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.StateFile;
@@ -50,6 +51,7 @@ final class NodeReplicas {
     private final CapacityHost capacityHost;
     private final Capacities capacities;
     private final ReplicaStatistics statistics;
+    private final RefusedCommands refusedCommands;
     private final OutageWatch outages;
     private final DataPath dataPath;
     private final ConsensusGroups consensus;
@@ -68,6 +70,7 @@ final class NodeReplicas {
         this.tracker = known.tracker();
         this.messaging = messaging;
         this.live = live;
+        this.refusedCommands = new RefusedCommands(cluster, System::nanoTime);
         FormedCluster formed = known.formed();
         NodeMetrics metrics = context.metrics();
         DataDirectory data = context.dataDirectory();
@@ -155,6 +158,7 @@ final class NodeReplicas {
                         tracker::hasDatabases,
                         consensus.scriptInfo(),
                         capacities,
+                        refusedCommands,
                         context.opened().lanes(),
                         settings),
                 known.features(),
@@ -245,6 +249,10 @@ final class NodeReplicas {
 
     ReplicaStatistics statistics() {
         return statistics;
+    }
+
+    RefusedCommands refusedCommands() {
+        return refusedCommands;
     }
 
     OutageWatch outages() {

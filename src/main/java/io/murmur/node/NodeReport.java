@@ -9,6 +9,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.leaderless.outage.ConflictOutcome;
@@ -90,6 +91,8 @@ final class NodeReport implements NodeView {
             LongSupplier connections,
             FeatureTracker features,
             RefusedSelects refusedSelects,
+            Supplier<List<RefusedCommand>> refusedCommands,
+            Supplier<List<RefusedCommand>> refusedAtOtherNodes,
             Supplier<Sizes> sizes) {
 
         AgreedSettings agreed() {
@@ -548,6 +551,18 @@ final class NodeReport implements NodeView {
     public NodeStatus.@Nullable Databases databases() {
         Membership current = membership;
         return current == null ? null : current.databases();
+    }
+
+    @Override
+    public List<RefusedCommand> refusedCommands() {
+        Membership current = membership;
+        return current == null ? List.of() : current.refusedCommands().get();
+    }
+
+    @Override
+    public List<RefusedCommand> refusedAtOtherNodes() {
+        Membership current = membership;
+        return current == null ? List.of() : current.refusedAtOtherNodes().get();
     }
 
     @Override

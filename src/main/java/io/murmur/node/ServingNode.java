@@ -195,6 +195,7 @@ final class ServingNode implements AutoCloseable {
                         messaging.monitors(),
                         new NodeStatistics(
                                 context.metrics().keys(),
+                                replicas.refusedCommands(),
                                 replicas.capacities(),
                                 replicas.capacityHost()::findIdleTime,
                                 actors.statistics()::bytesIn,

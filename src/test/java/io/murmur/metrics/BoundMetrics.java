@@ -8,6 +8,8 @@ import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.namespace.FakeCapacities;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.paxos.PaxosMeter;
@@ -44,6 +46,7 @@ final class BoundMetrics {
         metrics.bindRaft(led());
         metrics.bindPaxos(decided());
         metrics.bindSizes(FakeCapacities::exampleSummary, () -> 87);
+        metrics.bindRefusals(() -> List.of(new RefusedCommand("jobs", "LPOP", Remedy.CONDITIONS, 88, 0)));
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
         metrics.setLinkTimes(Map.of("b", 0.011));

@@ -10,6 +10,8 @@ import io.murmur.cluster.load.Tally;
 import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -198,6 +200,7 @@ final class NodeMetricsTest {
         int series = seriesOf(name ->
                 !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_|size_|tombstones).*")
                         && !name.startsWith("murmur_membership_")
+                        && !name.startsWith("murmur_redis_refusals")
                         && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
@@ -287,6 +290,20 @@ final class NodeMetricsTest {
             String page = changing.scrape();
             assertFalse(page.contains("murmur_size_limit_bytes{") || page.contains("name=\"cache\""), page);
             assertTrue(page.contains("murmur_size_keys{name=\"default\",scope=\"namespace\"} 2000"), page);
+        }
+    }
+
+    @Test
+    void hasOneSeriesForEachRecentlyRefusedCommand() {
+        var recent = new AtomicReference<>(List.of(new RefusedCommand("jobs", "XADD", Remedy.RAFT, 2, 0)));
+        String series = "murmur_redis_refusals_total{command=\"XADD\",key_namespace=\"jobs\",needs=\"raft\"} ";
+        try (NodeMetrics changing = new NodeMetrics()) {
+            changing.bindRefusals(recent::get);
+            assertTrue(changing.scrape().contains(series + "2"));
+            recent.set(List.of(new RefusedCommand("jobs", "XADD", Remedy.RAFT, 3, 0)));
+            assertTrue(changing.scrape().contains(series + "3"));
+            recent.set(List.of());
+            assertFalse(changing.scrape().contains("murmur_redis_refusals"));
         }
     }
 

@@ -31,7 +31,10 @@ final class SharedClusterPathTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         nodes = new OperatedNodes(folder)
-                .form(3, CrossGroupChecks.NAMESPACES + "murmur.namespaces.spread.commit = two-phase");
+                .form(
+                        3,
+                        CrossGroupChecks.NAMESPACES + RefusalChecks.NAMESPACES
+                                + "murmur.namespaces.spread.commit = two-phase");
         nodes.awaitFeature("local-reads");
         nodes.writeAll(1, "ready");
         for (String prefix : List.of("spread:", "two:", "three:")) {
@@ -92,5 +95,10 @@ final class SharedClusterPathTest {
     @ValueSource(strings = {"active:flush-", "passive:flush-"})
     void flushDeletesExpiredKeys(String prefix) throws Exception {
         FlushChecks.deletesExpiredKeys(nodes, prefix);
+    }
+
+    @Test
+    void everyNodeShowsRefusedCommands() throws Exception {
+        RefusalChecks.everyNodeShowsRefusals(nodes);
     }
 }

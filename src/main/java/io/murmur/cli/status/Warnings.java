@@ -3,6 +3,7 @@ package io.murmur.cli.status;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.RefusalWarnings;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Sizes;
@@ -37,11 +38,16 @@ final class Warnings {
         }
         all.addAll(NodeWarnings.ofLastRepair(overview.selfRepair()));
         all.addAll(NodeWarnings.ofSetAside(overview.statuses()));
+        all.addAll(RefusalWarnings.of(overview.statuses().stream()
+                .map(NodeStatus::refusedCommands)
+                .filter(Objects::nonNull)
+                .flatMap(List::stream)
+                .toList()));
         return all;
     }
 
-    /// Returns all warnings except those about size limits, the last repair and old data. They do not mean that a node
-    /// is unwell.
+    /// Returns all warnings except those about size limits, the last repair, old data and refused commands. They do
+    /// not mean that a node is unwell.
     static List<String> ofNodes(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();

@@ -1,8 +1,10 @@
 package io.murmur.cluster.load;
 
+import io.murmur.cluster.load.LoadMessage.Refusals;
 import io.murmur.cluster.load.LoadMessage.Reply;
 import io.murmur.cluster.load.LoadMessage.Request;
 import io.murmur.cluster.load.LoadMessage.Series;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
@@ -54,6 +56,7 @@ public final class LoadExchange {
     private static final class Peer {
         private final String name;
         private @Nullable Report report;
+        private @Nullable Refusals refusals;
         /// Whether the member has replied since it was last unreachable.
         private boolean hasReplied;
 
@@ -175,6 +178,31 @@ public final class LoadExchange {
         for (Series series : reply.history()) {
             series.intervals().forEach(interval -> history.add(series.node(), interval.shiftedBy(repliedMillis)));
         }
+    }
+
+    /// Handles the refusals that accompany a reply. Either of the two may be handled first.
+    public void onRefusals(NodeId from, Refusals refusals) {
+        Peer peer = peers.get(from);
+        if (peer != null && (peer.refusals == null || refusals.requestMillis() > peer.refusals.requestMillis())) {
+            peer.refusals = refusals;
+        }
+    }
+
+    /// Returns the commands that the other members have refused, as of their current replies.
+    public List<RefusedCommand> refusedAtOtherNodes(Now now) {
+        List<RefusedCommand> all = new ArrayList<>();
+        for (Peer peer : peers.values()) {
+            Refusals refusals = peer.refusals;
+            // A later reply that came alone means that the member has no refusals any more.
+            if (refusals == null || (peer.report != null && peer.report.requestMillis() > refusals.requestMillis())) {
+                continue;
+            }
+            long ageMillis = millisOf(now) - refusals.requestMillis();
+            if (ageMillis <= CURRENT_MILLIS) {
+                refusals.commands().forEach(refused -> all.add(refused.olderBy(ageMillis)));
+            }
+        }
+        return all;
     }
 
     /// Returns what this node knows now, given its own summary and samples.

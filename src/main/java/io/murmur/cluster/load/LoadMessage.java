@@ -2,6 +2,8 @@ package io.murmur.cluster.load;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.machine.Message;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +53,44 @@ public sealed interface LoadMessage extends Message {
                 history.add(Series.readFrom(in));
             }
             return new Reply(requestMillis, summary, samples, history);
+        }
+    }
+
+    /// Accompanies a [Reply] if its sender has recently refused commands.
+    ///
+    /// @param requestMillis the `sentMillis` of the request
+    record Refusals(long requestMillis, List<RefusedCommand> commands) implements LoadMessage {
+
+        /// The remedies, in the order of their codes.
+        private static final List<Remedy> REMEDIES = List.of(Remedy.CONDITIONS, Remedy.RAFT, Remedy.ONE_GROUP);
+
+        public Refusals {
+            commands = List.copyOf(commands);
+        }
+
+        public void writeTo(BytesWriter out) {
+            out.i64(requestMillis).varint(commands.size());
+            for (RefusedCommand refused : commands) {
+                Names.write(refused.namespace(), out);
+                Names.write(refused.command(), out);
+                out.varint(REMEDIES.indexOf(refused.remedy()))
+                        .varint(refused.times())
+                        .varint(refused.ageMillis());
+            }
+        }
+
+        public static Refusals readFrom(BytesReader in) {
+            long requestMillis = in.i64();
+            List<RefusedCommand> commands = new ArrayList<>();
+            for (int left = in.count(in.remaining()); left > 0; left--) {
+                commands.add(new RefusedCommand(
+                        Names.read(in),
+                        Names.read(in),
+                        REMEDIES.get(in.count(REMEDIES.size() - 1)),
+                        in.varint(),
+                        in.varint()));
+            }
+            return new Refusals(requestMillis, commands);
         }
     }
 

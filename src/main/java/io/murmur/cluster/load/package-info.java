@@ -1,5 +1,5 @@
-/// The load of the whole cluster, for the dashboard: the requests of each node in the last hour, and samples of its
-/// current commands by namespace.
+/// The load of the whole cluster, for the dashboard: the requests of each node in the last hour, samples of its
+/// current commands by namespace, and the commands that it has refused.
 ///
 /// Every node keeps the history of all nodes. Start with [LoadExchange], which records this node's intervals and
 /// fetches those of the others. [Timeline] puts them on one time axis, and [Rates] adds them up.

@@ -45,6 +45,16 @@ public interface CommandEnvironment {
         return null;
     }
 
+    /// Reports that a command has failed because it may not use one of its keys here.
+    default void onForeignKey(Request command) {}
+
+    /// Reports to the node that a leaderless namespace has refused a command that `protocol = raft` would execute.
+    ///
+    /// @param key a key of that namespace
+    /// @param command the name under which operators see the command
+    /// @param needsOneGroup whether all keys would also have to be in one Raft group
+    default void onRefused(Key key, String command, boolean needsOneGroup) {}
+
     /// Returns by how much a relative expiry is extended, because the nodes' clocks differ.
     default long clockLeadMillis() {
         return 0;

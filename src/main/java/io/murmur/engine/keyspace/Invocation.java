@@ -52,6 +52,7 @@ public record Invocation(Request request, Workspace workspace, Client client, in
                         "TRYAGAIN",
                         "the namespace of a key is being added or changed; nothing was done, try again in a moment");
             }
+            workspace.environment().onForeignKey(request);
             String reason =
                     "the key '" + Request.ofBytes(name).text(0, QUOTED_KEY_BYTES_MAX) + "' " + describeForeignKey(key);
             // The error below fails only this command. An enclosing transaction must be aborted as a whole.

@@ -33,20 +33,38 @@ record LaneEnvironment(
 
     @Override
     public @Nullable Reply refusalOf(Request command) {
-        CommandFacts named = table.find(command.bytesAt(0));
-        CommandFacts facts = named != null && table.isContainer(named) ? table.findSubcommand(command) : named;
+        CommandFacts facts = factsOf(command);
         if (facts == null || WITHOUT_KEYS.contains(facts.name())) {
             return null;
-        } else if (facts.state() == CommandState.RAFT) {
-            return facts.refusal();
         }
+        boolean needsRaft = facts.state() == CommandState.RAFT;
         // The engine has Murmur's own commands only in their form for Raft and Paxos.
-        return facts.keys().hasKeys() && !facts.name().startsWith("KV.")
-                ? null
+        if (!needsRaft && facts.keys().hasKeys() && !facts.name().startsWith("KV.")) {
+            return null;
+        }
+        node.onRefused(
+                keys.declared().getFirst(),
+                facts.name() + " in a script",
+                !facts.keys().hasKeys());
+        return needsRaft
+                ? facts.refusal()
                 : new Reply.Failure(
                         "NOTSUPPORTED",
                         facts.name() + " cannot be in a script here. "
                                 + keys.namespace().errorSuffix());
+    }
+
+    @Override
+    public void onForeignKey(Request command) {
+        CommandFacts facts = factsOf(command);
+        if (facts != null) {
+            node.onRefused(keys.declared().getFirst(), facts.name() + " on an undeclared key", true);
+        }
+    }
+
+    private @Nullable CommandFacts factsOf(Request command) {
+        CommandFacts named = table.find(command.bytesAt(0));
+        return named != null && table.isContainer(named) ? table.findSubcommand(command) : named;
     }
 
     @Override

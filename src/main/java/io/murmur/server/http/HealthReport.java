@@ -7,6 +7,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.server.http.status.ClusterHealth;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
+import io.murmur.server.http.status.RefusalWarnings;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Texts;
@@ -14,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /// Assesses the health of the cluster as one node sees it, and summarizes it as a [ClusterHealth] for the dashboard.
 final class HealthReport {
@@ -24,11 +26,18 @@ final class HealthReport {
 
     private final NodeStatus status;
     private final NodeStatus.Cluster cluster;
+    private final List<String> warnings;
     private final int availableNodes;
     /// The smallest number of available replicas that any partition has.
     private final int minAvailableReplicas;
 
-    private HealthReport(NodeStatus status, NodeStatus.Cluster cluster, PartitionMap map, Set<NodeId> available) {
+    private HealthReport(
+            NodeStatus status,
+            NodeStatus.Cluster cluster,
+            PartitionMap map,
+            Set<NodeId> available,
+            List<String> warnings) {
+        this.warnings = List.copyOf(warnings);
         this.status = status;
         this.cluster = cluster;
         this.availableNodes = available.size();
@@ -58,14 +67,15 @@ final class HealthReport {
         NodeStatus.Cluster cluster = status.cluster();
         NodeView.Agreement agreement = view.agreement();
         String stuckReason = view.stuckReason();
+        List<String> warnings = warningsOf(view, status);
         if (stuckReason != null) {
-            return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuckReason, warningsOf(status));
+            return new ClusterHealth(FAILING, "Stuck: restart " + node.name() + ".", stuckReason, warnings);
         }
         if (!node.isReady() || cluster == null || agreement == null) {
             String summary = "Not ready: " + node.name() + " is " + node.state() + ".";
-            return new ClusterHealth(FAILING, summary, node.detail(), warningsOf(status));
+            return new ClusterHealth(FAILING, summary, node.detail(), warnings);
         }
-        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view))
+        return new HealthReport(status, cluster, agreement.partitionMap(), StatusReport.availableNodes(view), warnings)
                 .assessWithSelfRepair();
     }
 
@@ -85,7 +95,6 @@ final class HealthReport {
     }
 
     private ClusterHealth assess() {
-        List<String> warnings = warningsOf(status);
         // Zero further failures: these namespaces lack a quorum already.
         if (!namespacesFailingAfter(0).isEmpty()) {
             return new ClusterHealth(
@@ -204,7 +213,7 @@ final class HealthReport {
         return (namespaces.size() == 1 ? "namespace " : "namespaces ") + Texts.joinWithAnd(namespaces);
     }
 
-    private static List<String> warningsOf(NodeStatus status) {
+    private static List<String> warningsOf(NodeView view, NodeStatus status) {
         List<String> warnings = new ArrayList<>();
         if (status.blockedTransactions() != null) {
             status.blockedTransactions().forEach(blocked -> warnings.add(NodeWarnings.of(blocked)));
@@ -219,6 +228,10 @@ final class HealthReport {
         if (cluster != null && cluster.overruled() != null) {
             warnings.addAll(cluster.overruled());
         }
+        warnings.addAll(
+                RefusalWarnings.of(Stream.concat(view.refusedCommands().stream(), view.refusedAtOtherNodes().stream())
+                        .map(NodeStatus.Refused::of)
+                        .toList()));
         return warnings;
     }
 }

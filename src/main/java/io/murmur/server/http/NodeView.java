@@ -3,6 +3,7 @@ package io.murmur.server.http;
 import io.murmur.cluster.load.ClusterLoad;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.cluster.ring.PartitionMap;
@@ -285,6 +286,12 @@ public interface NodeView {
 
     /// Returns the state of the numbered databases, or null while this node is not in a cluster.
     NodeStatus.@Nullable Databases databases();
+
+    /// Returns the commands that leaderless namespaces have recently refused at this node.
+    List<RefusedCommand> refusedCommands();
+
+    /// Returns the commands that the other nodes have reported as refused.
+    List<RefusedCommand> refusedAtOtherNodes();
 
     /// Enables the numbered databases of the cluster. This cannot be undone.
     ///

@@ -67,7 +67,8 @@ final class StatusReport {
                 view.sizes(),
                 view.selfRepair(),
                 view.setAside(),
-                view.failureDetection());
+                view.failureDetection(),
+                view.refusedCommands().stream().map(NodeStatus.Refused::of).toList());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

@@ -42,6 +42,7 @@ import io.murmur.server.redis.sentinel.Roles;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.sentinel.SentinelCommands;
 import io.murmur.server.redis.sentinel.SentinelPort;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.server.redis.trace.TraceCommands;
 import io.murmur.server.redis.users.UserCommands;
 import org.jspecify.annotations.Nullable;
@@ -88,6 +89,7 @@ final class ServerCommands {
         CommandTable table = services.users().commands();
         ServerMode mode = cluster.mode();
         Capacities capacities = services.statistics().capacities();
+        RefusedCommands refused = services.statistics().refused();
         CommandRegistry registry = new CommandRegistry(
                 table,
                 accessLog,
@@ -105,6 +107,7 @@ final class ServerCommands {
                         new KeyEvents(services.broker()),
                         groupServices == null ? () -> 0 : groupServices.functions()::version,
                         scripts,
+                        refused,
                         settings.valueBytesMax()),
                 registry);
         new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents())
@@ -173,14 +176,18 @@ final class ServerCommands {
                     sender, raft.functions(), scripts, services.namespaces(), mode, settings.commandTimeoutMillis());
         }
         FunctionCommands.register(functions, registry);
-        new FencedCommands(registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments())
+        new FencedCommands(
+                        registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments(), refused)
                 .register();
-        new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands)).registerIn(registry);
+        new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands), refused).registerIn(registry);
         new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.onBackupComplete())
                 .registerIn(registry);
         engineCommands.registerRemaining(table);
         // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
-        return registry.finishRegistration((facts, call) -> NamespaceErrors.needsLeader(facts, call, dataDependencies));
+        return registry.finishRegistration((facts, call) -> {
+            NamespaceErrors.recordNeedsRaft(refused, facts.name(), facts, call.request());
+            return NamespaceErrors.needsLeader(facts, call, dataDependencies);
+        });
     }
 
     private static String version() {

@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.namespace.FakeCapacities;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
@@ -145,6 +147,28 @@ final class StatusTextTest {
                     + " beneath the mount point\n"
                     + "All 3 nodes are ready.\n"),
                 text);
+        assertTrue(picture.isHealthy());
+    }
+
+    @Test
+    void mergesRefusedCommandsOfAllNodesButStaysHealthy() {
+        a.refuse(new RefusedCommand("default", "LPOP", Remedy.CONDITIONS, 5, 70_000));
+        c.refuse(
+                new RefusedCommand("default", "LPOP", Remedy.CONDITIONS, 2, 3_000),
+                new RefusedCommand("default", "SMOVE", Remedy.ONE_GROUP, 1, 8_000),
+                new RefusedCommand("default", "EVAL", Remedy.CONDITIONS, 1, 5_000));
+        ClusterOverview picture = picture(told(a), told(b), told(c));
+        assertEquals(
+                List.of(
+                        "namespace default has refused EVAL and LPOP, most recently 3 s ago, and programs may hide"
+                                + " these errors. Either keep these keys in a namespace with protocol = raft, or accept"
+                                + " that two clients can both win and run murmur plan namespace default"
+                                + " conditions=best-effort",
+                        "namespace default has refused SMOVE, most recently 8 s ago, and programs may hide these"
+                                + " errors. Keep all keys of these commands in one namespace with protocol = raft and"
+                                + " together = on"),
+                Warnings.of(picture));
+        assertEquals(List.of(), Warnings.ofNodes(picture), "refusals do not prevent a restart");
         assertTrue(picture.isHealthy());
     }
 

@@ -2,6 +2,7 @@ package io.murmur.cluster.load;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ public final class LoadCluster {
         public String commit = "1234567";
         public long delayNanos = 800_000;
         long wallLeadMillis;
+        List<RefusedCommand> refused = List.of();
         boolean isCutOff;
         boolean isPaused;
         /// Whether the node runs a release that skips these messages.
@@ -73,6 +75,10 @@ public final class LoadCluster {
 
         public ClusterLoad load() {
             return Objects.requireNonNull(exchange).snapshot(now(), summary(), samples());
+        }
+
+        List<RefusedCommand> refusedAtOtherNodes() {
+            return Objects.requireNonNull(exchange).refusedAtOtherNodes(now());
         }
 
         boolean isUp() {
@@ -140,9 +146,13 @@ public final class LoadCluster {
             switch (message) {
                 case LoadMessage.Request request -> {
                     Samples samples = request.wantsSamples() ? samples() : Samples.NONE;
+                    if (!refused.isEmpty()) {
+                        send(from, new LoadMessage.Refusals(request.sentMillis(), refused));
+                    }
                     send(from, running.answer(from.id, request, now(), summary(), samples));
                 }
                 case LoadMessage.Reply reply -> running.onReply(from.id, reply, now());
+                case LoadMessage.Refusals refusals -> running.onRefusals(from.id, refusals);
             }
         }
     }
@@ -184,11 +194,14 @@ public final class LoadCluster {
         switch (message) {
             case LoadMessage.Request request -> request.writeTo(out);
             case LoadMessage.Reply reply -> reply.writeTo(out);
+            case LoadMessage.Refusals refusals -> refusals.writeTo(out);
         }
         sentBytes += out.size();
         BytesReader in = new BytesReader(out.toByteArray());
-        return message instanceof LoadMessage.Request
-                ? LoadMessage.Request.readFrom(in)
-                : LoadMessage.Reply.readFrom(in);
+        return switch (message) {
+            case LoadMessage.Request _ -> LoadMessage.Request.readFrom(in);
+            case LoadMessage.Reply _ -> LoadMessage.Reply.readFrom(in);
+            case LoadMessage.Refusals _ -> LoadMessage.Refusals.readFrom(in);
+        };
     }
 }

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Objects;
@@ -110,6 +112,27 @@ final class LoadExchangeTest {
         cluster.run(100);
 
         assertChart("#{315,}\\.{0,2}#{28,}\\.{9,11}", a, c);
+    }
+
+    @Test
+    void refusalsOfANodeShowElsewhereUntilItStopsReportingThem() {
+        List<RefusedCommand> pops = List.of(new RefusedCommand("jobs", "LPOP", Remedy.CONDITIONS, 3, 0));
+        c.isOld = true;
+        b.refused = pops;
+        cluster.run(15);
+        assertEquals(
+                List.of("LPOP"),
+                a.refusedAtOtherNodes().stream().map(RefusedCommand::command).toList());
+        b.refused = List.of();
+        cluster.run(12);
+        assertEquals(List.of(), a.refusedAtOtherNodes());
+
+        b.refused = pops;
+        cluster.run(12);
+        b.stop();
+        assertEquals(1, a.refusedAtOtherNodes().size());
+        cluster.run(26);
+        assertEquals(List.of(), a.refusedAtOtherNodes());
     }
 
     @Test

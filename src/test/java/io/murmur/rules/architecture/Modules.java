@@ -44,7 +44,7 @@ final class Modules {
         protocol("cluster.namespace");
         protocol("cluster.features");
         protocol("cluster.gossip");
-        protocol("cluster.load", "machine.trace");
+        protocol("cluster.load", "machine.trace", "cluster.namespace");
         protocol("cluster.bootstrap", "cluster.ring", "cluster.namespace");
         protocol("cluster.membership", "cluster.ring", "cluster.bootstrap");
         protocol("cluster.plan", "cluster.ring", "cluster.bootstrap");

@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.LinkTimes;
@@ -17,7 +18,6 @@ import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.outage.ConflictOutcome;
 import io.murmur.leaderless.outage.OutageHistory;
-import io.murmur.load.target.Readiness;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
@@ -78,6 +78,8 @@ public final class FakeNodeView implements NodeView {
     private volatile @Nullable SelfRepair selfRepair;
     private volatile List<NodeStatus.SetAsideData> setAside = List.of();
     private volatile String clientHost = "127.0.0.1";
+    private volatile List<RefusedCommand> refused = List.of();
+    private volatile List<RefusedCommand> refusedElsewhere = List.of();
     private volatile boolean broken;
     private volatile boolean isEmpty;
     private volatile int fetching;
@@ -547,5 +549,23 @@ public final class FakeNodeView implements NodeView {
     @Override
     public List<NodeStatus.SetAsideData> setAside() {
         return setAside;
+    }
+
+    public void refuse(RefusedCommand... commands) {
+        refused = List.of(commands);
+    }
+
+    public void hearOfRefused(RefusedCommand... commands) {
+        refusedElsewhere = List.of(commands);
+    }
+
+    @Override
+    public List<RefusedCommand> refusedCommands() {
+        return refused;
+    }
+
+    @Override
+    public List<RefusedCommand> refusedAtOtherNodes() {
+        return refusedElsewhere;
     }
 }

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.PartitionMap;
@@ -200,5 +202,17 @@ final class HealthReportTest {
 
         assertEquals(
                 "waiting for b", expect("failing", "Not ready: a is forming.").advice());
+    }
+
+    @Test
+    void warnsOfCommandsThatAnyNodeHasRefused() {
+        useMajorities();
+        view.refuse(new RefusedCommand("jobs", "XADD", Remedy.RAFT, 1, 9_000));
+        view.hearOfRefused(new RefusedCommand("jobs", "BLPOP", Remedy.RAFT, 1, 4_000));
+        assertEquals(
+                List.of("namespace jobs has refused BLPOP and XADD, most recently 4 s ago, and programs may hide these"
+                        + " errors. Keep these keys in a namespace with protocol = raft"),
+                expect("warning", "Needs attention: see the warnings; the cluster can lose one node.")
+                        .warnings());
     }
 }

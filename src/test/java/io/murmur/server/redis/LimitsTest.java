@@ -32,6 +32,7 @@ import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
@@ -140,6 +141,7 @@ class LimitsTest {
                         LoneMonitors.create(),
                         new NodeStatistics(
                                 new KeyStatistics(),
+                                new RefusedCommands(new Namespaces(plain, List.of()), System::nanoTime),
                                 Capacities.UNLIMITED,
                                 _ -> CompletableFuture.completedFuture(IdleTime.UNKNOWN),
                                 () -> 0,

@@ -6,6 +6,8 @@ import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
 import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.load.Tally;
+import io.murmur.cluster.namespace.RefusedCommand;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.machine.Message;
 import java.util.List;
 import java.util.Map;
@@ -27,7 +29,16 @@ final class LoadSamples {
                         Interval.of(-2_000, 10_000, 3, RequestCounts.NONE)));
         var summary = new NodeSummary("0.1.0", "520e539+", 7, 1_700_000_000_000L);
         return Map.of(
-                "load-request", new LoadMessage.Request(-5, 14_000, true),
-                "load-reply", new LoadMessage.Reply(-5, summary, samples, List.of(series)));
+                "load-request",
+                new LoadMessage.Request(-5, 14_000, true),
+                "load-reply",
+                new LoadMessage.Reply(-5, summary, samples, List.of(series)),
+                "load-refusals",
+                new LoadMessage.Refusals(
+                        -5,
+                        List.of(
+                                new RefusedCommand("default", "LPOP", Remedy.CONDITIONS, 300, 1_500),
+                                new RefusedCommand("carts", "XADD", Remedy.RAFT, 1, 0),
+                                new RefusedCommand("carts", "MULTI", Remedy.ONE_GROUP, 2, 7))));
     }
 }

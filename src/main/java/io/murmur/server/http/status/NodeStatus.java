@@ -1,6 +1,7 @@
 package io.murmur.server.http.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.murmur.cluster.namespace.RefusedCommand;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// @param selfRepair what self-repair is doing; null if the node runs an older release
 /// @param setAside the data that the node has set aside and no operator has deleted yet; null if there is none
 /// @param failureDetection null while the node is not in a cluster, or if it runs an earlier release
+/// @param refusedCommands the commands that leaderless namespaces have refused at this node in the last hour; null if
+///     there are none
 public record NodeStatus(
         int format,
         Self node,
@@ -49,7 +52,8 @@ public record NodeStatus(
         @Nullable Sizes sizes,
         @Nullable SelfRepair selfRepair,
         @Nullable List<SetAsideData> setAside,
-        @Nullable FailureDetection failureDetection) {
+        @Nullable FailureDetection failureDetection,
+        @Nullable List<Refused> refusedCommands) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -62,6 +66,7 @@ public record NodeStatus(
         droppedFrames = Collections.unmodifiableMap(new TreeMap<>(droppedFrames));
         blockedTransactions = blockedTransactions == null ? null : List.copyOf(blockedTransactions);
         setAside = setAside == null || setAside.isEmpty() ? null : List.copyOf(setAside);
+        refusedCommands = refusedCommands == null || refusedCommands.isEmpty() ? null : List.copyOf(refusedCommands);
     }
 
     /// The node that returned this status.
@@ -286,6 +291,21 @@ public record NodeStatus(
     /// @param client the name of the program's connections or of its client library; empty if it sent neither
     public record RefusedProgram(
             String host, String user, String client, int database, long times, double lastSecondsAgo) {}
+
+    /// A command that a leaderless namespace has refused.
+    ///
+    /// @param needs `best-effort-or-raft`, `raft` or `raft-together`
+    public record Refused(String namespace, String command, String needs, long times, double lastSecondsAgo) {
+
+        public static Refused of(RefusedCommand refused) {
+            return new Refused(
+                    refused.namespace(),
+                    refused.command(),
+                    refused.remedy().word(),
+                    refused.times(),
+                    refused.ageMillis() / 1e3);
+        }
+    }
 
     /// Indicators of whether this node's data is complete and undamaged.
     ///

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.command;
 
+import io.murmur.machine.Key;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
@@ -19,5 +20,14 @@ public final class CommandKeys {
             // The command reports a more precise error when it executes.
             return List.of();
         }
+    }
+
+    /// Returns the keys of a command that will not be executed. Names with reserved bytes are left out.
+    public static List<Key> ofRefused(CommandFacts facts, Request request, int database) {
+        return positionsOf(facts, request).stream()
+                .map(request::bytesAt)
+                .filter(name -> !Key.isReserved(name))
+                .map(name -> Key.inDatabase(database, name))
+                .toList();
     }
 }

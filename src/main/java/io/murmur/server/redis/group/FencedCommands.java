@@ -2,6 +2,7 @@ package io.murmur.server.redis.group;
 
 import io.murmur.access.rules.User;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
@@ -14,6 +15,7 @@ import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
 import java.util.function.Supplier;
@@ -42,10 +44,16 @@ public final class FencedCommands {
     private final CommandTable table;
     private final Supplier<@Nullable GroupPlan> plans;
     private final Arguments arguments;
+    private final RefusedCommands refused;
 
     /// @param plans supplies the current plan of the groups, or null if the server has no groups
     public FencedCommands(
-            CommandRegistry registry, CommandTable table, Supplier<@Nullable GroupPlan> plans, Arguments arguments) {
+            CommandRegistry registry,
+            CommandTable table,
+            Supplier<@Nullable GroupPlan> plans,
+            Arguments arguments,
+            RefusedCommands refused) {
+        this.refused = refused;
         this.registry = registry;
         this.table = table;
         this.plans = plans;
@@ -100,6 +108,7 @@ public final class FencedCommands {
         Key firstKey = keys.getFirst();
         Namespace namespace = plan.namespaceOf(firstKey);
         if (namespace.isLeaderless()) {
+            refused.record(firstKey, LockCommands.FENCE, Remedy.RAFT);
             return new Reply.Failure(CANNOT_FENCE.code(), CANNOT_FENCE.message() + " " + namespace.errorSuffix());
         } else if (!namespace.together() && keys.stream().anyMatch(key -> key.slot() != firstKey.slot())) {
             return namespace.isPaxos() ? PAXOS_NEEDS_ONE_KEY : CROSS_SLOT;

@@ -2,14 +2,17 @@ package io.murmur.server.redis.group;
 
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.session.Transaction;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import io.murmur.shard.GroupPlan;
 import java.util.List;
 
@@ -27,6 +30,15 @@ public final class NamespaceErrors {
         return positions.isEmpty()
                 ? facts.refusal()
                 : dependencies.withNamespace(facts.refusal(), call.request(), positions.getFirst());
+    }
+
+    /// Counts a command that needs `protocol = raft`, for the namespace of its first key.
+    ///
+    /// @param name the name under which operators see the command
+    public static void recordNeedsRaft(RefusedCommands refused, String name, CommandFacts facts, Request request) {
+        CommandKeys.ofRefused(facts, request, 0).stream()
+                .findFirst()
+                .ifPresent(key -> refused.record(key, name, Remedy.RAFT));
     }
 
     /// Returns the `CROSSSLOT` error for two keys that one command or transaction cannot use together. Either they

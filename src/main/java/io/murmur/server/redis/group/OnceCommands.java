@@ -12,6 +12,7 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.session.Session;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -50,9 +51,11 @@ final class OnceCommands {
 
     private final CommandRegistry registry;
     private final BooleanSupplier supportsSequences;
+    private final RefusedCommands refused;
 
     /// @param supportsSequences whether all members support `KV.ONCE` with a sequence number
-    OnceCommands(CommandRegistry registry, BooleanSupplier supportsSequences) {
+    OnceCommands(CommandRegistry registry, BooleanSupplier supportsSequences, RefusedCommands refused) {
+        this.refused = refused;
         this.registry = registry;
         this.supportsSequences = supportsSequences;
     }
@@ -70,6 +73,7 @@ final class OnceCommands {
         CommandFacts facts = entry.facts();
         // An entry without facts belongs to an invalid or forbidden request, and its handler replies with the error.
         if (facts != null && !(entry.handler() instanceof GroupHandlers.Routed)) {
+            NamespaceErrors.recordNeedsRaft(refused, NAME, facts, wrapped);
             call.answer(CANNOT_WRAP);
         } else if (facts != null && isSequenced && mayBlock(facts, wrapped)) {
             call.answer(BLOCKING_NOT_ALLOWED);

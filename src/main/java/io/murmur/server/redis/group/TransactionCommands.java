@@ -8,6 +8,7 @@ import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.server.redis.session.WatchedKeys;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.util.Collections;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,17 +35,20 @@ public final class TransactionCommands {
 
     private final @Nullable GroupTransactions groupTransactions;
     private final LeaderlessTransactions leaderless;
+    private final RefusedCommands refused;
 
     /// @param groupTransactions executes transactions on Raft groups; null if there are no `raft` namespaces
-    public TransactionCommands(@Nullable GroupTransactions groupTransactions, LeaderlessTransactions leaderless) {
+    public TransactionCommands(
+            @Nullable GroupTransactions groupTransactions, LeaderlessTransactions leaderless, RefusedCommands refused) {
+        this.refused = refused;
         this.leaderless = leaderless;
         this.groupTransactions = groupTransactions;
     }
 
     /// Registers the handlers of these commands and of `KV.ONCE`.
     public void registerIn(CommandRegistry registry) {
-        OnceCommands onceCommands =
-                new OnceCommands(registry, () -> groupTransactions == null || groupTransactions.hasSequencedOnce());
+        OnceCommands onceCommands = new OnceCommands(
+                registry, () -> groupTransactions == null || groupTransactions.hasSequencedOnce(), refused);
         registry.serveUnqueued("MULTI", this::begin)
                 .serveUnqueued("EXEC", call -> execute(call, registry, onceCommands))
                 .serveUnqueued("DISCARD", TransactionCommands::discard)
@@ -88,6 +92,9 @@ public final class TransactionCommands {
         Reply onceError = isOnce ? onceCommands.validateTransactionEnd(call.request(), session) : null;
         // An error of KV.ONCE takes precedence.
         Reply refusal = onceError != null ? onceError : transaction.refusal();
+        if (refusal == null && watched.equals(WatchedKeys.UNWATCHABLE)) {
+            leaderless.recordRefusedWatch(session, transaction);
+        }
         refusal = refusal == null && isLeaderless ? leaderlessRefusal(session, transaction, watched, isOnce) : refusal;
         session.endTransaction(refusal != null);
         if (refusal != null) {
@@ -110,6 +117,11 @@ public final class TransactionCommands {
     private @Nullable Reply leaderlessRefusal(
             Session session, Transaction transaction, WatchedKeys watched, boolean isOnce) {
         if (isOnce) {
+            transaction.commands().stream()
+                    .filter(queued -> queued.facts().keys().hasKeys())
+                    .findFirst()
+                    .ifPresent(queued -> NamespaceErrors.recordNeedsRaft(
+                            refused, OnceCommands.NAME, queued.facts(), queued.request()));
             return ONCE_NEEDS_RAFT;
         } else if (watched.group() != null) {
             return WATCHED_ELSEWHERE;

@@ -2,6 +2,7 @@ package io.murmur.server.redis.session;
 
 import io.murmur.access.rules.User;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.messaging.monitor.MonitorReader;
 import io.murmur.messaging.monitor.Monitors;
@@ -19,6 +20,7 @@ import io.murmur.server.redis.causal.CausalSession;
 import io.murmur.server.redis.causal.ConnectionWrites;
 import io.murmur.server.redis.cluster.MapReader;
 import io.murmur.shard.SessionIndexes;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +75,7 @@ public final class Session {
     private final SessionBuffers buffers = new SessionBuffers();
     private volatile boolean isBlocked;
     private String unwatchableHint = "";
+    private List<Key> unwatchableKeys = List.of();
 
     /// @param remoteAddress the client's address as `host:port`
     /// @param localAddress the server's address as `host:port`
@@ -409,6 +412,19 @@ public final class Session {
     /// messages.
     public String unwatchableHint() {
         return unwatchableHint;
+    }
+
+    /// Makes the next `EXEC` fail, because these keys cannot be watched.
+    ///
+    /// @param samples a few of the keys, which decide what the operator is advised to change
+    public void refuseWatch(List<Key> samples) {
+        unwatchableKeys = List.copyOf(samples);
+        watch(WatchedKeys.UNWATCHABLE);
+    }
+
+    /// Returns the keys of the last call of [#refuseWatch].
+    public List<Key> unwatchableKeys() {
+        return unwatchableKeys;
     }
 
     /// Returns the watched keys, which must not change before `EXEC`.

@@ -14,6 +14,7 @@ import java.util.function.LongSupplier;
 /// @param peerBytesOut the number of bytes sent to other nodes
 public record NodeStatistics(
         KeyStatistics keys,
+        RefusedCommands refused,
         Capacities capacities,
         Function<Key, CompletionStage<IdleTime>> idleTimes,
         LongSupplier peerBytesIn,

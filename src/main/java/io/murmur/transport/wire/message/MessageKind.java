@@ -207,7 +207,9 @@ public enum MessageKind {
     CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom),
 
     LOAD_REQUEST(129, MEMBER, LoadMessage.Request.class, LoadMessage.Request::writeTo, LoadMessage.Request::readFrom),
-    LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom);
+    LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom),
+    LOAD_REFUSALS(
+            131, MEMBER, LoadMessage.Refusals.class, LoadMessage.Refusals::writeTo, LoadMessage.Refusals::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -268,6 +270,7 @@ public enum MessageKind {
                     CAPACITY,
                     LOAD_REQUEST,
                     LOAD_REPLY,
+                    LOAD_REFUSALS,
                     USERS_COMPARED,
                     USERS_TOLD,
                     LINK_OFFERED,

@@ -34,10 +34,12 @@ public final class EngineCommands {
 
     private final ExecutionDependencies dependencies;
     private final CommandRegistry registry;
+    private final RefusalRecorder refusals;
 
     public EngineCommands(ExecutionDependencies dependencies, CommandRegistry registry) {
         this.dependencies = dependencies;
         this.registry = registry;
+        this.refusals = new RefusalRecorder(dependencies);
     }
 
     /// Registers this handler for all commands on keys that leaderless namespaces serve, and that have no handler yet.
@@ -121,9 +123,9 @@ public final class EngineCommands {
                 command.keys().isEmpty() ? List.of(ProgramSender.homeOfScripts(call.session())) : command.keys();
         Namespace strict = decides ? firstWithoutConditions(keys) : null;
         if (strict != null) {
-            call.answer(needsConditions(
-                    facts.state() == CommandState.CONDITIONAL ? facts.name() : facts.name() + " with a condition",
-                    strict));
+            String name = RefusalRecorder.nameOfDecision(command);
+            refusals.needsConditions(name, keys, !dependencies.areTogether(keys));
+            call.answer(needsConditions(name, strict));
         } else if (!isAvailable) {
             call.answer(UPGRADE_REQUIRED);
         } else if (dependencies.areTogether(keys) && !facts.name().equals("SORT")) {
@@ -132,6 +134,7 @@ public final class EngineCommands {
         } else if (CommandKind.isStore(facts)) {
             new LocalExecution(call, dependencies, List.of(command), false, call::answer).start();
         } else {
+            refusals.needsOneGroup(facts.name(), keys);
             call.answer(Transaction.CROSS_SLOT);
         }
     }

@@ -8,6 +8,7 @@ import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.scripts.NodeScripts;
+import io.murmur.server.redis.statistics.RefusedCommands;
 import java.util.Collection;
 import java.util.function.LongSupplier;
 
@@ -22,6 +23,7 @@ public record ExecutionDependencies(
         KeyEvents keyEvents,
         LongSupplier functionsVersion,
         NodeScripts scripts,
+        RefusedCommands refused,
         int valueBytesMax)
         implements CommandEnvironment {
 

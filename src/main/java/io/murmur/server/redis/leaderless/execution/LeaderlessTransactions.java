@@ -2,15 +2,18 @@ package io.murmur.server.redis.leaderless.execution;
 
 import io.murmur.access.rules.User;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Remedy;
 import io.murmur.leaderless.execution.WatchedKey;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.session.Session;
 import io.murmur.server.redis.session.Transaction;
@@ -43,10 +46,12 @@ public final class LeaderlessTransactions {
 
     private final EngineCommands commands;
     private final ExecutionDependencies dependencies;
+    private final RefusalRecorder refusals;
 
     public LeaderlessTransactions(EngineCommands commands) {
         this.commands = commands;
         this.dependencies = commands.dependencies();
+        this.refusals = new RefusalRecorder(dependencies);
     }
 
     /// Executes `WATCH` outside a transaction. If the keys cannot be watched, the reply is still `OK`, but the next
@@ -61,7 +66,7 @@ public final class LeaderlessTransactions {
         if (strict != null || earlier.group() != null || earlier.equals(WatchedKeys.UNWATCHABLE)) {
             session.recordLeaderlessKey(
                     (strict == null ? dependencies.namespace(keys.getFirst()) : strict).errorSuffix());
-            session.watch(WatchedKeys.UNWATCHABLE);
+            session.refuseWatch(samplesOfUnwatchable(session, keys));
             call.answer(Replies.OK);
         } else if (areTooMany(Stream.concat(earlier.leaderless().stream().map(WatchedKey::key), keys.stream())
                 .toList())) {
@@ -71,6 +76,39 @@ public final class LeaderlessTransactions {
                             + " MiB of names; these are not watched"));
         } else {
             readWatched(call, keys);
+        }
+    }
+
+    /// Returns a watched key that lacks conditions if there is one, and a key of another slot if there is one.
+    private List<Key> samplesOfUnwatchable(Session session, List<Key> keys) {
+        WatchedKeys earlier = session.watched();
+        List<Key> all =
+                new ArrayList<>(earlier.equals(WatchedKeys.UNWATCHABLE) ? session.unwatchableKeys() : List.of());
+        earlier.leaderless().forEach(watched -> all.add(watched.key()));
+        earlier.keys().forEach(watched -> all.add(watched.key()));
+        all.addAll(keys);
+        Key first = all.stream()
+                .filter(key -> Remedy.CONDITIONS.isNeededBy(dependencies.namespace(key)))
+                .findFirst()
+                .orElse(keys.getFirst());
+        return Stream.concat(
+                        Stream.of(first),
+                        all.stream()
+                                .filter(key -> !dependencies.areTogether(List.of(first, key)))
+                                .limit(1))
+                .toList();
+    }
+
+    /// Counts an `EXEC` that fails because of keys that could not be watched.
+    public void recordRefusedWatch(Session session, Transaction transaction) {
+        List<Key> keys = new ArrayList<>(session.unwatchableKeys());
+        for (Transaction.Queued queued : transaction.commands()) {
+            keys.addAll(CommandKeys.ofRefused(queued.facts(), queued.request(), session.database()));
+        }
+        if (dependencies.areTogether(keys)) {
+            refusals.needsConditions("WATCH", keys, false);
+        } else {
+            refusals.needsOneGroup("WATCH", session.unwatchableKeys());
         }
     }
 
@@ -127,6 +165,12 @@ public final class LeaderlessTransactions {
         // The error prefers a command that a Raft group could not execute either.
         String name =
                 misplaced.contains(transaction.firstUnrouted()) ? transaction.firstUnrouted() : misplaced.getFirst();
+        if (dependencies.engine().hasCommand(Value.of(name).bytes())) {
+            List<Key> keys = withKeys(queued).isEmpty()
+                    ? List.of(ProgramSender.homeOfScripts(session))
+                    : withKeys(queued).getFirst().keys();
+            refusals.needsOneGroup(name + " in a transaction", keys);
+        }
         String where = withKeys(queued).isEmpty() ? "" : " on leaderless keys";
         return abort(": " + name + " cannot be in a transaction" + where + ". Send it without MULTI.");
     }
@@ -156,9 +200,14 @@ public final class LeaderlessTransactions {
         queued.forEach(command -> keys.addAll(command.keys()));
         watched.forEach(key -> keys.add(key.key()));
         Namespace strict = watched.isEmpty() && keepsMeaning(queued) ? null : commands.firstWithoutConditions(keys);
+        boolean isSplit = watched.isEmpty()
+                ? queued.stream()
+                        .anyMatch(command -> !maySpanSlots(command) && !dependencies.areTogether(command.keys()))
+                : !dependencies.areTogether(keys);
         if (keys.stream().anyMatch(key -> !dependencies.namespace(key).isLeaderless())) {
             return abort(": the protocol of its namespace has changed.");
         } else if (strict != null) {
+            refusals.needsConditions(RefusalRecorder.nameOfTransaction(queued), keys, isSplit);
             return abort(": this transaction needs keys of a namespace with protocol = raft, or with conditions ="
                     + " best-effort, because it decides on what it reads, or does more on several keys than either"
                     + " reading or overwriting them. A removal after a read counts as a decision. "
@@ -166,12 +215,11 @@ public final class LeaderlessTransactions {
         } else if (!dependencies.cluster().hasLeaderlessCommands()
                 && !(watched.isEmpty() && worksWithEarlierReleases(queued))) {
             return abort(": " + EngineCommands.UPGRADE_REQUIRED.text());
+        } else if (isSplit) {
+            refusals.needsOneGroup(watched.isEmpty() ? RefusalRecorder.nameOfTransaction(queued) : "WATCH", keys);
+            return abort(": " + Transaction.CROSS_SLOT.text());
         }
-        boolean isSplit = watched.isEmpty()
-                ? queued.stream()
-                        .anyMatch(command -> !maySpanSlots(command) && !dependencies.areTogether(command.keys()))
-                : !dependencies.areTogether(keys);
-        return isSplit ? abort(": " + Transaction.CROSS_SLOT.text()) : null;
+        return null;
     }
 
     private static boolean maySpanSlots(KeyedCommand command) {
