@@ -28,6 +28,10 @@ public enum Expiry {
         this.isFromNow = isFromNow;
     }
 
+    public long unitMillis() {
+        return unitMillis;
+    }
+
     public boolean isFromNow() {
         return isFromNow;
     }

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -156,7 +157,7 @@ final class ContextCommands {
             } else if (request.is(index, "W") && writeQuorum == 0) {
                 writeQuorum = request.number(index + 1, 1, quorums.replicaCount());
             } else if ((request.is(index, "EX") || request.is(index, "PX")) && mayExpire && expiry == Lifetime.PLAIN) {
-                ExpiryOptions.Unit unit = request.is(index, "EX") ? ExpiryOptions.Unit.EX : ExpiryOptions.Unit.PX;
+                Expiry unit = request.is(index, "EX") ? Expiry.EX : Expiry.PX;
                 expiry = dependencies.expiryOptions().parseForWrite(request, index + 1, unit);
             } else {
                 throw Arguments.syntaxError();

@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.text.SetOptions;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.CommandHandler;
@@ -34,7 +35,7 @@ public final class DataCommands {
                 .serve("SETEX", writeCommands::setEx)
                 .serve("PSETEX", writeCommands::psetEx)
                 .serve("MSET", writeCommands::mset)
-                .serve("MSETEX", writeCommands::msetEx, WriteCommands::mayHaveCondition)
+                .serve("MSETEX", writeCommands::msetEx, SetOptions::readsValue)
                 .serve("DELEX", writeCommands::delEx)
                 .serve("DEL", writeCommands::delete)
                 .serve("UNLINK", writeCommands::delete);

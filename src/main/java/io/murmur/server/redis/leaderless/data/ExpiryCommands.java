@@ -1,9 +1,9 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
@@ -46,23 +46,23 @@ final class ExpiryCommands {
     }
 
     void expire(Call call) {
-        expire(call, ExpiryOptions.Unit.EX);
+        expire(call, Expiry.EX);
     }
 
     void pexpire(Call call) {
-        expire(call, ExpiryOptions.Unit.PX);
+        expire(call, Expiry.PX);
     }
 
     void expireAt(Call call) {
-        expire(call, ExpiryOptions.Unit.EXAT);
+        expire(call, Expiry.EXAT);
     }
 
     void pexpireAt(Call call) {
-        expire(call, ExpiryOptions.Unit.PXAT);
+        expire(call, Expiry.PXAT);
     }
 
     /// Sets the expiry time of a key. A time in the past deletes the key immediately.
-    private void expire(Call call, ExpiryOptions.Unit unit) {
+    private void expire(Call call, Expiry unit) {
         Request request = call.request();
         if (request.size() > 3) {
             if (!isCondition(request, 3)) {
@@ -106,7 +106,7 @@ final class ExpiryCommands {
                 new ClientOperation.Get(key, 0),
                 outcome -> steps.onRead(outcome, object -> {
                     long expiry = dependencies.expiryOf(key, object);
-                    return expiry == Expiry.NEVER || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
+                    return expiry == Lifetime.ENDLESS || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
                 }));
         // Operations on one key run in the order of their submission, so the write starts after the read.
         call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::onWritten);
@@ -130,7 +130,7 @@ final class ExpiryCommands {
             }
             // As in Redis, the time is checked only if the key exists.
             try {
-                ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, optionIndex);
+                Expiry unit = Expiry.parseOption(request, optionIndex);
                 long expiry =
                         unit == null ? Lifetime.ENDLESS : expiryOptions.parseForWrite(request, optionIndex + 1, unit);
                 call.submit(newExpiryWrite(key, expiry), steps::onWritten);
@@ -146,9 +146,9 @@ final class ExpiryCommands {
         int last = 0;
         int index = 2;
         while (index < request.size()) {
-            ExpiryOptions.Unit unit = ExpiryOptions.unitAt(request, index);
+            Expiry unit = Expiry.parseOption(request, index);
             boolean isComplete = unit == null ? request.is(index, "PERSIST") : index + 1 < request.size();
-            if (!isComplete || unit != ExpiryOptions.unitAt(request, 2)) {
+            if (!isComplete || unit != Expiry.parseOption(request, 2)) {
                 throw Arguments.syntaxError();
             }
             last = index;
@@ -198,7 +198,7 @@ final class ExpiryCommands {
                     // `expiryOf` returns PLAIN for a key that does not exist.
                     expiry == Lifetime.PLAIN
                             ? NO_KEY
-                            : expiry == Expiry.NEVER
+                            : expiry == Lifetime.ENDLESS
                                     ? NO_EXPIRY
                                     : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
         });

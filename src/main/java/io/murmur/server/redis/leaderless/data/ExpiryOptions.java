@@ -1,49 +1,17 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ClusterView;
 import java.util.Locale;
-import org.jspecify.annotations.Nullable;
 
 /// Parses the expiry options of Redis (`EX`, `PX`, `EXAT` and `PXAT`) for leaderless keys, and provides the current
 /// time.
 ///
 /// @param cluster provides the current time, corrected by the clocks of the other nodes
 public record ExpiryOptions(ClusterView cluster) {
-
-    private static final long MILLIS_PER_SECOND = 1_000;
-
-    /// The options that set an expiry time.
-    enum Unit {
-        /// Seconds from now.
-        EX(MILLIS_PER_SECOND, true),
-        /// Milliseconds from now.
-        PX(1, true),
-        /// Seconds since 1970.
-        EXAT(MILLIS_PER_SECOND, false),
-        /// Milliseconds since 1970.
-        PXAT(1, false);
-
-        private final long millisPerUnit;
-        private final boolean isRelative;
-
-        Unit(long millisPerUnit, boolean isRelative) {
-            this.millisPerUnit = millisPerUnit;
-            this.isRelative = isRelative;
-        }
-    }
-
-    /// Returns the option at argument `index`, or null if that argument is not an expiry option.
-    static @Nullable Unit unitAt(Request request, int index) {
-        for (Unit unit : Unit.values()) {
-            if (request.is(index, unit.name())) {
-                return unit;
-            }
-        }
-        return null;
-    }
 
     /// Returns the time that decides whether a value has expired, in milliseconds since 1970.
     public long now() {
@@ -64,29 +32,28 @@ public record ExpiryOptions(ClusterView cluster) {
     /// Returns whether an expiry time is in the past.
     ///
     /// @param unit the option with which the client specified the time
-    boolean isPast(long expiry, Unit unit) {
-        return expiry <= (unit.isRelative ? relativeBaseMillis() : now());
+    boolean isPast(long expiry, Expiry unit) {
+        return expiry <= (unit.isFromNow() ? relativeBaseMillis() : now());
     }
 
     /// Parses the expiry time at argument `index`, and returns it in milliseconds since 1970. The result may be in
     /// the past, or even negative.
     ///
     /// @throws CommandError if the argument is not a number or is out of range
-    long parse(Request request, int index, Unit unit) {
+    long parse(Request request, int index, Expiry unit) {
         long number = request.number(index);
-        long baseMillis = unit.isRelative ? relativeBaseMillis() : 0;
+        long baseMillis = unit.isFromNow() ? relativeBaseMillis() : 0;
         // Rejects values for which the sum below would overflow.
-        if (number > (Long.MAX_VALUE - baseMillis) / unit.millisPerUnit
-                || number < Long.MIN_VALUE / unit.millisPerUnit) {
+        if (number > (Long.MAX_VALUE - baseMillis) / unit.unitMillis() || number < Long.MIN_VALUE / unit.unitMillis()) {
             throw invalidExpiryError(request);
         }
         // The largest number is reserved for keys that do not expire.
-        return Math.min(baseMillis + number * unit.millisPerUnit, Lifetime.ENDLESS - 1);
+        return Math.min(baseMillis + number * unit.unitMillis(), Lifetime.ENDLESS - 1);
     }
 
     /// Parses the expiry time of a write such as `SET`, and returns it in milliseconds since 1970. As in Redis, the
     /// argument must be positive.
-    long parseForWrite(Request request, int index, Unit unit) {
+    long parseForWrite(Request request, int index, Expiry unit) {
         if (request.number(index) <= 0) {
             throw invalidExpiryError(request);
         }

@@ -1,7 +1,8 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.keyspace.Expiry;
+import io.murmur.engine.text.SetOptions;
 import io.murmur.engine.text.TextCommands;
-import io.murmur.engine.text.ValueCondition;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -17,7 +18,6 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.function.LongFunction;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `MSETEX`, `DEL`, `UNLINK` and `DELEX` for leaderless (`active` and
@@ -51,28 +51,22 @@ final class WriteCommands {
 
     /// Implements `SET key value [EX seconds | PX milliseconds | EXAT time | PXAT time | KEEPTTL]`.
     void set(Call call) {
-        SetOptions options = new SetOptions(call.request(), 3, true);
-        if (options.hasCondition) {
+        SetOptions options = SetOptions.ofSet(call.request());
+        if (options.readsValue()) {
             engine.handle(call);
         } else {
-            write(call, 2, options.expiry);
+            write(call, 2, expiryOf(call.request(), options));
         }
-    }
-
-    /// Returns whether `MSETEX` may be a single operation on several keys. A key or value with such a name does no
-    /// harm.
-    static boolean mayHaveCondition(Request request) {
-        return IntStream.range(2, request.size()).anyMatch(index -> request.is(index, "NX") || request.is(index, "XX"));
     }
 
     /// Implements `SETEX key seconds value`.
     void setEx(Call call) {
-        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, ExpiryOptions.Unit.EX));
+        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, Expiry.EX));
     }
 
     /// Implements `PSETEX key milliseconds value`.
     void psetEx(Call call) {
-        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, ExpiryOptions.Unit.PX));
+        write(call, 3, dependencies.expiryOptions().parseForWrite(call.request(), 2, Expiry.PX));
     }
 
     /// Submits a write of the key at argument 1, and replies when the write has finished.
@@ -87,40 +81,12 @@ final class WriteCommands {
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 
-    /// The parsed options of `SET` or `MSETEX`. An expiry option may be repeated, but not combined with another one.
-    private final class SetOptions {
-
-        private final long expiry;
-        /// Whether an option depends on the current value.
-        private boolean hasCondition;
-
-        /// @param isSet whether the options that only `SET` has are allowed
-        SetOptions(Request request, int optionsIndex, boolean isSet) {
-            ExpiryOptions.Unit unit = null;
-            int timeIndex = 0;
-            boolean keepsTtl = false;
-            for (int index = optionsIndex; index < request.size(); index++) {
-                ExpiryOptions.Unit option = ExpiryOptions.unitAt(request, index);
-                boolean hasOperand = index + 1 < request.size();
-                if (request.is(index, "NX") || request.is(index, "XX") || (isSet && request.is(index, "GET"))) {
-                    hasCondition = true;
-                } else if (unit == null && request.is(index, "KEEPTTL")) {
-                    keepsTtl = true;
-                } else if (option != null && !keepsTtl && (unit == null || unit == option) && hasOperand) {
-                    unit = option;
-                    timeIndex = ++index;
-                } else if (isSet && ValueCondition.parseOption(request, index) != null && hasOperand) {
-                    index++;
-                    hasCondition = true;
-                } else {
-                    throw Arguments.syntaxError();
-                }
-            }
-            // With a condition, the engine parses the request again, and reports errors in the order of Redis.
-            expiry = unit != null && !hasCondition
-                    ? dependencies.expiryOptions().parseForWrite(request, timeIndex, unit)
-                    : keepsTtl ? Lifetime.KEPT : Lifetime.PLAIN;
-        }
+    /// Returns the expiry time in the form that [#write] takes.
+    private long expiryOf(Request request, SetOptions options) {
+        Expiry unit = options.unit();
+        return unit != null
+                ? dependencies.expiryOptions().parseForWrite(request, options.timeIndex(), unit)
+                : options.keepsTtl() ? Lifetime.KEPT : Lifetime.PLAIN;
     }
 
     /// Implements `MSET key value [key value ...]`. Each key is written by a separate operation, so the command is
@@ -137,11 +103,11 @@ final class WriteCommands {
     /// Implements `MSETEX count key value... [option...]`. Like `MSET`, it is not atomic.
     void msetEx(Call call) {
         int count = TextCommands.parsePairCount(call.request());
-        SetOptions options = new SetOptions(call.request(), 2 + 2 * count, false);
-        if (options.hasCondition) {
+        SetOptions options = SetOptions.ofMsetEx(call.request());
+        if (options.readsValue()) {
             engine.handle(call);
         } else {
-            writePairs(call, 2, count, options.expiry, Reply.number(1));
+            writePairs(call, 2, count, expiryOf(call.request(), options), Reply.number(1));
         }
     }
 

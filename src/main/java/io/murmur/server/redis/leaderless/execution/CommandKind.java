@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.execution;
 
+import io.murmur.engine.text.SetOptions;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandState;
@@ -20,7 +21,6 @@ enum CommandKind {
     DECISION;
 
     private static final List<String> EXPIRY_CONDITIONS = List.of("NX", "XX", "GT", "LT");
-    private static final List<String> SET_CONDITIONS = List.of("NX", "XX", "GET", "IFEQ", "IFNE", "IFDEQ", "IFDNE");
     private static final List<String> SCORE_OPTIONS = List.of("NX", "XX", "GT", "LT", "CH", "INCR");
     private static final List<String> FIELD_CONDITIONS = List.of("FNX", "FXX");
     private static final List<String> REMOVALS = List.of(
@@ -44,8 +44,7 @@ enum CommandKind {
             return READ;
         }
         return switch (facts.name()) {
-            case "SET" -> hasAny(request, 3, request.size(), SET_CONDITIONS) ? DECISION : OVERWRITE;
-            case "MSETEX" -> hasAny(request, 2 + 2 * keyCount, request.size(), SET_CONDITIONS) ? DECISION : OVERWRITE;
+            case "SET", "MSETEX" -> SetOptions.readsValue(request) ? DECISION : OVERWRITE;
             case "EXPIRE", "PEXPIRE", "EXPIREAT", "PEXPIREAT" ->
                 hasAny(request, 3, request.size(), EXPIRY_CONDITIONS) ? DECISION : OVERWRITE;
             case "DELEX" -> request.size() > 2 ? DECISION : OVERWRITE;

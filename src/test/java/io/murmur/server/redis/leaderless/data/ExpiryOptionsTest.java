@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ClusterSnapshot;
 import io.murmur.server.redis.cluster.ClusterView;
@@ -93,30 +94,30 @@ class ExpiryOptionsTest {
         }
     });
 
-    private long at(String number, ExpiryOptions.Unit unit) {
+    private long at(String number, Expiry unit) {
         return expiryOptions.parse(Request.of("EXPIRE", "k", number), 2, unit);
     }
 
     @Test
     void countsLifetimesFromLaterClock() {
-        assertEquals(LATER + 60_000, at("60", ExpiryOptions.Unit.EX));
-        assertEquals(LATER + 60, at("60", ExpiryOptions.Unit.PX));
-        assertEquals(60_000, expiryOptions.millisUntil(at("60", ExpiryOptions.Unit.EX)), "what TTL answers");
+        assertEquals(LATER + 60_000, at("60", Expiry.EX));
+        assertEquals(LATER + 60, at("60", Expiry.PX));
+        assertEquals(60_000, expiryOptions.millisUntil(at("60", Expiry.EX)), "what TTL answers");
         assertEquals(
                 0, expiryOptions.millisUntil(EARLIER + 1), "shown by the earlier clock, and over by the later one");
     }
 
     @Test
     void keepsAbsoluteTimesOfClients() {
-        assertEquals(1_700_000_060_000L, at("1700000060", ExpiryOptions.Unit.EXAT));
-        assertFalse(expiryOptions.isPast(EARLIER + 1, ExpiryOptions.Unit.PXAT));
-        assertTrue(expiryOptions.isPast(EARLIER, ExpiryOptions.Unit.PXAT));
+        assertEquals(1_700_000_060_000L, at("1700000060", Expiry.EXAT));
+        assertFalse(expiryOptions.isPast(EARLIER + 1, Expiry.PXAT));
+        assertTrue(expiryOptions.isPast(EARLIER, Expiry.PXAT));
     }
 
     @Test
     void expiresAtOnceWithoutPositiveLifetime() {
-        assertTrue(expiryOptions.isPast(at("0", ExpiryOptions.Unit.EX), ExpiryOptions.Unit.EX));
-        assertTrue(expiryOptions.isPast(at("-5", ExpiryOptions.Unit.PX), ExpiryOptions.Unit.PX));
-        assertFalse(expiryOptions.isPast(at("1", ExpiryOptions.Unit.PX), ExpiryOptions.Unit.PX));
+        assertTrue(expiryOptions.isPast(at("0", Expiry.EX), Expiry.EX));
+        assertTrue(expiryOptions.isPast(at("-5", Expiry.PX), Expiry.PX));
+        assertFalse(expiryOptions.isPast(at("1", Expiry.PX), Expiry.PX));
     }
 }
