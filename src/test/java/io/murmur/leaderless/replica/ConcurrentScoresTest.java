@@ -3,10 +3,14 @@ package io.murmur.leaderless.replica;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.features.Feature;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.Element;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
@@ -84,6 +88,18 @@ class ConcurrentScoresTest {
                 merged(without, START, "ZADD k GT 900 m", "ZADD k GT 20 m")
                         .getFirst()
                         .run("ZSCORE k m"));
+    }
+
+    @Test
+    void aScoreIsPlainUntilAllMembersCanReadItsCondition() {
+        RowLane replica = new RowLane(1, new RowLimits(64, 16, 0), Safeguards.ALL);
+        replica.features = feature -> feature != Feature.CONDITIONAL_SCORES;
+
+        replica.run("ZADD k GT 1 m");
+
+        assertEquals(
+                new Element(KeyType.SORTED_SET, Value.of("m")),
+                replica.object(0, KEY).siblings().getFirst().part());
     }
 
     private static List<RowLane> merged(Safeguards safeguards, String shared, String left, String right) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.execution.ProgramResult;
 import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.replica.message.ExecutedKey;
@@ -124,6 +125,13 @@ class UndeclaredKeysTest {
                 "another slot",
                 run("redis.call('incr', '{t}1') redis.pcall('get', '{u}1')", List.of(), new PartitionClock()));
         assertTrue(lane.objects.isEmpty());
+    }
+
+    @Test
+    void keysMustBeDeclaredUntilAllMembersAreUpgraded() {
+        lane.features = feature -> feature != Feature.UNDECLARED_KEYS;
+
+        assertFails("CROSSSLOT", "was not declared", run("redis.call('get', '{t}1')", List.of(), new PartitionClock()));
     }
 
     private @Nullable ReplicaReply run(String script, List<Key> read, @Nullable PartitionClock quorumEvents) {

@@ -112,6 +112,13 @@ class LeaderlessTransactionsTest {
         }
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"SET k 1 NX XX", "SET k 1 EX 1 KEEPTTL", "SET k 1 NX IFEQ 1", "MSETEX 1 k 1 GET"})
+    void invalidOptionsOfSetAreASyntaxErrorWithoutTheSettingToo(String command) throws IOException {
+        assertEquals("-ERR syntax error", send(command));
+        assertEquals("[-ERR syntax error]", send("MULTI;" + command + ";EXEC"));
+    }
+
     @Test
     void commandsThatMergeNeedNoSetting() throws IOException {
         assertEquals("\"0.5\"", send("INCRBYFLOAT n 0.5"));
