@@ -87,7 +87,11 @@ final class ExpiryCommands {
     private static Reply persist(Invocation call) {
         Key key = call.key(1);
         Item item = call.workspace().find(key);
-        if (item == null || !item.expires()) {
+        if (item == null) {
+            return Replies.ZERO;
+        } else if (!item.expires()) {
+            // In a leaderless namespace, this must still win over a concurrent EXPIRE.
+            call.workspace().effects().expire(key, Item.NEVER);
             return Replies.ZERO;
         }
         call.setExpiry(key, Item.NEVER);
