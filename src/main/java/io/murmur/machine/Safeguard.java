@@ -657,10 +657,17 @@ public enum Safeguard {
     /// with an expiry time that had passed before it.
     NEW_COUNT_AFTER_PASSED_EXPIRY,
     /// A fallback node changes a key whose earlier events it may have handed off only under a new writer id.
-    /// Protects: G4.
+    /// Protects: durability.
     REFUSE_HANDED_OFF_KEY,
-    /// Both rounds of a write have the same writer, even if a fallback node changes its id between them. Protects: G4.
+    /// Both rounds of a write have the same writer, even if a fallback node changes its id between them. Protects: at
+    /// most once.
     ONE_WRITER_PER_WRITE,
+    /// A key of a sloppy namespace is purged only when no fallback node holds it. Protects: deletes stay
+    /// deleted.
+    PURGE_ASKS_FALLBACKS,
+    /// A retry is not acknowledged if only a fallback node remembers the write and no longer holds it. Protects:
+    /// conflicts.
+    RETRY_NEEDS_HELD_EVENT,
     /// A replica refuses an element row that its head does not cover. Protects: G7, and no overwritten element
     /// vanishes.
     ROW_NEEDS_HEAD,

@@ -300,6 +300,8 @@ class ActiveReplicationSimulationTest {
                     NEW_COUNT_AFTER_PASSED_EXPIRY,
                     REFUSE_HANDED_OFF_KEY,
                     ONE_WRITER_PER_WRITE,
+                    PURGE_ASKS_FALLBACKS,
+                    RETRY_NEEDS_HELD_EVENT,
                     ROW_NEEDS_HEAD,
                     ROWS_NEED_BASE,
                     KEEP_DELETED_SUMS,

@@ -375,6 +375,9 @@ final class WriteMachine implements EventCreator {
             replicate(wholeObjectMerge(created.object(), created.applied()), created.before(), now, out);
         } else if (reply instanceof ReplicaReply.NeedsRows) {
             workOnRows = new LaneWork(put, null);
+        } else if (reply instanceof ReplicaReply.Repeated repeated
+                && OperationLookup.mayLackResult(target, from, put.operation(), repeated.object(), safeguards)) {
+            ticket.fail(Failure.UNKNOWN, out);
         } else if (reply instanceof ReplicaReply.Repeated repeated) {
             replication.markRepeated();
             clientReply.existed(repeated.existed());

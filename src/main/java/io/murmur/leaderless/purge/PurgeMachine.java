@@ -90,8 +90,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         switch (input) {
             case PurgeInput.Died(var key) ->
                 tombstonesOf(key.partition())
-                        .ifPresent(tombstones ->
-                                tombstones.add(new ListedKey(key.partition(), key.key(), key.digest()), now));
+                        .ifPresent(tombstones -> enqueue(
+                                tombstones, List.of(new ListedKey(key.partition(), key.key(), key.digest())), now));
             case PurgeInput.Ends(var key) ->
                 tombstonesOf(key.partition())
                         .ifPresent(tombstones -> tombstones.scheduleScanAtExpiry(key.expiresAt(), now));
@@ -125,6 +125,24 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
 
     private Optional<Tombstones> tombstonesOf(int partition) {
         return Optional.ofNullable(partitions.get(partition));
+    }
+
+    /// Queues deleted keys of one partition. Those that an unreachable fallback node blocks are left to a later scan,
+    /// so that they do not delay the others.
+    private void enqueue(Tombstones tombstones, List<ListedKey> keys, Now now) {
+        FallbackNodes fallbacks = null;
+        for (ListedKey key : keys) {
+            fallbacks = fallbacks == null ? fallbacksOf(key.partition()) : fallbacks;
+            if (fallbacks.blocks(key.key())) {
+                tombstones.scheduleScan(0, now);
+            } else {
+                tombstones.add(key, now);
+            }
+        }
+    }
+
+    private FallbackNodes fallbacksOf(int partition) {
+        return FallbackNodes.of(partition, cluster, namespaces.current(), settings.safeguards());
     }
 
     /// Updates the set of partitions in which this node is the first replica.
@@ -261,7 +279,12 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             Outputs<PurgeNotice> out) {
         int requiredVotes =
                 settings.safeguards().has(unanimitySafeguard) ? voters.size() : Quorums.majorityOf(voters.size());
-        var plan = new PurgeRound.Plan(subject, cluster.replicasOf(subject.partition()), voters, requiredVotes);
+        var plan = new PurgeRound.Plan(
+                subject,
+                cluster.replicasOf(subject.partition()),
+                voters,
+                requiredVotes,
+                fallbacksOf(subject.partition()));
         long correlation = correlations.next(PurgeRound.PHASES);
         PurgeRound round = new PurgeRound(cluster.self(), plan, settings, correlation);
         rounds.put(correlation, round);
@@ -349,7 +372,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
             return;
         }
         if (reply instanceof SyncReply.DeadListed page) {
-            page.keys().forEach(key -> tombstones.add(key, now));
+            enqueue(tombstones, page.keys(), now);
             tombstones.scheduleScanAtExpiry(page.nextEnd(), now);
             nextSegment = page.nextSegment();
             if (nextSegment >= MerkleTree.SEGMENTS || tombstones.queue().isFull()) {

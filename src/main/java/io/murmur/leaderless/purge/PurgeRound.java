@@ -7,6 +7,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -25,6 +26,8 @@ import org.jspecify.annotations.Nullable;
 /// rejects the request, or holds other data than this node.
 ///
 /// The voters judge each key of a batch separately. The second phase then has only the keys for which all have voted.
+///
+/// Between the phases, the [FallbackNodes] vote on the sloppy keys. If one of them fails, only those keys stay.
 final class PurgeRound {
 
     /// The number of correlation ids that a round uses: one for each phase.
@@ -32,6 +35,7 @@ final class PurgeRound {
 
     private enum Phase {
         VOTING,
+        ASKING_FALLBACKS,
         PURGING,
         PURGED,
         FAILED
@@ -39,6 +43,7 @@ final class PurgeRound {
 
     private final PurgeSubject subject;
     private final PartitionMap.ReplicaSet replicas;
+    private final FallbackNodes fallbacks;
     private final PurgeSettings settings;
     private final long correlation;
     private final boolean checksIncarnations;
@@ -56,7 +61,12 @@ final class PurgeRound {
     ///
     /// @param voters the nodes that vote: the replicas, and any node that may store data for them
     /// @param requiredVotes the number of yes votes that are required
-    record Plan(PurgeSubject subject, PartitionMap.ReplicaSet replicas, List<NodeId> voters, int requiredVotes) {}
+    record Plan(
+            PurgeSubject subject,
+            PartitionMap.ReplicaSet replicas,
+            List<NodeId> voters,
+            int requiredVotes,
+            FallbackNodes fallbacks) {}
 
     PurgeRound(NodeId self, Plan plan, PurgeSettings settings, long correlation) {
         this.self = self;
@@ -64,6 +74,7 @@ final class PurgeRound {
         this.agreed = subject;
         this.votes = new ArrayList<>(Collections.nCopies(subject.size(), KeyVote.AGREES));
         this.replicas = plan.replicas();
+        this.fallbacks = plan.fallbacks();
         this.settings = settings;
         this.correlation = correlation;
         this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_SAME_INCARNATIONS);
@@ -84,12 +95,16 @@ final class PurgeRound {
     private ReplicaRequest request() {
         Routing routing =
                 // Each phase has its own correlation id, so that a late vote is not taken for a confirmation.
-                new Routing(correlation + (phase == Phase.VOTING ? 0 : 1), subject.partition(), replicas.epoch());
-        return phase == Phase.VOTING ? subject.voteRequest(routing) : agreed.executeRequest(routing);
+                new Routing(correlation + (phase == Phase.PURGING ? 1 : 0), subject.partition(), replicas.epoch());
+        return phase == Phase.PURGING ? agreed.executeRequest(routing) : subject.voteRequest(routing);
     }
 
     void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
         if (isDone() || reply.correlation() != request().routing().correlation() || !poll.includes(from)) {
+            return;
+        }
+        if (phase == Phase.ASKING_FALLBACKS) {
+            onFallbackReply(from, reply, now, out);
             return;
         }
         switch (reply) {
@@ -148,12 +163,60 @@ final class PurgeRound {
             failWithDissenter(from);
         } else if (checksIncarnations && !incarnationsMatch) {
             phase = Phase.FAILED;
-        } else if (poll.hasQuorum() && agreed.size() == 0) {
-            phase = Phase.FAILED;
         } else if (poll.hasQuorum()) {
+            askFallbacks(now, out);
+        }
+    }
+
+    /// The fallback nodes vote last. By then no replica can send them a deleted value any more.
+    private void askFallbacks(Now now, Outputs<?> out) {
+        if (agreed.keys().stream().noneMatch(key -> fallbacks.mayHold(key.key()))) {
+            purge(now, out);
+        } else if (!fallbacks.areReachable()) {
+            keepSloppyKeys(List.of());
+            purge(now, out);
+        } else {
+            phase = Phase.ASKING_FALLBACKS;
+            poll = newPoll(fallbacks.nodes(), fallbacks.nodes().size());
+            send(now, out);
+        }
+    }
+
+    private void onFallbackReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
+        if (reply instanceof ReplicaReply.PurgeBatchVoted(_, var keyVotes, _)) {
+            keepSloppyKeys(keyVotes);
+        } else if (reply instanceof ReplicaReply.PurgeVoted(_, var agrees, _)) {
+            keepSloppyKeys(List.of(agrees ? KeyVote.AGREES : KeyVote.NOT_YET));
+        } else if (!(reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.NOT_AN_OWNER)) {
+            // That refusal comes from a release in which fallback nodes do not vote. It must not block an upgrade.
+            keepSloppyKeys(List.of());
+        }
+        poll.agree(from);
+        if (poll.hasQuorum()) {
+            purge(now, out);
+        }
+    }
+
+    /// Takes the sloppy keys out of the round, except those to which a fallback node has agreed in `keyVotes`.
+    private void keepSloppyKeys(List<KeyVote> keyVotes) {
+        for (int i = 0; i < votes.size(); i++) {
+            boolean isAbsent = i < keyVotes.size() && keyVotes.get(i) == KeyVote.AGREES;
+            if (!isAbsent
+                    && votes.get(i) == KeyVote.AGREES
+                    && fallbacks.mayHold(subject.keys().get(i).key())) {
+                votes.set(i, KeyVote.NOT_YET);
+            }
+        }
+        agreed = subject instanceof PurgeSubject.DeadKeys batch ? agreedPartOf(batch) : subject;
+    }
+
+    private void purge(Now now, Outputs<?> out) {
+        if (votes.contains(KeyVote.AGREES)) {
             phase = Phase.PURGING;
             poll = newPoll(replicas.nodes(), replicas.nodes().size());
             send(now, out);
+        } else {
+            phase = Phase.FAILED;
         }
     }
 
@@ -165,6 +228,9 @@ final class PurgeRound {
     void tick(Now now, Outputs<?> out) {
         if (!isDone() && poll.tick(now)) {
             send(now, out);
+        } else if (phase == Phase.ASKING_FALLBACKS && poll.isOver()) {
+            keepSloppyKeys(List.of());
+            purge(now, out);
         } else if (!isDone() && poll.isOver()) {
             phase = Phase.FAILED;
         }

@@ -17,6 +17,9 @@ sealed interface PurgeSubject {
         return 1;
     }
 
+    /// Returns the keys, in the order of their votes.
+    List<DeletedKey> keys();
+
     ReplicaRequest voteRequest(Routing routing);
 
     ReplicaRequest executeRequest(Routing routing);
@@ -26,6 +29,11 @@ sealed interface PurgeSubject {
         @Override
         public int partition() {
             return key.partition();
+        }
+
+        @Override
+        public List<DeletedKey> keys() {
+            return List.of(new DeletedKey(key.key(), key.digest()));
         }
 
         @Override
@@ -59,6 +67,11 @@ sealed interface PurgeSubject {
 
     /// Declares events void, because their writer creates no more events and no node has them.
     record LostEvents(int partition, ActorId actor, long from, long to) implements PurgeSubject {
+        @Override
+        public List<DeletedKey> keys() {
+            return List.of();
+        }
+
         @Override
         public ReplicaRequest voteRequest(Routing routing) {
             return new ReplicaRequest.VoidVote(routing, actor, from, to);

@@ -6,6 +6,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
+import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -24,6 +25,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -219,6 +221,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.Restore request -> merge.restore(replica, loaded, request, now);
                 case ReplicaRequest.FillVoid request -> fillVoid(draft, replica, loaded, request);
                 case ReplicaRequest.Joined _ -> recordJoined(draft, loaded, now);
+                case ReplicaRequest.PurgeVote(_, var key, var digest)
+                when !isReplica ->
+                    purge.voteAsFallback(
+                            replica, loaded, List.of(new DeletedKey(key, digest)), List.of(loaded.object()));
+                case ReplicaRequest.PurgeBatchVote(_, var keys)
+                when !isReplica -> purge.voteAsFallback(replica, loaded, keys, loaded.objects());
                 case ReplicaRequest.PurgeVote request -> purge.vote(replica, loaded, request, now);
                 case ReplicaRequest.VoidVote request -> purge.voteVoid(replica, loaded, request, isReplica);
                 case ReplicaRequest.Purge request ->
@@ -253,7 +261,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     /// - A replica accepts every request except `Release`.
     /// - A joining node stores the data that it is sent, but creates no events.
     /// - A fallback node takes part in the operations of clients.
-    /// - Any other node only hands off the rows that it still holds.
+    /// - Any other node only hands off the rows that it still holds, and votes on purges.
     private boolean isAllowedForRole(ReplicaRequest.Change request, ClusterState cluster) {
         int partition = request.routing().partition();
         if (cluster.isReplica(partition)) {
@@ -271,12 +279,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
             case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.RemovePurged _, ReplicaRequest.MaintainRows _ -> true;
-            case ReplicaRequest.Release _, ReplicaRequest.VoidVote _ -> !isJoining;
-            case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
-            case ReplicaRequest.Restore _,
+            case ReplicaRequest.Release _,
+                    ReplicaRequest.VoidVote _,
                     ReplicaRequest.PurgeVote _,
-                    ReplicaRequest.Purge _,
-                    ReplicaRequest.BatchChange _ -> false;
+                    ReplicaRequest.PurgeBatchVote _ -> !isJoining;
+            case ReplicaRequest.FillVoid _, ReplicaRequest.Joined _ -> isJoining;
+            case ReplicaRequest.Restore _, ReplicaRequest.Purge _, ReplicaRequest.PurgeBatch _ -> false;
         };
     }
 

@@ -117,6 +117,27 @@ final class PurgeStep {
         reportMissingEvents(replica, writersWithGaps);
     }
 
+    /// Votes on a node that is not a replica. It agrees to the purge of each key that it does not hold.
+    void voteAsFallback(ReplicaDraft replica, Loaded loaded, List<DeletedKey> keys, List<StoredObject> objects) {
+        List<KeyVote> votes = new ArrayList<>(objects.size());
+        boolean needsSync = false;
+        for (StoredObject stored : objects) {
+            Key key = keys.get(votes.size()).key();
+            votes.add(draft.objectOf(key, stored).isKnown() ? KeyVote.NOT_YET : KeyVote.AGREES);
+            // A power failure must not bring back a key that was handed off.
+            needsSync |= replica.purgeEpoch() > 0 && needsSync(key);
+        }
+        if (needsSync) {
+            forceSync(replica);
+        }
+        long correlation = loaded.request().routing().correlation();
+        draft.replyAfterDurable(
+                loaded.from(),
+                loaded.request() instanceof ReplicaRequest.PurgeVote
+                        ? new ReplicaReply.PurgeVoted(correlation, votes.contains(KeyVote.AGREES), ClusterState.UNKNOWN)
+                        : new ReplicaReply.PurgeBatchVoted(correlation, votes, ClusterState.UNKNOWN));
+    }
+
     private boolean needsSync(Key key) {
         return !namespaces.of(key).synced() && safeguards.has(Safeguard.PURGE_VOTE_IS_SYNCED);
     }

@@ -16,19 +16,28 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Output;
 import io.murmur.machine.RecordedOutputs;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.ServiceTime;
+import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /// Tests which fallback nodes are asked in place of unreachable replicas. A, B and C own all keys, D and E own none,
 /// and W = R = 2.
@@ -103,6 +112,50 @@ class SloppyQuorumTest {
                 correlation, StoredObject.ABSENT, List.of(OperationHarness.dot(E, 1)), false);
         coordinator.on(new CoordinatorInput.Replied(E, created, ServiceTime.unknown(0)), cluster(), new Now(0, 0), out);
         assertEquals(List.of(D), receivers(out.drain()));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "AGAIN"})
+    void retryIsUnknownIfFallbackNodesRememberTheWriteButHaveHandedItOff(AttemptCount tries) {
+        assertEquals(new Outcome.Failed(Failure.UNKNOWN), retryAtFallback(tries, StoredObject.ABSENT, Safeguards.ALL));
+        assertEquals(
+                new Outcome.Written(CausalPast.EMPTY, false, 0),
+                retryAtFallback(tries, StoredObject.ABSENT, Safeguards.without(Safeguard.RETRY_NEEDS_HELD_EVENT)));
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"FIRST", "AGAIN"})
+    void retrySucceedsIfFallbackNodesHoldTheWrite(AttemptCount tries) {
+        Dot event = OperationHarness.dot(E, 1);
+        var held = StoredObject.of(
+                VersionVector.of(event), List.of(new Sibling(event, 1, OperationHarness.operation(1), Value.of("v"))));
+        assertEquals(new Outcome.Written(held.past(), true, 0), retryAtFallback(tries, held, Safeguards.ALL));
+    }
+
+    /// Sends a write to E while only D and E are reachable. Both remember its operation, and hold `object`.
+    private Outcome retryAtFallback(AttemptCount tries, StoredObject object, Safeguards safeguards) {
+        self = E;
+        reachable.removeAll(List.of(A, B, C));
+        coordinator = new CoordinatorMachine(
+                cluster(), NAMESPACES, new CoordinatorSettings(OperationHarness.SETTINGS.limits(), safeguards), 5);
+        var outputs = new ArrayDeque<>(submit(new ClientOperation.Put(
+                KEY, Mutation.set(Value.of("v")), null, OperationHarness.operation(1), tries, 0)));
+        while (true) {
+            Output<Outcome> output = outputs.remove();
+            if (output instanceof Output.Answer<Outcome>(_, var outcome)) {
+                return outcome;
+            } else if (output instanceof Output.Send<Outcome>(var to, ReplicaRequest request, _)) {
+                long correlation = request.routing().correlation();
+                ReplicaReply reply = request instanceof ReplicaRequest.Recall
+                        ? new ReplicaReply.Recalled(correlation, ReplicaReply.Memory.SEEN, object)
+                        : request instanceof ReplicaRequest.CreateEvent
+                                ? new ReplicaReply.Repeated(correlation, object, object.isAlive())
+                                : new ReplicaReply.Stored(correlation);
+                coordinator.on(
+                        new CoordinatorInput.Replied(to, reply, ServiceTime.unknown(0)), cluster(), new Now(0, 0), out);
+                outputs.addAll(out.drain());
+            }
+        }
     }
 
     @Test

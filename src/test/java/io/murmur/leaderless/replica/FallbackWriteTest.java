@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -199,6 +200,15 @@ class FallbackWriteTest {
                         ReplicaReply.PurgeVoted.class,
                         TestLane.replies(lane.handle(vote).afterDurable()).getFirst())
                 .agrees());
+    }
+
+    @Test
+    void agreesToAPurgeOnlyWhenItHasHandedOffTheKey() {
+        var vote = new ReplicaRequest.PurgeVote(RowLane.ROUTING, KEY, 1);
+        fallback.run("SET sloppy:k first");
+        assertEquals(new ReplicaReply.PurgeVoted(1, false, ClusterState.UNKNOWN), fallback.handle(vote));
+        handOff(KEY);
+        assertEquals(new ReplicaReply.PurgeVoted(1, true, ClusterState.UNKNOWN), fallback.handle(vote));
     }
 
     private static void restart(TestLane lane, boolean hasSnapshot, boolean isClean) {

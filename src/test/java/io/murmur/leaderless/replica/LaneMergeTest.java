@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
@@ -393,7 +394,6 @@ class LaneMergeTest {
         for (ReplicaRequest.Change request : List.of(
                 substitute.merge("k", object, dotOfPeer(1)),
                 substitute.set("k", "v", null),
-                new ReplicaRequest.PurgeVote(substitute.routing(), Key.of("sloppy:k"), 1),
                 new ReplicaRequest.Purge(substitute.routing(), Key.of("sloppy:k"), 1),
                 new ReplicaRequest.FillVoid(substitute.routing(), peer.self(), 1, 2))) {
             var refused = assertInstanceOf(ReplicaReply.Refused.class, replyOf(substitute.handle(request)));
@@ -441,8 +441,9 @@ class LaneMergeTest {
     }
 
     @Test
-    void aSubstituteDoesNotAddToAKeyThatItHasHandedOff() {
+    void aSubstituteDoesNotAddToAKeyThatItHasHandedOffDuringAnUpgrade() {
         TestLane substitute = TestLane.ofSubstitute(0xD, Safeguards.ALL);
+        substitute.lacks(Feature.WRITER_GENERATIONS);
         assertTrue(increments(substitute, "sloppy:k"));
         assertTrue(increments(substitute, "sloppy:k"));
         substitute.handle(release(substitute, "sloppy:k"));

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
@@ -17,6 +19,7 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -98,6 +101,7 @@ final class TestLane {
     private long correlations;
     private long sequence;
     private @Nullable CommandRunner runner;
+    private CommonFeatures features = feature -> feature != Feature.LEADERLESS_COMMANDS;
 
     TestLane(long node) {
         this(node, Safeguards.ALL);
@@ -162,6 +166,12 @@ final class TestLane {
 
     void executeWith(CommandRunner programs) {
         runner = programs;
+    }
+
+    /// Makes the cluster lack a feature, as during an upgrade.
+    void lacks(Feature missing) {
+        CommonFeatures others = features;
+        features = feature -> feature != missing && others.has(feature);
     }
 
     void wallClock(long millis) {
@@ -229,7 +239,10 @@ final class TestLane {
             batch.add(new Loaded(sender, request, object));
         }
         return decider.decide(
-                state, new LaneCommand.Handle(cluster, batch, closed, List.of(), takesRemovals, runner), now());
+                state,
+                new LaneCommand.Handle(
+                        cluster, batch, closed, List.of(), takesRemovals, runner, RowStore.EMPTY, features),
+                now());
     }
 
     /// Decides, and stores the decision.

@@ -7,6 +7,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaReply.Memory;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -23,6 +24,9 @@ import io.murmur.machine.dialogue.Voters;
 public final class OperationLookup implements WritePhase {
 
     private final ReplicaRequest request;
+    private final Target target;
+    private final OperationId operation;
+    private final Safeguards safeguards;
     private final Voters voters;
     private final int requiredReplies;
     private final ObjectMerge objectMerge;
@@ -32,12 +36,17 @@ public final class OperationLookup implements WritePhase {
     private final boolean ignoresUnsureReplicas;
     private StoredObject merged = StoredObject.ABSENT;
     private boolean isSeen;
+    /// Whether a node that remembers the operation has sent the state that followed from it.
+    private boolean hasResult;
 
     /// Creates a lookup that waits for enough replicas that at least one of them must know of an earlier attempt.
     /// That number can exceed the write's own quorum, because a read that saw the attempt may have asked fewer
     /// replicas (found by simulation).
     public OperationLookup(Target target, ClientOperation.Put put, Level level, Safeguards safeguards) {
         this.request = new ReplicaRequest.Recall(target.routing(number()), put.key(), put.operation());
+        this.target = target;
+        this.operation = put.operation();
+        this.safeguards = safeguards;
         this.voters = target.voters();
         this.requiredReplies = level.requiredWitnesses(voters.size());
         this.objectMerge = new ObjectMerge(safeguards);
@@ -63,11 +72,23 @@ public final class OperationLookup implements WritePhase {
         if (poll.agree(replica)) {
             merged = objectMerge.merge(merged, reply.object());
             isSeen |= reply.memory() == Memory.SEEN;
+            hasResult |=
+                    reply.memory() == Memory.SEEN && !mayLackResult(target, replica, operation, merged, safeguards);
             if (reply.memory() == Memory.FORGOTTEN && ignoresUnsureReplicas) {
                 unsureReplicas.add(replica);
             }
         }
         return isComplete();
+    }
+
+    /// Returns whether `object`, from a node that remembers the operation, may be older than that operation. A fallback
+    /// node still remembers it after it has handed the key off. The retry then has no context to return.
+    public static boolean mayLackResult(
+            Target target, NodeId node, OperationId operation, StoredObject object, Safeguards safeguards) {
+        return target.fallbacks().contains(node)
+                && object.siblings().stream()
+                        .noneMatch(sibling -> sibling.operation().equals(operation))
+                && safeguards.has(Safeguard.RETRY_NEEDS_HELD_EVENT);
     }
 
     /// Returns whether the replies decide the lookup.
@@ -90,7 +111,7 @@ public final class OperationLookup implements WritePhase {
 
     /// Returns whether the operation was executed, was not executed, or may have been executed.
     public Memory memory() {
-        return isSeen ? Memory.SEEN : isNew() ? Memory.NEVER : Memory.FORGOTTEN;
+        return hasResult ? Memory.SEEN : !isSeen && isNew() ? Memory.NEVER : Memory.FORGOTTEN;
     }
 
     /// Returns the merged object of the replicas that have replied.

@@ -1,0 +1,35 @@
+package io.murmur.leaderless.purge;
+
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+
+/// The nodes besides the replicas that may hold the sloppy keys of a partition. Such a key is purged only when none of
+/// them has it. Otherwise that node would still show the value and add to its sums, when the replicas no longer know
+/// what was deleted.
+///
+/// @param areReachable whether all these nodes are reachable
+record FallbackNodes(List<NodeId> nodes, boolean areReachable, Namespaces namespaces) {
+
+    static FallbackNodes of(int partition, ClusterState cluster, Namespaces namespaces, Safeguards safeguards) {
+        List<NodeId> nodes = namespaces.hasSloppyNamespace() && safeguards.has(Safeguard.PURGE_ASKS_FALLBACKS)
+                ? cluster.fallbacksOf(partition).stream()
+                        .filter(node -> !cluster.isLost(node))
+                        .toList()
+                : List.of();
+        return new FallbackNodes(nodes, cluster.countReachable(nodes) == nodes.size(), namespaces);
+    }
+
+    boolean mayHold(Key key) {
+        return !nodes.isEmpty() && namespaces.of(key).sloppy();
+    }
+
+    /// Returns whether the key cannot be purged until a node returns.
+    boolean blocks(Key key) {
+        return !areReachable && mayHold(key);
+    }
+}
