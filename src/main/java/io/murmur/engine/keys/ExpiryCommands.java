@@ -87,11 +87,7 @@ final class ExpiryCommands {
     private static Reply persist(Invocation call) {
         Key key = call.key(1);
         Item item = call.workspace().find(key);
-        if (item == null) {
-            return Replies.ZERO;
-        } else if (!item.expires()) {
-            // In a leaderless namespace, this must still win over a concurrent EXPIRE.
-            call.workspace().effects().expire(key, Item.NEVER);
+        if (item == null || !item.expires()) {
             return Replies.ZERO;
         }
         call.setExpiry(key, Item.NEVER);

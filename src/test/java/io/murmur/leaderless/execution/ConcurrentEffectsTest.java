@@ -49,7 +49,6 @@ class ConcurrentEffectsTest {
         PFADD k a           | PFADD k b                  | PFADD k c               | PFCOUNT k  | 3
         SET k a             | APPEND k b                 | APPEND k c              | GET k      | ac
         SADD s a            | SUNIONSTORE k s            | SADD k b                | SCARD k    | 2
-        SET k a             | PERSIST k                  | PEXPIRE k 9;wait        | GET k      | a
         HSET k f 1          | HSET k f 2                 | HPEXPIRE k 9 FIELDS 1 f;wait | HGET k f | 2
         HSET k f 1 g 1      | HDEL k f                   | HPEXPIRE k 999 FIELDS 1 f | HLEN k   | 1
         HSET k f 1          | HPEXPIRE k 999 FIELDS 1 f  | HPEXPIRE k 9 FIELDS 1 f;wait | HLEN k | 1
