@@ -10,6 +10,7 @@ import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import io.murmur.storage.DataDirectories;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -43,10 +44,10 @@ final class GoldenDataDirectoryIT {
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
     /// The directories whose leaderless replicas differ. Reads with R = 1 must wait until they are repaired.
-    private static final Set<String> DIVERGED = Set.of("4-limits");
+    private static final Set<String> DIVERGED = Set.of("4-limits", "5-expiry");
 
     /// The feature levels of the directories that may be at the current level already.
-    private static final Map<String, Integer> LEVELS = Map.of("4-limits", 15);
+    private static final Map<String, Integer> LEVELS = Map.of("5-expiry", 18);
 
     /// The key prefixes of the leaderless collections that a test grows after it has compared the replies.
     private static final Map<String, String> COLLECTIONS =
@@ -74,7 +75,9 @@ final class GoldenDataDirectoryIT {
         }
     }
 
+    /// The default tier opens the same contents of the same release in a cluster.
     @Test
+    @Full
     void raftNodeRepliesMatchVersionThatWroteTheData() throws Exception {
         assertClusterDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
     }
@@ -111,40 +114,43 @@ final class GoldenDataDirectoryIT {
                 "4-limits", "limits.conf", Map.of(), List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
     }
 
+    /// Release 0.6.0 was killed while its two nodes had different expiry times for the same keys. The key names say
+    /// which history of `expiry.sh` a key has.
     @Test
-    void restoresPlainAndEncryptedBackupsOfAllProtocols() throws Exception {
-        Path targets = unpack(GOLDEN.resolve("3-all-backups.zip"));
-        Path key = GOLDEN.resolveSibling("online-backup/key.txt");
-        assertRestores(
-                "3-all-backups",
-                "all.conf",
-                List.of(
-                        List.of("--from=" + targets.resolve("plain")),
-                        List.of("--from=" + targets.resolve("encrypted"), "--key-file=" + key)));
+    void expiryTimesOfAllTypesMatchVersionThatWroteTheData() throws Exception {
+        Path all = unpack(GOLDEN.resolve("5-expiry.zip"));
+        assertClusterDialogue("5-expiry", "expiry.conf", Map.of(), List.of(all.resolve("n0"), all.resolve("n1")));
     }
 
+    /// Restores one backup after another into a node that has the namespaces of all of them.
     @Test
-    void restoresBackupOfFunctionsAndMergedCollections() throws Exception {
-        Path targets = unpack(GOLDEN.resolve("4-limits-backups.zip"));
-        assertRestores("4-limits-backups", "limits.conf", List.of(List.of("--from=" + targets.resolve("plain"))));
-    }
-
-    /// Restores one backup after another into an empty node. Each of `sources` has the options for one backup.
-    private void assertRestores(String name, String settings, List<List<String>> sources) throws Exception {
+    void restoresBackupsOfAllReleases() throws Exception {
         SingleNode node = SingleNode.on(folder.resolve("data"));
         int port = Ports.free(1).getFirst();
-        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
-            String configuration =
-                    Files.readString(GOLDEN.resolve(settings)) + node.configuration() + "murmur.ports.single = " + port;
-            nodes.startServing("node", nodes.configure("node", configuration), node);
-            for (List<String> source : sources) {
-                List<String> arguments = new ArrayList<>(List.of("restore", addressOf(node)));
-                arguments.addAll(source);
-                Tools.output(Tools.MURMUR, arguments.toArray(String[]::new));
-                Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(port));
-                assertEquals("OK\n", Dialogue.ask(port, "FLUSHALL"));
-            }
+        StringBuilder configuration = new StringBuilder();
+        for (String settings : List.of("all.conf", "limits.conf", "expiry.conf")) {
+            configuration.append(Files.readString(GOLDEN.resolve(settings)));
         }
+        configuration.append(node.configuration() + "murmur.ports.single = " + port);
+        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
+            nodes.startServing("node", nodes.configure("node", configuration.toString()), node);
+            String key = "--key-file=" + GOLDEN.resolveSibling("online-backup/key.txt");
+            assertRestores("3-all-backups", "plain", port, addressOf(node));
+            assertRestores("3-all-backups", "encrypted", port, addressOf(node), key);
+            assertRestores("4-limits-backups", "plain", port, addressOf(node));
+            assertRestores("5-expiry-backups", "plain", port, addressOf(node));
+        }
+    }
+
+    /// Restores one of the targets in an archive into an empty node, compares the replies, and empties the node again.
+    private void assertRestores(String name, String target, int port, String... options) throws Exception {
+        Path targets = unpack(GOLDEN.resolve(name + ".zip"), folder.resolve(name + "-" + target));
+        List<String> arguments = new ArrayList<>(List.of("restore", "--from=" + targets.resolve(target)));
+        arguments.addAll(List.of(options));
+        Tools.output(Tools.MURMUR, arguments.toArray(String[]::new));
+        Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(port));
+        assertEquals("OK\n", Dialogue.ask(port, "FLUSHALL"));
+        assertEquals("OK\n", Dialogue.ask(port, "SCRIPT FLUSH"));
     }
 
     private static String addressOf(SingleNode node) {
@@ -179,14 +185,8 @@ final class GoldenDataDirectoryIT {
                 String log = "n" + index;
                 await(() -> nodes.log(log), LIMIT, members.get(index)::isReady);
             }
-            String address = addressOf(members.getFirst());
             if (DIVERGED.contains(name)) {
-                await(
-                        "all replicas agree",
-                        LIMIT,
-                        () -> Tools.run(LIMIT.toSeconds(), Tools.MURMUR, "verify", address)
-                                        .exitCode()
-                                == 0);
+                await("all replicas agree", LIMIT, members.getFirst()::findsReplicasEqual);
             }
             Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), plainPorts);
             for (int index = 0; index < count; index++) {
@@ -195,7 +195,7 @@ final class GoldenDataDirectoryIT {
                 assertEquals(!hadOwnLevel, log.contains("have reached feature level " + Feature.ownLevel()), log);
                 assertEquals(2, DataDirectories.identityFormat(dataDirectories.get(index)));
             }
-            Tools.output(Tools.MURMUR, "verify", address);
+            Tools.output(Tools.MURMUR, "verify", addressOf(members.getFirst()));
             growCollections(name, plainPorts.getFirst());
         }
     }
@@ -222,7 +222,10 @@ final class GoldenDataDirectoryIT {
     }
 
     private Path unpack(Path zip) throws IOException {
-        Path dataDirectory = folder.resolve("volume");
+        return unpack(zip, folder.resolve("volume"));
+    }
+
+    private static Path unpack(Path zip, Path dataDirectory) throws IOException {
         try (InputStream file = Files.newInputStream(zip);
                 ZipInputStream entries = new ZipInputStream(file)) {
             for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {

@@ -1,6 +1,8 @@
 package io.murmur.it;
 
 import io.murmur.load.target.Ports;
+import io.murmur.server.http.status.StatusJson;
+import io.murmur.server.http.status.Verification;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
@@ -58,8 +60,21 @@ record SingleNode(Path data, List<Integer> ports, int nodes) {
 
     /// Returns the response of `/health/ready`, or an empty string if there is no response.
     String health() {
+        return page("/health/ready");
+    }
+
+    /// Returns whether the clocks and Merkle trees of all replicas are equal. It costs less than `murmur verify`.
+    boolean findsReplicasEqual() throws IOException {
+        String report = page("/verify?read=false");
+        return report.contains("\"verdict\"")
+                && StatusJson.readVerification(report.getBytes(StandardCharsets.UTF_8))
+                        .verdict()
+                        .equals(Verification.AGREED);
+    }
+
+    private String page(String path) {
         try {
-            URI page = URI.create("http://127.0.0.1:" + ports.get(1) + "/health/ready");
+            URI page = URI.create("http://127.0.0.1:" + ports.get(1) + path);
             HttpURLConnection connection = (HttpURLConnection) page.toURL().openConnection();
             connection.setConnectTimeout(PATIENCE_MILLIS);
             connection.setReadTimeout(PATIENCE_MILLIS);
