@@ -31,28 +31,38 @@ public enum Safeguard {
     DELTA_NEEDS_BASE,
     /// Operation ids are checked when a dot is created, and never when states are merged.
     MERGE_IGNORES_OPERATION_IDS,
-    /// A write without a context also supersedes the values that the acknowledging replicas held and its event did
-    /// not cover. This takes a second round, the supersede round. Protects: superseding writes.
+    /// A plain write passes to the general route if a replica of its quorum knew more about the key. Protects: G3, G11.
     SUPERSEDE_ROUND,
-    /// The supersede round creates a new dot. It never widens the context of an existing dot.
-    SUPERSEDE_UNDER_NEW_DOT,
+    /// The general route replaces the first events of a write if it has another effect on the quorum's state.
+    /// Protects: G11.
+    REDO_ON_QUORUM_STATE,
+    /// The general route withdraws the first events of a write if the quorum's state refuses it. Protects: G11.
+    WITHDRAW_REFUSED_WRITE,
+    /// A change that removes a pending deadline takes the general route. Protects: G11.
+    END_DEADLINE_AFTER_QUORUM,
+    /// An addition does not copy the expiry time that its replica knows. Protects: G12.
+    DERIVE_EXPIRY,
+    /// An addition leaves expired values in place. Protects: G14.
+    KEEP_EXPIRED_VALUES,
+    /// Expired values are dropped only after a read that meets every write quorum. Protects: G14.
+    READ_RENEWALS_BEFORE_CLEANUP,
+    /// An expiry event does not extend values that had expired, here or elsewhere. Protects: G14.
+    EXPIRE_SPARES_EXPIRED,
+    /// A delete or an expiry event keeps the last deadline that has passed. Protects: expired values do not come back.
+    KEEP_PASSED_DEADLINE,
+    /// An addition that creates a key drops the deadlines of its earlier life. Protects: a new key does not expire.
+    NEW_KEY_DROPS_DEADLINE,
+    /// The deadlines and hidden values of a collection end with its last element. Protects: G11.
+    END_KEY_WITH_LAST_ELEMENT,
     /// A write that supersedes increments records their running total, so that a merge can subtract it. Protects:
     /// conflicts.
     SUBTRACT_SUPERSEDED_INCREMENTS,
     /// The second round of an increment adds the amount again only if the first round's amount is no longer
     /// counted. Protects: at most once.
     ADD_ONCE,
-    /// An increment is executed again if it was applied to a key that had already been deleted or had expired
-    /// without its node's knowledge. Protects: quorum reads.
-    REDO_INCREMENT_OF_ENDED_KEY,
-    /// A change to the elements of a collection is executed again if other replicas knew more about those elements.
-    /// Expired elements are not removed until those replicas have been asked.
-    REDO_STALE_ELEMENT_CHANGE,
     /// Additions to a HyperLogLog are combined only after enough replicas were asked which of them were deleted.
     /// Combined additions cannot be separated again. Protects: superseding writes, deletes stay deleted.
     COMBINE_HYPERLOGLOG_AFTER_QUORUM,
-    /// An element is removed again if it was added to a key that has another type on other replicas.
-    UNDO_WRONG_TYPE,
     /// Before a write is rejected because of the key's state on the local replica, that state is confirmed with a
     /// quorum of replicas.
     CONFIRM_REJECTION,
@@ -639,20 +649,11 @@ public enum Safeguard {
     /// doubled increments.
     EXECUTE_ONCE,
 
-    /// A command that creates a key first deletes the expiry events of the key's earlier life. Protects: a new key does
-    /// not expire.
-    DELETE_BEFORE_CREATING,
-
-    /// A removal that leaves a collection empty supersedes the key's expiry events in a second round. Protects: a new
-    /// key does not expire.
-    END_EXPIRY_WITH_LAST_ELEMENT,
     /// An increment of a hash field stores the field's expiry time. Protects: expired fields do not come back.
     COUNT_INHERITS_FIELD_EXPIRY,
     /// A pushed element gets a position beyond those that its replica holds. Protects: pushes keep their order although
     /// clocks differ.
     PUSH_BEYOND_KNOWN_ENDS,
-    /// A new expiry keeps the one that had passed before its series began. Protects: expired values do not come back.
-    KEEP_EXPIRY_BEFORE_SERIES,
     /// An increment does not continue a count that only a concurrent expiry keeps alive. Protects: no increment ends
     /// with an expiry time that had passed before it.
     NEW_COUNT_AFTER_PASSED_EXPIRY,
@@ -682,9 +683,6 @@ public enum Safeguard {
     /// A delete that spares the rows that have not arrived still removes the elements in the head. Protects: a delete
     /// removes what its transaction has read.
     DELETE_ELEMENTS_BEHIND_MISSING_ROWS,
-    /// In `passive`, a new expiry time does not put a passed one into force that had lost to a concurrent one.
-    /// Protects: an `EXPIRE` with a future time deletes nothing.
-    EXPIRE_KEEPS_VISIBLE_VALUES,
     /// A collection without elements ends only on a replica that has all its rows. Protects: G4.
     END_ONLY_COMPLETE_COLLECTION,
     /// A change of a head is repeated on the rows, if other replicas know that there are some. Protects: G2.
@@ -696,7 +694,5 @@ public enum Safeguard {
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
     /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.
-    KEEP_EXPIRY_OF_HELD_VALUE,
-    /// An expiry time that finds a missed one which has passed begins a new series. Protects: expired values stay gone.
-    END_SERIES_AT_MISSED_EXPIRY
+    KEEP_EXPIRY_OF_HELD_VALUE
 }

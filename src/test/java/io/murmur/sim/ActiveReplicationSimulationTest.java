@@ -65,9 +65,9 @@ class ActiveReplicationSimulationTest {
     /// Only one run in several hundred needs each of these safeguards, so the test names a seed for each.
     @Test
     void needsSafeguardsOfElementChanges() {
-        assertNeededWithoutOrderedAnswers(Safeguard.REDO_STALE_ELEMENT_CHANGE, 733);
+        assertNeededWithoutOrderedAnswers(Safeguard.REDO_ON_QUORUM_STATE, 733);
         assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 784);
-        assertNeededWithoutOrderedAnswers(Safeguard.UNDO_WRONG_TYPE, 954);
+        assertNeededWithoutOrderedAnswers(Safeguard.WITHDRAW_REFUSED_WRITE, 954);
     }
 
     /// Without the safeguard, an addition to a HyperLogLog brings back elements that were deleted at other
@@ -137,7 +137,7 @@ class ActiveReplicationSimulationTest {
                     ANSWER_AFTER_W,
                     CHECK_TARGET,
                     EXCHANGE -> 10;
-            case SUPERSEDE_ROUND, SUPERSEDE_UNDER_NEW_DOT -> 40;
+            case SUPERSEDE_ROUND -> 40;
             case SURVEY_BETWEEN_BATCHES, ADOPT_WHEN_COMPLETE, SKIP_UNREADABLE_EVENTS -> 2000;
             case RELEASE_AFTER_HANDOFF, PUSH_BEFORE_CLOSING_GAPS -> 1000;
             case PURGE_NEEDS_ALL, REFUSE_SEEN_BEFORE, DROP_PURGED_AFTER_LOSS -> 400;
@@ -181,8 +181,8 @@ class ActiveReplicationSimulationTest {
                     FORGET_OWN_EARLIER_EVENTS,
                     BOOTSTRAP_FROM_ENOUGH,
                     READ_AGAIN,
-                    REDO_STALE_ELEMENT_CHANGE,
-                    UNDO_WRONG_TYPE,
+                    REDO_ON_QUORUM_STATE,
+                    WITHDRAW_REFUSED_WRITE,
                     RETRY_CHECK_NEEDS_HISTORY,
                     REMEMBER_OPERATIONS,
                     REFUSE_FORWARD_AFTER_LOOKUP,
@@ -200,8 +200,6 @@ class ActiveReplicationSimulationTest {
                     EVICT_AFTER_ASKING_REPLICAS,
                     EVICTION_HIDES_NO_NEWER_WRITE,
                     ADD_ONCE,
-                    REDO_INCREMENT_OF_ENDED_KEY,
-                    END_EXPIRY_WITH_LAST_ELEMENT,
                     NEWEST_REPORT_WINS,
                     SUPERSEDE_OWN_OLD_REPORTS,
                     MERGE_USERS,
@@ -293,10 +291,16 @@ class ActiveReplicationSimulationTest {
                     READ_UNDECLARED_KEYS,
                     REPLICATE_WHAT_WAS_READ,
                     EXECUTE_ONCE,
-                    DELETE_BEFORE_CREATING,
+                    END_DEADLINE_AFTER_QUORUM,
+                    DERIVE_EXPIRY,
+                    KEEP_EXPIRED_VALUES,
+                    READ_RENEWALS_BEFORE_CLEANUP,
+                    EXPIRE_SPARES_EXPIRED,
+                    KEEP_PASSED_DEADLINE,
+                    NEW_KEY_DROPS_DEADLINE,
+                    END_KEY_WITH_LAST_ELEMENT,
                     COUNT_INHERITS_FIELD_EXPIRY,
                     PUSH_BEYOND_KNOWN_ENDS,
-                    KEEP_EXPIRY_BEFORE_SERIES,
                     NEW_COUNT_AFTER_PASSED_EXPIRY,
                     REFUSE_HANDED_OFF_KEY,
                     ONE_WRITER_PER_WRITE,
@@ -314,8 +318,6 @@ class ActiveReplicationSimulationTest {
                     FETCH_DELETED_SUMS,
                     RESTORE_DELETED_SUMS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
-                    END_SERIES_AT_MISSED_EXPIRY,
-                    EXPIRE_KEEPS_VISIBLE_VALUES,
                     DROP_PURGED_WITH_QUORUM,
                     AGREE_AFTER_DROPPING_PURGED,
                     REFUSE_RESERVED_KEYS,

@@ -15,6 +15,8 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.DropExpired;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -24,7 +26,9 @@ import io.murmur.machine.Output;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The record of one run: the clients' requests and replies, and, for every dot, the write that it identifies and the
@@ -161,6 +165,7 @@ public final class History {
 
     private final Partitions partitions;
     private final List<String> violations = new ArrayList<>();
+    private final Set<OperationId> withdrawals = new TreeSet<>();
     private final Verdicts verdicts = new Verdicts();
     private boolean unsyncedWritesLost;
 
@@ -372,6 +377,15 @@ public final class History {
         return verdicts;
     }
 
+    /// Records that the general route has taken the events of an operation back.
+    public void withdrawn(OperationId operation) {
+        withdrawals.add(operation);
+    }
+
+    public boolean wasWithdrawn(OperationId operation) {
+        return withdrawals.contains(operation);
+    }
+
     public void violate(String sentence) {
         violations.add(sentence);
     }
@@ -399,6 +413,14 @@ public final class History {
         private final TreeMap<Long, OperationId> programs = new TreeMap<>();
         private final TreeMap<Long, Long> triesNanos = new TreeMap<>();
 
+        /// The requests that complete a first round, and the time at which the attempt of each event of a first round
+        /// began.
+        private final TreeMap<Long, FirstRound> secondRounds = new TreeMap<>();
+
+        private final TreeMap<Dot, Long> firstRoundsNanos = new TreeMap<>();
+
+        private final TreeMap<OperationId, Long> lastTriesNanos = new TreeMap<>();
+
         Witness(World world, History history) {
             this.world = world;
             this.history = history;
@@ -408,14 +430,25 @@ public final class History {
             if (message instanceof ReplicaRequest.CreateEvent || message instanceof ReplicaRequest.Recall) {
                 long correlation = ((ReplicaRequest) message).routing().correlation();
                 triesNanos.putIfAbsent(tryOf(correlation), world.nanos());
+                lastTriesNanos.put(
+                        message instanceof ReplicaRequest.Recall recall
+                                ? recall.operation()
+                                : ((ReplicaRequest.CreateEvent) message).operation(),
+                        triesNanos.get(tryOf(correlation)));
             }
             if (message instanceof ReplicaRequest.CreateEvent create) {
                 creates.put(create.routing().correlation(), create);
             } else if (message instanceof ReplicaRequest.Execute execute) {
                 programs.put(execute.routing().correlation(), execute.operation());
-            } else if (message instanceof ReplicaRequest.ChangeRows change) {
+            } else if (message instanceof ReplicaRequest.ExecuteWrite change) {
                 programs.put(change.routing().correlation(), change.operation());
-                history.judged(change.foundBefore() == null ? "rows.writes" : "rows.secondRounds");
+                if (change.firstRound() != null) {
+                    secondRounds.put(change.routing().correlation(), change.firstRound());
+                }
+                history.judged(
+                        change.mutation() instanceof DropExpired
+                                ? "writes.cleanups"
+                                : change.firstRound() == null ? "writes.general" : "writes.secondRounds");
             } else if (message instanceof ReplicaReply.RowsHeld held && held.page() != null) {
                 history.judged(held.page().hasMore() ? "rows.pages" : "rows.transfers");
             } else if (message instanceof ReplicaReply.NeedsKeys) {
@@ -438,11 +471,12 @@ public final class History {
                 history.lost(events);
             }
             if (output instanceof Output.Send<ReplicaReply>(_, ReplicaReply.Executed executed, _)) {
-                executed.keys().forEach(key -> noteExecuted(key, programs.get(executed.correlation())));
+                noteExecuted(executed);
             }
             if (output instanceof Output.Send<ReplicaReply>(_, ReplicaReply.EventCreated created, _)) {
                 ReplicaRequest.CreateEvent asked = Objects.requireNonNull(creates.get(created.correlation()));
                 long tryNanos = Objects.requireNonNull(triesNanos.get(tryOf(created.correlation())));
+                firstRoundsNanos.put(created.applied().getFirst(), tryNanos);
                 created.applied().stream()
                         .filter(dot -> dot.equals(created.applied().getFirst())
                                 || created.object().holds(dot))
@@ -451,11 +485,28 @@ public final class History {
             }
         }
 
-        private void noteExecuted(ExecutedKey key, OperationId program) {
-            key.applied().stream()
-                    .filter(dot -> !key.before().covers(dot))
-                    .forEach(dot -> history.created(
-                            new Creating(dot, key.key(), program, key.object(), Attempt.FIRST, world.nanos())));
+        private void noteExecuted(ReplicaReply.Executed executed) {
+            OperationId operation = programs.get(executed.correlation());
+            FirstRound first = secondRounds.get(executed.correlation());
+            long tryNanos = first == null
+                    ? world.nanos()
+                    : first.applied().isEmpty()
+                            ? lastTriesNanos.get(operation)
+                            : firstRoundsNanos.get(first.applied().getFirst());
+            if (first != null && executed.result().bytes()[0] != 0) {
+                history.withdrawn(operation);
+            }
+            for (ExecutedKey key : executed.keys()) {
+                key.applied().stream()
+                        .filter(dot -> !key.before().covers(dot))
+                        .forEach(dot -> history.created(new Creating(
+                                dot,
+                                key.key(),
+                                operation,
+                                key.object(),
+                                first == null ? Attempt.FIRST : Attempt.GENERAL,
+                                tryNanos)));
+            }
         }
 
         void note(Recorded durable) {

@@ -92,7 +92,6 @@ class ProgramSimulationTest {
         "RECORD_EFFECTS, 12",
         "FOLLOW_OWN_WRITES, 25",
         "EXECUTE_ONCE, 49",
-        "KEEP_EXPIRY_BEFORE_SERIES, 535971",
         "NEW_COUNT_AFTER_PASSED_EXPIRY, 507453"
     })
     void detectsDisabledSafeguard(Safeguard off, long seed) {

@@ -31,7 +31,7 @@ class RowsSimulationTest {
             20L,
             "rows.trees",
             50L,
-            "rows.writes",
+            "writes.general",
             50L);
 
     @Test
@@ -47,7 +47,6 @@ class RowsSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "RELEASE_ROWS_BEFORE_HEAD, 701492",
-        "EXPIRE_KEEPS_VISIBLE_VALUES, 714167",
         "DELETE_ELEMENTS_BEHIND_MISSING_ROWS, 731207",
         "RESTORE_DELETED_SUMS, 905621",
         "KEEP_EXPIRY_OF_HELD_VALUE, 2004324"

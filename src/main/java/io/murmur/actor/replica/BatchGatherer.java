@@ -6,7 +6,6 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.collection.ElementRule;
@@ -92,11 +91,11 @@ final class BatchGatherer {
         if (request instanceof ReplicaRequest.MergeRows rows) {
             return rows.delta().memoryBytes();
         }
-        if (request instanceof ReplicaRequest.ChangeRows change) {
+        if (request instanceof ReplicaRequest.ExecuteWrite change) {
             Mutation write = change.mutation();
             return 2 * write.addedBytes()
                     + RowDelta.ROW_OVERHEAD_BYTES
-                            * (write instanceof ElementRule rule ? rule.names().size() : write.events(Attempt.FIRST));
+                            * (write instanceof ElementRule rule ? rule.names().size() : write.events());
         }
         return request instanceof ReplicaRequest.CreateEvent create
                 ? 2 * create.mutation().addedBytes()

@@ -19,7 +19,6 @@ import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
-import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
@@ -192,8 +191,7 @@ public final class EngineRunner implements CommandRunner {
 
         private boolean apply(Key key, List<Mutation> mutations) {
             for (Mutation mutation : mutations) {
-                if ((wouldInheritOldExpiry(objectOf(key), mutation) && !keys.apply(key, new Mutation.Delete()))
-                        || !keys.apply(key, mutation)) {
+                if (!keys.apply(key, mutation)) {
                     return false;
                 }
                 // Each mutation copies the key's object, so many of them can take longer than their commands.
@@ -202,15 +200,6 @@ public final class EngineRunner implements CommandRunner {
                 }
             }
             return true;
-        }
-
-        /// Returns whether a mutation creates a key that still has an expiry event. That happens after the last element
-        /// of a collection was removed.
-        private boolean wouldInheritOldExpiry(StoredObject object, Mutation mutation) {
-            return !mutation.isOfWholeKey()
-                    && !object.isAliveAt(now.wallMillis())
-                    && object.hasPendingExpiry(Math.min(now.wallMillis(), now.ownMillis()))
-                    && dependencies.safeguards().has(Safeguard.DELETE_BEFORE_CREATING);
         }
 
         @Override

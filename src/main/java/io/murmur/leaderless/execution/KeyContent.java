@@ -44,9 +44,9 @@ public record KeyContent(Content content, long expiry) {
             Value value = first.value();
             return value == null
                     ? null
-                    : new KeyContent(new Content.Text(value), lifetimeOf(object.expiryTimeOf(first)));
+                    : new KeyContent(new Content.Text(value), lifetimeOf(object.expiryTimeAt(rule, wallMillis)));
         }
-        long expiry = lifetimeOf(CollectionView.expiryTimeOf(object, type, wallMillis));
+        long expiry = lifetimeOf(object.expiryTimeAt(rule, wallMillis));
         if (type == KeyType.LIST) {
             List<Value> items = new ArrayList<>();
             CollectionView.of(object, type, wallMillis)

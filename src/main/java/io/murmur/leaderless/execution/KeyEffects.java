@@ -58,7 +58,7 @@ final class KeyEffects {
         fieldExpiries.put(name, expiresAt);
     }
 
-    /// Additions come before removals, so that new elements inherit the key's expiry time from the old ones.
+    /// Additions come before removals, so that the key and its expiry time do not end in between.
     private void flush() {
         list.flush();
         if (!puts.isEmpty()) {

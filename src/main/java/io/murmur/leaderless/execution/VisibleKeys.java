@@ -1,7 +1,6 @@
 package io.murmur.leaderless.execution;
 
 import io.murmur.cluster.namespace.Namespace;
-import io.murmur.encoding.KeyType;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keys.Contents;
 import io.murmur.engine.keyspace.Client;
@@ -14,7 +13,6 @@ import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
-import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.NameTable;
@@ -168,11 +166,11 @@ public final class VisibleKeys implements StoredKeys {
         StoredKeys tree = source.treeOf(key);
         if (tree != null) {
             StoredObject head = source.objectOf(key);
-            KeyType type =
-                    Objects.requireNonNull(head.typeAt(source.namespaceOf(key).conflict(), wallMillis));
+
             return Optional.ofNullable(tree.find(key))
                     .filter(root -> !root.hasEndedAt(wallMillis))
-                    .map(root -> root.withExpiry(CollectionView.expiryTimeOf(head, type, wallMillis)));
+                    .map(root -> root.withExpiry(
+                            head.expiryTimeAt(source.namespaceOf(key).conflict(), wallMillis)));
         }
         return Optional.ofNullable(source.contentOf(key, wallMillis, isSelected))
                 .map(visible -> Contents.itemOf(

@@ -53,6 +53,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// The maximum number of keys that are read for scans at the same time.
     private static final int SCAN_READS_MAX = 1024;
 
+    /// The maximum number of [Cleanups] in flight, and their timeout.
+    private static final int CLEANUPS_MAX = 64;
+
+    private static final long CLEANUP_MILLIS = 5_000;
+
     private final NamespaceSource namespaces;
     private Targets targets;
     private final ReplicationLimits limits;
@@ -67,6 +72,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private final RequestTable scanReads;
     /// The reads and replications of single keys that programs have started.
     private final RequestTable programKeys;
+
+    /// The [Cleanups] in flight, which must not take up the capacity that clients need either.
+    private final RequestTable cleanups;
 
     private final KeyRequests keyRequests;
     private final List<RequestTable> tables;
@@ -98,8 +106,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.gapNotices = new RequestTable(GAP_NOTICES_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 1));
         this.scanReads = new RequestTable(SCAN_READS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 2));
         this.programKeys = new RequestTable(limits.inFlightMax(), bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 3));
+        this.cleanups = new RequestTable(CLEANUPS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 4));
         this.keyRequests = new KeyRequests(programKeys, settings, () -> targets, resendTimeout);
-        this.tables = List.of(requests, gapNotices, scanReads, programKeys);
+        this.tables = List.of(requests, gapNotices, scanReads, programKeys, cleanups);
         this.forwards = new ForwardedOperations(settings.safeguards(), bootId);
     }
 
@@ -157,22 +166,43 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         scanReads.sweep(scanRead -> tick(scanRead, now));
         programKeys.sweep(request -> tick(request, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
-        List<RequestMachine> large = new ArrayList<>(0);
+        List<RequestMachine> ended = new ArrayList<>(0);
         requests.sweep(request -> {
             if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
                 outdated.add(request);
             } else {
                 tick(request, now);
-                if (request.workOnRows() != null) {
-                    large.add(request);
+                if (request.successor() != null) {
+                    ended.add(request);
                 }
             }
         });
         // This adds and removes requests, so it must not happen during the sweep.
-        large.forEach(request -> continueOnRows(request, now));
+        ended.forEach(request -> startSuccessor(request, now));
         outdated.forEach(request -> continueInCurrentEpoch(request, now));
+        cleanups.sweep(request -> tick(request, now));
+        startCleanups(now);
         out.setTrace(null);
         gapNotices.sweep(notice -> notice.tick(now, out));
+    }
+
+    /// Removes expired values on the general route. Its read must find every acknowledged renewal.
+    private void startCleanups(Now now) {
+        while (!cleanups.isFull() && keyRequests.cleanups().next(now) instanceof ClientOperation.Put put) {
+            Target target = targets.of(put, cleanups.nextCorrelation());
+            var quorums = ExecutionQuorums.ofCleanup(target, levelOf(put, target), settings.safeguards());
+            if (targets.mayCoordinate(target) && target.fallbacks().isEmpty() && quorums.areReachable(targets)) {
+                var ticket = new Ticket(
+                        null,
+                        Ticket.INTERNAL,
+                        now.nanosAfterMillis(CLEANUP_MILLIS),
+                        new OperationTrace(target.self(), now.nanos(), false));
+                beginTraceStep(ticket);
+                var task = new ExecuteMachine.Task(
+                        new LaneWork(put, null), VersionVector.EMPTY, ticket, keyRequests, settings.safeguards());
+                start(cleanups, target, new ExecuteMachine(task, target, quorums), now);
+            }
+        }
     }
 
     private void tick(RequestMachine request, Now now) {
@@ -190,9 +220,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// without it. A `passive` namespace must not depend on another node.
     private boolean givesUpOwnWrite(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
-        boolean isWaiting = request instanceof ReadMachine
-                || (request instanceof WriteMachine write && write.isCatchingUp())
-                || (request instanceof ExecuteMachine program && program.isReading());
+        boolean isWaiting = request.isBeforeChanges();
         if (ticket == null
                 || !(isWaiting || request instanceof ForwardMachine)
                 || !ticket.isOwnWriteOverdue(now)
@@ -208,7 +236,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// epoch changes when a replica of the partition moves.
     private boolean isOutdated(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
-        if (ticket == null || request.isDone() || !ticket.hasTimeLeft(now) || !request.maySwitchEpoch()) {
+        if (ticket == null
+                || ticket.isInternal()
+                || request.isDone()
+                || !ticket.hasTimeLeft(now)
+                || !request.maySwitchEpoch()) {
             return false;
         }
         return request instanceof ForwardMachine || targets.isOutdated(ticket.target());
@@ -250,7 +282,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Returns whether any request is in flight, so that the coordinator needs timer ticks. Without ticks, a request
     /// whose replies are lost would never end.
     public boolean hasWork() {
-        return requests.size() + scanReads.size() + gapNotices.size() + programKeys.size() > 0;
+        return requests.size() + scanReads.size() + gapNotices.size() + programKeys.size() + cleanups.size() > 0
+                || !keyRequests.cleanups().isEmpty();
     }
 
     /// Returns the number of operations in flight. Their requests for single keys do not count.
@@ -420,14 +453,24 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         start(target, machine, now);
     }
 
-    /// Continues a read or a write that has found a large collection.
-    private void continueOnRows(RequestMachine request, Now now) {
-        LaneWork work = Objects.requireNonNull(request.workOnRows());
-        Ticket ticket = Objects.requireNonNull(request.ticket());
-        Target target = targets.of(work.operation(), requests.nextCorrelation());
-        keyRequests.rows().remember(work.operation().key(), true);
-        out.setTrace(ticket.trace());
-        executeInLane(submissionOf((ClientOperation.OfKey) ticket.operation(), target, ticket, now), work, now);
+    /// Continues an operation whose request has ended without an outcome, if this is one.
+    private void startSuccessor(RequestMachine request, Now now) {
+        Ticket ticket = request.ticket();
+        if (ticket == null || ticket.isInternal()) {
+            return;
+        }
+        switch (request.successor()) {
+            case Successor.GeneralRoute(var work, var isLarge) -> {
+                Target target = targets.of(work.operation(), requests.nextCorrelation());
+                if (isLarge) {
+                    keyRequests.rows().remember(work.operation().key(), true);
+                }
+                out.setTrace(ticket.trace());
+                executeInLane(submissionOf((ClientOperation.OfKey) ticket.operation(), target, ticket, now), work, now);
+            }
+            case Successor.OtherReplica(var operation, var refusal) -> forwardRefused(ticket, operation, refusal, now);
+            case null -> {}
+        }
     }
 
     private void executeInLane(Submission submission, LaneWork work, Now now) {
@@ -498,17 +541,16 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Forwards a write that the local replica refused for a reason specific to this node, such as a full disk. If
     /// too few other replicas are reachable, the write fails here. Forwarding it would turn "not executed" into
     /// "outcome unknown".
-    private void forward(EventCreator write, Failure refusal, Now now) {
-        ClientOperation.OfKey put = write.operation();
+    private void forwardRefused(Ticket ticket, ClientOperation.OfKey put, Failure refusal, Now now) {
         Target target = targets.of(put, requests.nextCorrelation());
         int writeQuorum = put.isWrite() ? targets.writeQuorum(put, target) : 1;
         // A replica with a wrong clock cannot create events, but it can store the events of other nodes.
         int availableReplicas = targets.reachableOthers(target).size() + (refusal == Failure.CLOCK_AHEAD ? 1 : 0);
         boolean mayForward = settings.safeguards().has(Safeguard.FORWARD_REFUSED_WRITE);
-        if (!mayForward || availableReplicas < writeQuorum || !write.ticket().hasTimeLeft(now)) {
-            write.ticket().fail(refusal, out);
+        if (!mayForward || availableReplicas < writeQuorum || !ticket.hasTimeLeft(now)) {
+            ticket.fail(refusal, out);
         } else {
-            forward(target, write.ticket(), put, refusal, now);
+            forward(target, ticket, put, refusal, now);
         }
     }
 
@@ -608,14 +650,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         } else if (machine instanceof WriteMachine write && ticket != null && machine.isDone()) {
             ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
             recordOwnWrite(write, now);
+            keyRequests.cleanups().consider(write.operation().key(), write.object(), ticket, now);
         } else if (machine instanceof ExecuteMachine program) {
             recordOwnWrite(program, now);
         }
         removeIfDone(table, correlation, machine);
-        if (machine.workOnRows() != null) {
-            continueOnRows(machine, now);
-        } else if (machine instanceof EventCreator write && write.localRefusal() != null) {
-            forward(write, write.localRefusal(), now);
+        if (machine.successor() != null) {
+            startSuccessor(machine, now);
         } else if (ticket != null && ticket.parent() != null) {
             continueParent(ticket.parent().request(), now);
         } else if (replied.reply() instanceof ReplicaReply.StaleEpoch && isOutdated(machine, now)) {
@@ -625,7 +666,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void recordOwnWrite(EventCreator write, Now now) {
         Dot event = write.storedEvent();
-        if (event != null && !write.ticket().isForwarded()) {
+        if (event != null && !write.ticket().isForwarded() && !write.ticket().isInternal()) {
             ownWrites.recordLocal(write.operation().key(), event, targets, now);
         }
     }
@@ -635,10 +676,11 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         if (parent instanceof ExecuteMachine program) {
             program.proceed(now, out);
         }
-        removeIfDone(requests, parent.correlation(), parent);
-        if (parent instanceof ExecuteMachine program && program.localRefusal() != null) {
-            forward(program, program.localRefusal(), now);
-        }
+        removeIfDone(
+                parent.ticket() instanceof Ticket ticket && ticket.isInternal() ? cleanups : requests,
+                parent.correlation(),
+                parent);
+        startSuccessor(parent, now);
     }
 
     private static void removeIfDone(RequestTable table, long correlation, RequestMachine machine) {

@@ -1,7 +1,6 @@
 package io.murmur.leaderless.operation;
 
 import io.murmur.leaderless.operation.message.ClientOperation;
-import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.Target;
@@ -26,12 +25,6 @@ sealed interface EventCreator extends RequestMachine permits WriteMachine, Execu
 
     /// Sends the events to the replicas of the new epoch.
     void resume(Now now, Outputs<Outcome> out);
-
-    /// Returns why the local replica refused to create the events, if another replica may succeed. Otherwise returns
-    /// null. After such a refusal, the request is done but has not replied to the client, so the coordinator can
-    /// forward the operation.
-    @Nullable
-    Failure localRefusal();
 
     /// Returns the operation to forward, including its session if it has one.
     ClientOperation.OfKey operation();

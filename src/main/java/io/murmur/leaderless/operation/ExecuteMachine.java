@@ -11,6 +11,7 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -29,8 +30,8 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Executes one command, transaction or script on the local replica. [CoordinatorMachine] creates one instance per
-/// program, normally on the first reachable replica of its keys.
+/// The general route: executes one command, transaction or script on the local replica. [CoordinatorMachine] creates
+/// one instance per operation, normally on the first reachable replica of its keys.
 ///
 /// 1. **Reading.** Each key is read from a quorum ([ExecutionQuorums]). If the local replica lacks something, it merges
 ///    the result.
@@ -38,9 +39,12 @@ import org.jspecify.annotations.Nullable;
 /// 3. **Replicating.** Each changed key is sent to the other replicas. So is a key that the program has only read,
 ///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
 ///
-/// For a large collection, steps 1 and 3 are a [RowSync]. Its reads and plain writes take these steps too ([LaneWork]).
+/// For a large collection, steps 1 and 3 are a [RowSync].
 /// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait]. If it lacks the deleted sums
 /// of some counts, step 1 is tried once for their rows.
+///
+/// A plain write comes here from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its
+/// quorum replace the read of step 1, and step 2 corrects these events ([FirstRound]).
 ///
 /// If a script uses undeclared keys, step 2 has no effect, and steps 1 and 2 are repeated with them ([KeyDiscovery]).
 ///
@@ -91,7 +95,8 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private int inFlight;
     private @Nullable Outcome outcome;
     private @Nullable Dot lastEvent;
-    private @Nullable Failure localRefusal;
+    private @Nullable Successor successor;
+    private LaneWork work;
 
     private WholeWriteWait wholeWrites = new WholeWriteWait();
     private boolean isResumed;
@@ -99,6 +104,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     ExecuteMachine(Task task, Target target, ExecutionQuorums quorums) {
         this.task = task;
+        this.work = task.work();
         this.ticket = task.ticket();
         this.target = target;
         this.quorums = quorums;
@@ -107,8 +113,13 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
-        if (quorums.read() != null) {
-            waiting.addAll(task.work().keys());
+        FirstRound first = work.firstRound();
+        if (first != null && work.operation() instanceof ClientOperation.Put put && !first.needsRead(put.mutation())) {
+            if (!first.hasOnlyHistory()) {
+                mergeLocally(put.key(), first.reported());
+            }
+        } else if (quorums.read() != null) {
+            waiting.addAll(work.keys());
         }
         proceed(now, out);
     }
@@ -136,7 +147,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         Ticket keyTicket = new Ticket(new Ticket.KeyOfParent(this, key), ticket);
         ExecutedKey object = unstored.get(key);
         RowSyncs rows = task.keyRequests().rows();
-        if (object == null && rows.wasLarge(key)) {
+        if (object == null && rows.wasLarge(key) && !work.hasBegun()) {
             pull(key);
         } else if (object != null && object.rows() != null) {
             rows.await(
@@ -207,6 +218,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     }
 
     private void onRead(Key key, StoredObject object, ReadRound replies) {
+        FirstRound first = work.firstRound();
+        if (first != null && !key.isElementRow()) {
+            work = new LaneWork(work.operation(), first.with(object));
+        }
         if (object.hasRows()) {
             inFlight++;
             pull(key);
@@ -216,9 +231,13 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             agreed.put(key, object.context());
         }
         if (object.isKnown() && !replies.isHeldBy(target.self())) {
-            unstored.put(key, new ExecutedKey(key, object, List.of(), VersionVector.EMPTY));
-            waiting.addFirst(key);
+            mergeLocally(key, object);
         }
+    }
+
+    private void mergeLocally(Key key, StoredObject object) {
+        unstored.put(key, new ExecutedKey(key, object, List.of(), VersionVector.EMPTY));
+        waiting.addFirst(key);
     }
 
     private void execute(Now now, Outputs<Outcome> out) {
@@ -230,7 +249,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
         out.send(
                 target.self(),
-                discovery.addTo(task.work().toRequest(target.routing(0), wholeWrites.continues(now))),
+                discovery.addTo(work.toRequest(target.routing(0), wholeWrites.continues(now))),
                 ticket.remainingMillis(now));
     }
 
@@ -287,7 +306,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         } else {
             RowSyncs rows = task.keyRequests().rows();
             var reachable = new Quorum(target, target.voters().count(rows::isReachable));
-            List<Key> keys = discovery.withFound(task.work().keys()).stream()
+            List<Key> keys = discovery.withFound(work.keys()).stream()
                     .sorted(Comparator.comparing(key -> !rows.wasLarge(key)))
                     .limit(KEYS_IN_FLIGHT_MAX)
                     .toList();
@@ -300,15 +319,15 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     }
 
     private void refuse(Failure failure, Outputs<Outcome> out) {
-        if (failure.isSpecificToNode() && !task.work().hasBegun()) {
-            localRefusal = failure;
+        if (failure.isSpecificToNode() && !work.hasBegun()) {
+            successor = new Successor.OtherReplica(operation(), failure);
         } else {
             fail(failure, out);
         }
     }
 
     private void fail(Failure failure, Outputs<Outcome> out) {
-        ticket.fail(task.work().hasBegun() ? Failure.UNKNOWN : failure, out);
+        ticket.fail(work.hasBegun() ? Failure.UNKNOWN : failure, out);
     }
 
     private void replicate(ReplicaReply.Executed executed, Now now, Outputs<Outcome> out) {
@@ -320,13 +339,14 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             task.keyRequests()
                     .rows()
                     .remember(key.key(), rows != null && key.object().hasRows());
+            task.keyRequests().cleanups().consider(key.key(), key.object(), ticket, now);
             lastEvent = key.isChanged() ? later(lastEvent, key) : lastEvent;
-            if (quorums.write() != null && (key.isChanged() || isReadButNotHeld(key))) {
+            if (quorums.write() != null && (key.isChanged() || (!work.hasBegun() && isReadButNotHeld(key)))) {
                 unstored.put(key.key(), key);
                 waiting.add(key.key());
             }
         }
-        outcome = task.work().toOutcome(executed, context);
+        outcome = work.toOutcome(executed, context);
         proceed(now, out);
     }
 
@@ -369,20 +389,17 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (phase == Phase.REPLICATING) {
             failReplication(out);
         } else {
-            fail(
-                    phase == Phase.EXECUTING && task.work().operation().isWrite() ? Failure.UNKNOWN : Failure.TRY_AGAIN,
-                    out);
+            fail(phase == Phase.EXECUTING && work.operation().isWrite() ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
         }
     }
 
     private void failReplication(Outputs<Outcome> out) {
-        ticket.fail(
-                Objects.requireNonNull(outcome).writtenContext() != null ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
+        fail(Objects.requireNonNull(outcome).writtenContext() != null ? Failure.UNKNOWN : Failure.TRY_AGAIN, out);
     }
 
-    /// Returns whether the program has not been given to the local replica yet.
-    boolean isReading() {
-        return phase == Phase.READING && !task.work().hasBegun();
+    @Override
+    public boolean isBeforeChanges() {
+        return phase == Phase.READING && !work.hasBegun();
     }
 
     @Override
@@ -398,9 +415,9 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     @Override
     public boolean hasEvent() {
-        return task.work().hasBegun()
+        return work.hasBegun()
                 || (phase == Phase.REPLICATING
-                        && task.work().operation().isWrite()
+                        && work.operation().isWrite()
                         && task.safeguards().has(Safeguard.EXECUTE_ONCE));
     }
 
@@ -411,7 +428,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         if (phase != Phase.REPLICATING) {
             Quorum quorum = new Quorum(next, nextLevel.writeQuorum());
             var again = new ExecuteMachine(task, next, new ExecutionQuorums(quorum, quorum));
-            again.waiting.addAll(task.work().keys());
+            again.waiting.addAll(work.keys());
             return again;
         }
         var resumed =
@@ -435,15 +452,13 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     }
 
     @Override
-    public @Nullable Failure localRefusal() {
-        return localRefusal;
+    public @Nullable Successor successor() {
+        return successor;
     }
 
     @Override
     public ClientOperation.OfKey operation() {
-        return task.seen().isEmpty()
-                ? task.work().operation()
-                : new ClientOperation.InSession(task.work().operation(), task.seen());
+        return task.seen().isEmpty() ? work.operation() : new ClientOperation.InSession(work.operation(), task.seen());
     }
 
     @Override
@@ -458,6 +473,6 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
     @Override
     public boolean isDone() {
-        return isAbandoned || localRefusal != null || ticket.isOver();
+        return isAbandoned || successor != null || ticket.isOver();
     }
 }

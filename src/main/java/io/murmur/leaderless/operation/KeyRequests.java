@@ -22,6 +22,7 @@ final class KeyRequests {
 
     private final RequestTable table;
     private final RowSyncs rows;
+    private final Cleanups cleanups = new Cleanups();
     private final CoordinatorSettings settings;
     private final Supplier<Targets> targets;
     private final LongSupplier resendTimeout;
@@ -39,6 +40,10 @@ final class KeyRequests {
 
     RowSyncs rows() {
         return rows;
+    }
+
+    Cleanups cleanups() {
+        return cleanups;
     }
 
     boolean hasRoom() {

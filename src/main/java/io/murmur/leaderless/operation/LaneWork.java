@@ -2,6 +2,7 @@ package io.murmur.leaderless.operation;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -9,17 +10,20 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.FirstRound;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Key;
-import io.murmur.machine.Value;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// What an [ExecuteMachine] asks the local replica to do: a program, a query, or a plain write of a large collection.
+/// What an [ExecuteMachine] asks the local replica to do: a program, a query or a plain write.
 ///
-/// @param foundBefore if a first round has already changed the head, the elements that it has found there
-record LaneWork(ClientOperation.OfKey operation, @Nullable List<Value> foundBefore) {
+/// @param firstRound null unless the write has created events on the fast route
+record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound) {
 
     List<Key> keys() {
         return operation instanceof ClientOperation.Execute execute
@@ -29,7 +33,7 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable List<Value> foundBefo
 
     /// Returns whether the operation already has an event, so that no failure means "not executed".
     boolean hasBegun() {
-        return foundBefore != null;
+        return firstRound != null;
     }
 
     ReplicaRequest toRequest(Routing routing, boolean needsWholeWrites) {
@@ -40,18 +44,28 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable List<Value> foundBefo
             case ClientOperation.Query query ->
                 new ReplicaRequest.Execute(routing, query.keys(), query.program(), OperationId.NONE, needsWholeWrites);
             case ClientOperation.Put put ->
-                new ReplicaRequest.ChangeRows(
-                        routing, put.key(), put.mutation(), put.past(), put.operation(), foundBefore, needsWholeWrites);
+                new ReplicaRequest.ExecuteWrite(
+                        routing, put.key(), put.mutation(), put.past(), put.operation(), firstRound, needsWholeWrites);
             case ClientOperation.Get _, ClientOperation.InSession _ ->
                 throw new InvariantViolation("a lane does not execute " + operation);
         };
     }
 
+    /// Returns the history that the client of a write receives. The totals of all elements would be as large as the
+    /// key, and clients do not send back the history of a change of elements.
+    static CausalPast pastForClient(ClientOperation.Put put, StoredObject object) {
+        return put.mutation() instanceof ElementChange ? CausalPast.of(object.context()) : object.past();
+    }
+
     /// @param context the events that the operation has seen or created
     Outcome toOutcome(ReplicaReply.Executed executed, VersionVector context) {
-        if (operation instanceof ClientOperation.Put) {
+        if (operation instanceof ClientOperation.Put put) {
             BytesReader result = new BytesReader(executed.result().bytes());
-            return new Outcome.Written(CausalPast.of(context), result.u8() == 1, result.i64());
+            int refusal = result.u8();
+            return refusal > 0
+                    ? new Outcome.Failed(Failure.fromCreateRefusal(Refusal.values()[refusal - 1]))
+                    : new Outcome.Written(
+                            pastForClient(put, executed.keys().getFirst().object()), result.u8() == 1, result.i64());
         }
         return executed.result().length() == 0 && !operation.isWrite()
                 ? new Outcome.Read(executed.keys().getFirst().object())

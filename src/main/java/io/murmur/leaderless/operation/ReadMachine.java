@@ -82,7 +82,7 @@ final class ReadMachine implements RequestMachine {
     /// The query that this read serves unless its key turns out to be large, or null for a plain read.
     private ClientOperation.@Nullable Query query;
 
-    private @Nullable LaneWork workOnRows;
+    private @Nullable Successor successor;
     private long heldBytes;
     private long retryNanos;
 
@@ -221,7 +221,7 @@ final class ReadMachine implements RequestMachine {
         }
         List<NodeId> differing = replies.merge();
         if (query != null && replies.merged().hasRows()) {
-            workOnRows = new LaneWork(query, null);
+            successor = new Successor.GeneralRoute(new LaneWork(query, null), true);
             return;
         }
         // These replicas sent only a digest, which does not match. Request their whole objects.
@@ -349,13 +349,18 @@ final class ReadMachine implements RequestMachine {
     }
 
     @Override
-    public @Nullable LaneWork workOnRows() {
-        return workOnRows;
+    public @Nullable Successor successor() {
+        return successor;
+    }
+
+    @Override
+    public boolean isBeforeChanges() {
+        return true;
     }
 
     @Override
     public boolean isDone() {
-        return workOnRows != null || ticket.isOver();
+        return successor != null || ticket.isOver();
     }
 
     /// Returns the current round, with the replies received so far.

@@ -61,10 +61,14 @@ sealed interface RequestMachine
         return true;
     }
 
-    /// Returns how the operation continues after this request has found that its key is a large collection, and
-    /// otherwise null. The request is then done, but has not replied.
-    default @Nullable LaneWork workOnRows() {
+    /// Returns how the operation continues if this request is done without having replied, and otherwise null.
+    default @Nullable Successor successor() {
         return null;
+    }
+
+    /// Returns whether the request has changed nothing so far, and may be waiting for the events of its session.
+    default boolean isBeforeChanges() {
+        return false;
     }
 
     /// Notifies this request that another request takes over its ticket.

@@ -109,11 +109,12 @@ final class RequestTable {
         Ticket ticket = machine.ticket();
         if (machine instanceof ReadMachine && ticket != null && !fitsInMemory) {
             ticket.fail(Failure.OVERLOADED, out);
-        } else if (machine instanceof WriteMachine write && write.heldBytes() == 0 && !fitsInMemory) {
-            // Writes that already hold memory continue, so that they finish and free it.
-            write.onReplyDropped(out);
-        } else if (fitsInMemory || !(machine instanceof PushMachine) || machine.heldBytes() > 0) {
-            // A push that has to wait for memory gets the reply again after its next resend.
+        } else if (fitsInMemory
+                || !(machine instanceof PushMachine || machine instanceof WriteMachine)
+                || machine.heldBytes() > 0) {
+            // A write that has to wait for memory gets the reply again after its next resend. One that already holds
+            // memory
+            // continues, so that it finishes and frees it.
             long previousBytes = machine.heldBytes();
             machine.onReply(replied.from(), replied.reply(), now, out);
             heldBytes += machine.heldBytes() - previousBytes;

@@ -21,6 +21,9 @@ final class Ticket {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int OWN_WRITE_MILLIS_MAX = 1_000;
 
+    /// The request id of an operation that the coordinator has started by itself. Its outcome is dropped.
+    static final long INTERNAL = Long.MIN_VALUE;
+
     /// The request that needs a read or a replication of one key.
     record KeyOfParent(ParentRequest request, Key key) {}
 
@@ -96,6 +99,10 @@ final class Ticket {
         return forwarder != null;
     }
 
+    boolean isInternal() {
+        return forwarder == null && requestId == INTERNAL;
+    }
+
     long deadlineNanos() {
         return deadlineNanos;
     }
@@ -134,7 +141,9 @@ final class Ticket {
             return;
         }
         trace.conclude();
-        if (forwarder == null) {
+        if (isInternal()) {
+            return;
+        } else if (forwarder == null) {
             out.answer(requestId, outcome);
         } else {
             out.send(

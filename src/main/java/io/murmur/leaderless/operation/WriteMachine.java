@@ -7,26 +7,18 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.write.CatchUp;
-import io.murmur.leaderless.operation.write.Correction;
-import io.murmur.leaderless.operation.write.Learning;
-import io.murmur.leaderless.operation.write.MissedExpiry;
 import io.murmur.leaderless.operation.write.OperationLookup;
 import io.murmur.leaderless.operation.write.PreviousAttempt;
-import io.murmur.leaderless.operation.write.RefusalCheck;
 import io.murmur.leaderless.operation.write.Replication;
-import io.murmur.leaderless.operation.write.WriteAnswer;
 import io.murmur.leaderless.operation.write.WritePhase;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
-import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Effect;
-import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Refusal;
-import io.murmur.leaderless.value.change.TypeChange;
-import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.leaderless.value.change.UnseenBySender;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
@@ -39,38 +31,24 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Executes one write, such as a `SET`. [CoordinatorMachine] creates one instance per write, on a node that is a
-/// replica of the key.
+/// The fast route of a plain write, such as a `SET`. [CoordinatorMachine] creates one instance per write, on a node
+/// that is a replica of the key.
 ///
-/// Most writes have a single phase, [Replication]:
-///
-/// 1. The local replica creates an *event*, which is the record of the write, and makes it durable.
-/// 2. This machine sends the event to the other replicas.
-/// 3. The client gets its reply when W replicas have made the event durable.
+/// 1. The local replica decides alone. It creates an *event*, which is the record of the write, and makes it durable.
+/// 2. [Replication] sends the event to the other replicas.
+/// 3. When W replicas have made the event durable, the result stands **unless one of them knew more about the key**.
 ///
 /// In a `passive` (asynchronous) namespace, the local replica alone is enough.
 ///
-/// ## Additional phases
+/// Every other case passes to the general route ([ExecuteMachine]): a replica knew more, or the local replica does not
+/// decide alone. It does not if the key's contents refuse the write, or if the key is a large collection.
 ///
-/// Special cases add phases from `leaderless.operation.write`, each at most once. This class chooses the next phase.
-///
-/// - **The session may be ahead of the local replica.** [CatchUp] first brings the local replica up to date.
-/// - **The write may be a retry.** [OperationLookup] asks the replicas for an earlier attempt. If there was one, its
-///   result is made durable on W replicas. Otherwise a new event is created. A forwarded write is also looked up if
-///   another attempt of it was looked up on this node.
-/// - **Other replicas hold values that the local replica did not know.** A write without a causal context must
-///   supersede them. A second [Replication] creates an event whose context covers those values.
-/// - **Other replicas know that the value has expired, or know more about the changed elements** ([Effect]). In
-///   [Learning], the local replica merges their state. A second [Replication] then executes the write again, or
-///   reverts it if the key has another type.
-/// - **The key is a large collection.** An [ExecuteMachine] takes over ([#workOnRows]).
-/// - **A removal leaves an empty collection that has an expiry time.** A second [Replication] supersedes the expiry.
-/// - **The local replica refuses because of the key's contents.** [RefusalCheck] asks other replicas. If they agree,
-///   the write fails. If they know more, the local replica merges their state ([Correction]) and tries again.
+/// Two phases can come first. In a session, [CatchUp] brings the local replica up to date. If the write may be a retry,
+/// [OperationLookup] asks the replicas for an earlier attempt, whose result is then replicated instead of a new event.
 ///
 /// ## Failures
 ///
-/// A write that is refused before it has an event fails as "not executed", or is forwarded (see [#localRefusal]). A
+/// A write that is refused before it has an event fails as "not executed", or is forwarded ([Successor]). A
 /// write that may have been executed fails as "outcome unknown" when its deadline passes or fewer than W replicas are
 /// reachable. When the epoch of the partition changes, a write that has an event continues with that event
 /// ([#resume]). Any other write starts again.
@@ -95,34 +73,28 @@ final class WriteMachine implements EventCreator {
     private final Safeguards safeguards;
     private final ObjectMerge objectMerge;
 
-    private final WriteAnswer clientReply = new WriteAnswer();
     private Target target;
     private Level level;
     private WritePhase phase;
 
-    /// The pending request to the local replica to create an event, or null once the replica has replied.
-    private ReplicaRequest.@Nullable CreateEvent pendingCreate;
+    /// Whether the local replica has been asked to create the event, and has not replied.
+    private boolean isCreating;
 
-    /// The request to create an event that the local replica refused because of its epoch. [#resume] sends it again.
-    private ReplicaRequest.@Nullable CreateEvent staleEpochCreate;
+    /// The reply with which the local replica has created the event, or null.
+    private ReplicaReply.@Nullable EventCreated created;
 
-    /// The replication of the latest event. The local replica may not have created that event yet.
+    private boolean existed;
+
+    /// The replication of the event. The local replica may not have created that event yet.
     private Replication replication;
-    /// The merged state of the key that the replicas have reported in addition to the event.
-    private StoredObject extraState = StoredObject.ABSENT;
-    /// The kind of attempt under which the first event is created.
+    /// The merge of what the replicas have reported with their acknowledgements.
+    private StoredObject reported = StoredObject.ABSENT;
+    /// The kind of attempt under which the event is created.
     private Attempt firstAttempt;
-    /// Whether the second event must revert the first, because the key has another type or had expired.
-    private boolean mustRevert;
-    /// The events that a second round may supersede if it only has to end an expiry; otherwise null.
-    private @Nullable CausalPast emptiedPast;
-
-    private @Nullable LaneWork workOnRows;
-    private boolean hasCheckedRefusal;
-    private @Nullable Failure localRefusal;
+    private @Nullable Successor successor;
     /// The events of the partition that the write's session has seen. Empty without a session.
     private VersionVector seenBySession = VersionVector.EMPTY;
-    private long requestedWallMillis;
+
     private long heldBytes;
     private long resendNanos;
     private long resendTimeoutMillis;
@@ -161,7 +133,7 @@ final class WriteMachine implements EventCreator {
         if (put.tries() == AttemptCount.AGAIN) {
             lookUp(now, out);
         } else {
-            requestEvent(replication, put.mutation(), put.past(), now, out);
+            createEvent(now, out);
         }
     }
 
@@ -182,21 +154,20 @@ final class WriteMachine implements EventCreator {
         phase.send(ticket.remainingMillis(now), now, out);
     }
 
-    private void createFirstEvent(Now now, Outputs<Outcome> out) {
-        requestEvent(new Replication(Replication.FIRST, target, requiredAcks()), put.mutation(), put.past(), now, out);
-    }
-
-    /// Asks the local replica to create the event that `next` will replicate.
-    private void requestEvent(
-            Replication next, Mutation mutation, @Nullable CausalPast past, Now now, Outputs<Outcome> out) {
-        replication = next;
-        phase = next;
-        requestedWallMillis = now.wallMillis();
-        boolean isFirst = next.number() == Replication.FIRST;
-        Attempt attempt = isFirst ? firstAttempt : mustRevert ? Attempt.REVERT : Attempt.SUPERSEDE;
-        var routing = target.routing(next.number());
-        pendingCreate = new ReplicaRequest.CreateEvent(routing, put.key(), mutation, past, put.operation(), attempt);
-        out.send(target.self(), pendingCreate, ticket.remainingMillis(now));
+    /// Asks the local replica to create the event.
+    private void createEvent(Now now, Outputs<Outcome> out) {
+        phase = replication;
+        isCreating = true;
+        out.send(
+                target.self(),
+                new ReplicaRequest.CreateEvent(
+                        target.routing(replication.number()),
+                        put.key(),
+                        put.mutation(),
+                        put.past(),
+                        put.operation(),
+                        firstAttempt),
+                ticket.remainingMillis(now));
     }
 
     /// Returns the number of replicas that must make an event durable. This is W, unless a test has switched the
@@ -208,16 +179,16 @@ final class WriteMachine implements EventCreator {
     /// Returns false while this write waits for the local replica, which may have created an event in the old epoch.
     @Override
     public boolean maySwitchEpoch() {
-        return pendingCreate == null;
+        return !isCreating;
     }
 
     @Override
     public boolean hasEvent() {
-        return replication.isCreated() || replication.number() != Replication.FIRST;
+        return replication.isCreated();
     }
 
-    /// Returns whether this write still waits for the events of its session, and so has changed nothing.
-    boolean isCatchingUp() {
+    @Override
+    public boolean isBeforeChanges() {
         return phase instanceof CatchUp;
     }
 
@@ -237,13 +208,7 @@ final class WriteMachine implements EventCreator {
 
     @Override
     public void resume(Now now, Outputs<Outcome> out) {
-        ReplicaRequest.CreateEvent refused = staleEpochCreate;
-        staleEpochCreate = null;
-        if (refused != null) {
-            requestEvent(replication, refused.mutation(), refused.past(), now, out);
-        } else {
-            startPhase(phase instanceof Learning ? new Learning(target, put.key(), extraState) : replication, now, out);
-        }
+        startPhase(replication, now, out);
     }
 
     @Override
@@ -252,11 +217,10 @@ final class WriteMachine implements EventCreator {
             return;
         }
         heldBytes = Math.max(heldBytes, bytesNeededFor(reply));
-        ReplicaRequest.CreateEvent createRequest = pendingCreate;
-        pendingCreate = null;
+        isCreating = false;
         if (reply instanceof ReplicaReply.StaleEpoch) {
             // This node or the replica is about to learn the next epoch, so resend at the next tick.
-            staleEpochCreate = createRequest == null ? staleEpochCreate : createRequest;
+
             resendNanos = now.nanos();
             return;
         }
@@ -275,14 +239,6 @@ final class WriteMachine implements EventCreator {
             case OperationLookup lookup -> onLookupReply(lookup, from, reply, now, out);
             case Replication _ when isRefused -> refused(from, refusal, now, out);
             case Replication _ -> onReplicationReply(from, reply, now, out);
-            // The local replica has purged part of the object. It accepts the object after anti-entropy has found the
-            // difference. Until then, the request is resent.
-            case Learning _ when refusal == Refusal.SEEN_BEFORE -> {}
-            case Learning _ when isRefused -> ticket.fail(Failure.UNKNOWN, out);
-            case Learning _ -> createSecondEvent(now, out);
-            case RefusalCheck check -> onRefusalCheckReply(check, from, reply, now, out);
-            case Correction correction when isRefused -> ticket.fail(correction.refusal(), out);
-            case Correction _ -> createFirstEvent(now, out);
         }
     }
 
@@ -306,14 +262,6 @@ final class WriteMachine implements EventCreator {
                 : reply.objectBytes();
     }
 
-    /// Handles a reply for which there is no memory. A write that was refused anyway fails. Any other write gets the
-    /// reply again after its next resend.
-    void onReplyDropped(Outputs<Outcome> out) {
-        if (phase instanceof RefusalCheck) {
-            ticket.fail(Failure.OVERLOADED, out);
-        }
-    }
-
     @Override
     public long heldBytes() {
         return heldBytes;
@@ -331,7 +279,7 @@ final class WriteMachine implements EventCreator {
         }
         switch (lookup.memory()) {
             case SEEN -> {
-                clientReply.existed(lookup.object().isAliveAt(now.wallMillis()));
+                existed = lookup.object().isAliveAt(now.wallMillis());
                 replication = new Replication(Replication.REMEMBERED, target, requiredAcks());
                 replication.markRepeated();
                 ReplicaRequest.Merge wholeObjectMerge = wholeObjectMerge(lookup.object(), List.of());
@@ -341,7 +289,10 @@ final class WriteMachine implements EventCreator {
                 out.send(target.self(), wholeObjectMerge);
             }
             case FORGOTTEN -> ticket.fail(Failure.UNKNOWN, out);
-            case NEVER -> createFirstEvent(now, out);
+            case NEVER -> {
+                replication = new Replication(Replication.FIRST, target, requiredAcks());
+                createEvent(now, out);
+            }
         }
     }
 
@@ -370,17 +321,21 @@ final class WriteMachine implements EventCreator {
     /// earlier attempt, or a replica has stored it. The local replica sends `EventCreated` and then `Stored`, and
     /// only `Stored` counts towards the quorum.
     private void onReplicationReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (reply instanceof ReplicaReply.EventCreated created) {
-            clientReply.recordCreated(created);
-            replicate(wholeObjectMerge(created.object(), created.applied()), created.before(), now, out);
-        } else if (reply instanceof ReplicaReply.NeedsRows) {
-            workOnRows = new LaneWork(put, null);
+        if (reply instanceof ReplicaReply.EventCreated event) {
+            created = event;
+            replicate(
+                    wholeObjectMerge(event.object(), event.applied()),
+                    event.before().context(),
+                    now,
+                    out);
+        } else if (reply instanceof ReplicaReply.NeedsRows || reply instanceof ReplicaReply.NeedsQuorum) {
+            successor = new Successor.GeneralRoute(new LaneWork(put, null), reply instanceof ReplicaReply.NeedsRows);
         } else if (reply instanceof ReplicaReply.Repeated repeated
                 && OperationLookup.mayLackResult(target, from, put.operation(), repeated.object(), safeguards)) {
             ticket.fail(Failure.UNKNOWN, out);
         } else if (reply instanceof ReplicaReply.Repeated repeated) {
             replication.markRepeated();
-            clientReply.existed(repeated.existed());
+            existed = repeated.existed();
             replicate(wholeObjectMerge(repeated.object(), List.of()), VersionVector.EMPTY, now, out);
             countAcknowledgement(from, StoredObject.ABSENT, now, out);
         } else if (reply instanceof ReplicaReply.Stored(_, var replicaExtraState)) {
@@ -397,7 +352,7 @@ final class WriteMachine implements EventCreator {
             lookUp(now, out);
 
         } else if (!replication.isCreated() && from.equals(target.self())) {
-            onCreateRefused(failureOf(refusal), now, out);
+            onCreateRefused(failureOf(refusal), out);
         } else {
             countRefusal(from, failureOf(refusal), out);
         }
@@ -411,166 +366,78 @@ final class WriteMachine implements EventCreator {
         }
     }
 
-    /// Counts a replica's acknowledgement. With W acknowledgements, the write replies to the client or starts a
-    /// second round.
+    /// Counts a replica's acknowledgement. With W acknowledgements, the fast route ends.
     ///
     /// @param replicaExtraState the state of the key that the replica holds in addition to the event
     private void countAcknowledgement(NodeId from, StoredObject replicaExtraState, Now now, Outputs<Outcome> out) {
         if (!replication.recordStored(from)) {
             return;
         }
-        extraState = objectMerge.merge(extraState, replicaExtraState);
-        if (replication.isStored() && put.mutation() instanceof TypeChange change) {
-            Effect.Reported reported = new Effect.Reported(replication.object(), extraState, replication.applied());
-            completeTypeChange(new Effect(change, put.operation(), reported, objectMerge, now.wallMillis()), now, out);
-        } else if (replication.isStored()) {
-            completeWholeKeyWrite(now, out);
+        reported = objectMerge.merge(reported, replicaExtraState);
+        if (replication.isStored()) {
+            finish(now, out);
         }
     }
 
-    /// Completes a `SET`, `DEL` or `EXPIRE` that W replicas have stored. Starts a second round instead if a write
-    /// without a causal context must still supersede other values.
-    private void completeWholeKeyWrite(Now now, Outputs<Outcome> out) {
-        PreviousAttempt previousAttempt =
-                replication.isRepeated() ? new PreviousAttempt(put.operation(), replication.object()) : null;
-        boolean hasOtherSiblings =
-                extraState.isKnown() || (previousAttempt != null && previousAttempt.hasSiblingsToSupersede());
-        boolean mustSupersede = replication.number() != Replication.SECOND
-                && put.past() == null
-                && hasOtherSiblings
-                && safeguards.has(Safeguard.SUPERSEDE_ROUND);
-        if (!mustSupersede) {
-            ticket.answer(clientReply.outcome(replication.object().past()), out);
-        } else if (previousAttempt != null && !previousAttempt.canFinishSafely()) {
-            ticket.fail(Failure.UNKNOWN, out);
-        } else {
-            supersede(now, out);
-        }
-    }
-
-    /// Completes a change of a counter, a collection or a HyperLogLog that W replicas have stored. Starts a second
-    /// round instead if the change must be executed again or reverted.
-    private void completeTypeChange(Effect effect, Now now, Outputs<Outcome> out) {
-        boolean isFirst = replication.number() == Replication.FIRST;
-        clientReply.updateReplyNumber(effect, level.conflict(), isFirst);
-        mustRevert |= isFirst && effect.isOfWrongType(level.conflict()) && safeguards.has(Safeguard.UNDO_WRONG_TYPE);
-        if (isFirst && !mustRevert && !replication.isRepeated() && hasMissedRows(effect)) {
-            Mutation again = put.mutation().forSecondRound(replication.applied().getFirst());
-            workOnRows = new LaneWork(
-                    new ClientOperation.Put(put.key(), again, null, put.operation(), put.tries(), put.writeQuorum()),
-                    clientReply.existingElements());
-            return;
-        }
-        boolean isComplete = !mustRevert && !needsSecondRound(effect);
-        if (isComplete && leavesExpiryBehind(effect)) {
-            // An element that another client adds between the rounds must stay.
-            emptiedPast = CausalPast.of(effect.mergedState().context());
-            isComplete = false;
-        }
-        // The second event has reverted the first, so the client can be told that the type is wrong.
-        if (mustRevert && replication.number() == Replication.SECOND) {
-            ticket.fail(Failure.WRONG_TYPE, out);
-        } else if (isComplete) {
-            ticket.answer(clientReply.outcome(effect.pastForClient()), out);
-        } else if (extraState.isKnown()) {
-            startPhase(new Learning(target, put.key(), extraState), now, out);
-        } else {
-            createSecondEvent(now, out);
-        }
-    }
-
-    /// Returns whether the collection has become large on other replicas, so that its rows may hold the changed
-    /// elements.
-    private boolean hasMissedRows(Effect effect) {
-        return put.mutation() instanceof ElementChange
-                && !effect.mergedState().rowSpans().stream().allMatch(effect::isLater)
-                && safeguards.has(Safeguard.REPEAT_CHANGE_ON_ROWS);
-    }
-
-    @Override
-    public @Nullable LaneWork workOnRows() {
-        return workOnRows;
-    }
-
-    private boolean needsSecondRound(Effect effect) {
-        return replication.number() != Replication.SECOND
-                && ((effect.hasExpiredImmediately() && safeguards.has(Safeguard.REDO_INCREMENT_OF_ENDED_KEY))
-                        || (effect.isIncomplete() && safeguards.has(Safeguard.REDO_STALE_ELEMENT_CHANGE)));
-    }
-
-    private boolean leavesExpiryBehind(Effect effect) {
-        return replication.number() != Replication.SECOND
-                && effect.leavesExpiryBehind()
-                && safeguards.has(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT);
-    }
-
-    private void createSecondEvent(Now now, Outputs<Outcome> out) {
-        List<Dot> applied = replication.applied();
-        Mutation secondMutation =
-                applied.isEmpty() ? put.mutation() : put.mutation().forSecondRound(applied.getFirst());
-        requestEvent(
-                new Replication(Replication.SECOND, target, requiredAcks()), secondMutation, emptiedPast, now, out);
-    }
-
-    /// Creates a second event that supersedes the values that only other replicas hold.
-    ///
-    /// If the reply depends on the order of writes, as for `DEL`, the local replica merges those values first. That
-    /// replica counts the deleted values, and so reports each of them to only one delete.
-    private void supersede(Now now, Outputs<Outcome> out) {
-        if (put.replyDependsOnOrder() && extraState.isAlive() && safeguards.has(Safeguard.ORDER_AT_FIRST_REPLICA)) {
-            out.send(target.self(), wholeObjectMerge(extraState, List.of()));
-        }
+    /// Replies, unless the quorum knew more. A write with a causal context supersedes exactly that context, so it
+    /// does not depend on what others knew.
+    private void finish(Now now, Outputs<Outcome> out) {
         StoredObject object = replication.object();
-        CausalPast past = object.past().merge(extraState.past());
-        mustRevert = MissedExpiry.isReported(object, replication.applied(), extraState, requestedWallMillis)
-                && safeguards.has(Safeguard.END_SERIES_AT_MISSED_EXPIRY);
-        if (safeguards.has(Safeguard.SUPERSEDE_UNDER_NEW_DOT)) {
-            requestEvent(new Replication(Replication.SECOND, target, requiredAcks()), put.mutation(), past, now, out);
+        boolean mustBeComplete =
+                (put.past() == null || !put.mutation().replacesKey()) && safeguards.has(Safeguard.SUPERSEDE_ROUND);
+        ReplicaReply.EventCreated event = created;
+        if (event == null) {
+            finishEarlierAttempt(mustBeComplete, now, out);
+        } else if (mustBeComplete
+                && UnseenBySender.knowsMore(
+                        reported, object, event.applied().getFirst().actor())) {
+            passOn(new FirstRound(event.applied(), event.before(), object, reported, event.wallMillis()));
         } else {
-            // This branch runs only in tests that switch the safeguard off.
-            List<Dot> applied = replication.applied();
-            replication = new Replication(Replication.SECOND, target, requiredAcks());
-            StoredObject widened = StoredObject.of(past.context(), object.siblings(), past.totals());
-            ReplicaRequest.Merge wholeObjectMerge = wholeObjectMerge(widened, applied);
-            replicate(wholeObjectMerge, VersionVector.EMPTY, now, out);
-            out.send(target.self(), wholeObjectMerge);
+            ticket.answer(
+                    new Outcome.Written(
+                            LaneWork.pastForClient(put, object),
+                            event.result().existed(),
+                            event.result().number()),
+                    out);
         }
     }
 
-    /// Handles the local replica's refusal to create an event. A refused second event leaves the outcome unknown,
-    /// because the first event exists.
-    private void onCreateRefused(Failure failure, Now now, Outputs<Outcome> out) {
-        if (replication.number() != Replication.FIRST) {
+    /// Completes a write whose event an earlier attempt has created. That attempt may have stopped before the
+    /// general route. Only a write that replaces the key has the same reply each time.
+    private void finishEarlierAttempt(boolean mustBeComplete, Now now, Outputs<Outcome> out) {
+        var earlier = new PreviousAttempt(put.operation(), replication.object());
+        if (put.mutation().isOfWholeKey()
+                && !(mustBeComplete && (reported.isKnown() || earlier.hasSiblingsToSupersede()))) {
+            ticket.answer(new Outcome.Written(earlier.object().past(), existed), out);
+        } else if (put.mutation().replacesKey() && earlier.canFinishSafely()) {
+            passOn(new FirstRound(List.of(), earlier.object(), earlier.object(), reported, now.wallMillis()));
+        } else {
             ticket.fail(Failure.UNKNOWN, out);
-        } else if (failure.isSpecificToNode()) {
-            localRefusal = failure;
-        } else if (failure.dependsOnKeyContents()
-                && !hasCheckedRefusal
-                && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
-            hasCheckedRefusal = true;
-            int checkQuorum = Math.min(level.readQuorum(), level.writeQuorum());
-            startPhase(new RefusalCheck(target, put.key(), checkQuorum, failure, objectMerge), now, out);
+        }
+    }
+
+    private void passOn(FirstRound firstRound) {
+        successor = new Successor.GeneralRoute(new LaneWork(put, firstRound), false);
+    }
+
+    private void onCreateRefused(Failure failure, Outputs<Outcome> out) {
+        if (failure.isSpecificToNode()) {
+            successor = new Successor.OtherReplica(operation(), failure);
+        } else if (failure.dependsOnKeyContents() && safeguards.has(Safeguard.CONFIRM_REJECTION)) {
+            successor = new Successor.GeneralRoute(new LaneWork(put, null), false);
         } else {
             ticket.fail(failure, out);
         }
     }
 
-    private void onRefusalCheckReply(
-            RefusalCheck check, NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        if (!(reply instanceof ReplicaReply.Held(_, var object)) || !check.onReply(from, object)) {
-            return;
-        }
-        StoredObject missingState = check.missingState();
-        if (missingState == null) {
-            ticket.fail(check.refusal(), out);
-        } else {
-            startPhase(new Correction(target, put.key(), missingState, check.refusal()), now, out);
-        }
+    /// Returns the object that the write has left on the local replica.
+    StoredObject object() {
+        return replication.object();
     }
 
     @Override
-    public @Nullable Failure localRefusal() {
-        return localRefusal;
+    public @Nullable Successor successor() {
+        return successor;
     }
 
     /// Sets the session and the resend timeout of this write. Call this before [#begin].
@@ -609,12 +476,11 @@ final class WriteMachine implements EventCreator {
 
     @Override
     public void end(Now now, Outputs<Outcome> out) {
-        boolean hasNoEvent = phase instanceof CatchUp || phase instanceof RefusalCheck || phase instanceof Correction;
-        ticket.fail(hasNoEvent ? Failure.TRY_AGAIN : Failure.UNKNOWN, out);
+        ticket.fail(isBeforeChanges() ? Failure.TRY_AGAIN : Failure.UNKNOWN, out);
     }
 
     @Override
     public boolean isDone() {
-        return localRefusal != null || workOnRows != null || ticket.isOver();
+        return successor != null || ticket.isOver();
     }
 }

@@ -5,7 +5,8 @@
 /// Start with [CoordinatorMachine]. It creates one small state machine for each request, and removes the machine when
 /// the request is done:
 ///
-/// - [WriteMachine] executes a write, such as `SET`.
+/// - [WriteMachine] is the fast route of a plain write, such as `SET`.
+/// - [ExecuteMachine] is the general route, for all other writes, for scripts and for large collections.
 /// - [ReadMachine] executes a read, such as `GET`, and repairs the replicas that are out of date.
 /// - [ScanMachine] lists or counts the keys of a partition.
 /// - [WaitMachine] counts the replicas that have applied a client's writes, for `WAIT`.
@@ -19,6 +20,7 @@
 ///
 /// - An acknowledgement counts once per replica, and only for the phase in which it was requested.
 /// - The client gets a successful reply to a write only after W replicas have made the write durable.
+/// - A request that ends without an outcome names its [Successor]. A write passes to the general route at most once.
 /// - A write without a causal context needs at most two rounds. The reason is that the W replicas that acknowledge
 ///   the first round have, together, seen every write that was acknowledged before.
 ///

@@ -1,8 +1,8 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowEdit;
@@ -13,13 +13,21 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.leaderless.value.change.WriteResult;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Decides a [ReplicaRequest.CreateEvent], which is the first step of every write. The replica refuses the write,
-/// recognises it as a retry, or creates its events. The [Mutation] determines how these events change the key.
+/// Decides a [ReplicaRequest.CreateEvent], which is the fast route of a write. The replica refuses the write,
+/// recognises it as a retry, sends it to the general route, or creates its events. The [Mutation] determines how these
+/// events change the key.
 final class CreateEventStep {
+
+    private static final int KEPT_BYTES_MAX = 1024;
 
     private final BatchDraft draft;
     private final NamespaceSource namespaces;
@@ -47,23 +55,22 @@ final class CreateEventStep {
                             request.routing().correlation(), current, current.isAliveAt(now.wallMillis())));
             return;
         }
-        Namespace namespace = namespaces.of(request.key());
+        long correlation = request.routing().correlation();
         Terms terms = new Terms(
                 rules,
-                namespace.conflict(),
+                namespaces.of(request.key()).conflict(),
                 replica.self(),
                 request.operation(),
                 request.attempt(),
                 past,
                 now.wallMillis(),
-                request.attempt().isFirst() && !namespace.replicatesBeforeReply(namespace.writeQuorum()));
+                context.derivesExpiry());
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
         if (refusal == null
-                && request.attempt().isFirst()
-                && RowEdit.isNeeded(current, mutation, past, context.headElementsFor(mutation, current))) {
-            draft.replyNow(
-                    loaded.from(), new ReplicaReply.NeedsRows(request.routing().correlation()));
+                && RowEdit.isNeeded(
+                        current, mutation, past, context.headElementsFor(mutation, current), now.wallMillis())) {
+            draft.replyNow(loaded.from(), new ReplicaReply.NeedsRows(correlation));
             return;
         }
         refusal = refusal == null ? mutation.refusalOf(current, terms) : refusal;
@@ -76,8 +83,41 @@ final class CreateEventStep {
             draft.refuse(loaded, refusal);
             return;
         }
-        NewEvents events = dotAssignment.assign(replica, request, mutation.events(request.attempt()), now);
-        dotAssignment.record(loaded, request, mutation.applyTo(current, events, terms), events, now);
+        NewEvents events = replica.nextEvents(mutation.events(), now);
+        StoredObject after = mutation.applyTo(current, events, terms);
+        if (mutation instanceof TypeChange change && change.needsQuorum(current, after, terms)) {
+            draft.replyNow(loaded.from(), new ReplicaReply.NeedsQuorum(correlation));
+            return;
+        }
+        replica.use(events, request.operation());
+        List<Dot> applied = dotAssignment.recordRow(
+                new RowChange(request.routing().partition(), request.key(), current, after),
+                events,
+                request.operation(),
+                now);
+        // The reply must wait until the events are durable. A causal context covers all events of a writer up to a
+        // given counter. If an event were sent to other replicas and then lost here in a crash, the context of the
+        // next write would cover it. The other replicas would then drop that event.
+        draft.replyAfterDurable(
+                loaded.from(),
+                new ReplicaReply.EventCreated(
+                        correlation,
+                        after,
+                        applied,
+                        WriteResult.of(mutation, current, terms),
+                        mutation.replacesKey() ? withoutPlainValues(current) : current,
+                        now.wallMillis()));
+        // The second reply is this replica's own acknowledgement, which counts towards W.
+        draft.replyStored(loaded, StoredObject.ABSENT);
+    }
+
+    /// Empties the large values that a write replaces, so that a small request does not keep them in memory.
+    private static StoredObject withoutPlainValues(StoredObject object) {
+        return object.valueBytes() <= KEPT_BYTES_MAX
+                ? object
+                : object.withSiblings(object.siblings().stream()
+                        .map(sibling -> sibling.isPlainValue() ? sibling.withVisibleValue(Value.EMPTY) : sibling)
+                        .toList());
     }
 
     /// Returns why the write must be refused regardless of the key's contents, or null if there is no such reason.
@@ -97,7 +137,7 @@ final class CreateEventStep {
     }
 
     private boolean isRetry(ReplicaDraft replica, StoredObject current, ReplicaRequest.CreateEvent request) {
-        return request.attempt().isFirst() && replica.remembers(request.operation(), current);
+        return replica.remembers(request.operation(), current);
     }
 
     private boolean mustBeLookedUp(ReplicaRequest.CreateEvent request) {

@@ -5,22 +5,16 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
-import io.murmur.leaderless.replica.message.ReplicaReply;
-import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.version.Dot;
-import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Does the part of a write that is the same for all data types, on behalf of [CreateEventStep] and
-/// [ExecuteStep]. It assigns dots (unique ids) to the new events, records the new object, and replies to the
-/// coordinator.
+/// Records the events that this replica has created, on behalf of [CreateEventStep] and [ExecuteStep].
 final class DotAssignment {
 
     /// The number of siblings from which a key is reported to the operator.
@@ -32,34 +26,6 @@ final class DotAssignment {
     DotAssignment(BatchDraft draft, NamespaceSource namespaces) {
         this.draft = draft;
         this.namespaces = namespaces;
-    }
-
-    /// Assigns the next `count` dots and one timestamp to the events of a write.
-    NewEvents assign(ReplicaDraft replica, ReplicaRequest.CreateEvent request, int count, Now now) {
-        List<Dot> dots = new ArrayList<>(count);
-        for (int i = 0; i < count; i++) {
-            dots.add(replica.nextDot());
-        }
-        long hybridTime = HybridTime.next(replica.hybridTime(), now.ownMillis());
-        replica.hybridTime(hybridTime);
-        replica.markSeen(request.operation());
-        return new NewEvents(dots, hybridTime);
-    }
-
-    /// Adds the changed object to the batch, and replies to the coordinator.
-    void record(Loaded loaded, ReplicaRequest.CreateEvent request, Changed changed, NewEvents events, Now now) {
-        RowChange row = new RowChange(request.routing().partition(), request.key(), changed.before(), changed.after());
-        List<Dot> applied = recordRow(row, events, request.operation(), now);
-        boolean existed = row.before().isAliveAt(now.wallMillis());
-        reply(
-                loaded,
-                new ReplicaReply.EventCreated(
-                        request.routing().correlation(),
-                        row.after(),
-                        applied,
-                        existed,
-                        changed.existingElements(),
-                        row.before().context()));
     }
 
     /// Adds the changed object to the batch, and returns its new dots and those that they have superseded.
@@ -76,15 +42,6 @@ final class DotAssignment {
         }
         warnIfManySiblings(row);
         return applied;
-    }
-
-    private void reply(Loaded loaded, ReplicaReply.EventCreated reply) {
-        // The reply must wait until the events are durable. A causal context covers all events of a writer up to a
-        // given counter. If an event were sent to other replicas and then lost here in a crash, the context of the
-        // next write would cover it. The other replicas would then drop that event.
-        draft.replyAfterDurable(loaded.from(), reply);
-        // The second reply is this replica's own acknowledgement, which counts towards W.
-        draft.replyStored(loaded, StoredObject.ABSENT);
     }
 
     private void warnIfManySiblings(RowChange row) {

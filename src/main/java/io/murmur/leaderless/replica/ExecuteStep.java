@@ -1,6 +1,5 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
@@ -11,7 +10,6 @@ import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.ReadOnlyTree;
-import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
@@ -22,8 +20,6 @@ import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddToElement;
-import io.murmur.leaderless.value.type.collection.ElementRule;
-import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -31,15 +27,12 @@ import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Objects;
-import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ChangeRows]. The [CommandRunner] executes a program on a
+/// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ExecuteWrite]. The [CommandRunner] executes a program on a
 /// [WriteDraft], and applies each effect to it like an ordinary write.
 final class ExecuteStep {
     /// The most rows of a collection that one program waits to have read from a quorum.
@@ -64,6 +57,10 @@ final class ExecuteStep {
             return !batch.features().has(Feature.LEADERLESS_COMMANDS)
                     ? 0
                     : isUnbounded ? WriteDraft.ROWS_MAX : rows.headElements();
+        }
+
+        boolean derivesExpiry() {
+            return batch.features().has(Feature.DERIVED_EXPIRY);
         }
     }
 
@@ -124,9 +121,10 @@ final class ExecuteStep {
         return context.rules().safeguards().has(Safeguard.FETCH_DELETED_SUMS);
     }
 
-    void changeRows(ReplicaRequest.ChangeRows request) {
-        List<Value> foundBefore = request.foundBefore();
-        if (foundBefore == null && repliesAsDuplicate(request.operation())) {
+    void executeWrite(ReplicaRequest.ExecuteWrite request) {
+        if (request.firstRound() == null
+                && !request.operation().equals(OperationId.CLEANUP)
+                && repliesAsDuplicate(request.operation())) {
             return;
         }
         if (collections.isBatchFull()) {
@@ -135,7 +133,6 @@ final class ExecuteStep {
         }
         objects.put(request.key(), draft.objectOf(request.key(), loaded));
         var write = new WriteDraft(collections, replica, context, objects, request.operation());
-        RowEdit rows = write.editOf(request.key());
         Mutation mutation = request.mutation();
         if (mutation instanceof AddToElement increment && request.needsWholeWrites() && fetchesSums()) {
             Key row = ElementRows.keyOf(request.key(), increment.name());
@@ -144,24 +141,9 @@ final class ExecuteStep {
                 return;
             }
         }
-        Set<Value> existing = new TreeSet<>(Objects.requireNonNullElse(foundBefore, List.of()));
-        if (mutation instanceof ElementRule change
-                && !mutation.isIncrement()
-                && change.names().size() <= WriteDraft.ROWS_MAX) {
-            existing.addAll(rows.existingOf(change));
-        }
-        refusal = write.apply(request.key(), mutation, request.past());
-        long number = mutation instanceof AddToElement increment
-                ? rows.numberAfter(increment)
-                : mutation instanceof PutElements put ? put.entries().size() - existing.size() : existing.size();
-        boolean existed =
-                objects.firstEntry().getValue().isAliveAt(context.now().wallMillis());
-        reply(
-                write,
-                Value.ofOwned(new BytesWriter(1 + Long.BYTES)
-                        .u8(existed ? 1 : 0)
-                        .i64(number)
-                        .toByteArray()));
+        var plain = new PlainWrite(write, request);
+        refusal = plain.apply();
+        reply(write, plain.result());
     }
 
     private boolean repliesAsDuplicate(OperationId operation) {

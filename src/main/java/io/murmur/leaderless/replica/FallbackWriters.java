@@ -4,7 +4,6 @@ import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
-import io.murmur.leaderless.value.OperationId;
 import io.murmur.machine.Key;
 import java.util.stream.IntStream;
 
@@ -50,7 +49,7 @@ final class FallbackWriters {
         }
         Key key = loaded.request() instanceof ReplicaRequest.CreateEvent create && !replacesAll(create)
                 ? create.key()
-                : loaded.request() instanceof ReplicaRequest.ChangeRows change ? change.key() : null;
+                : loaded.request() instanceof ReplicaRequest.ExecuteWrite write ? write.key() : null;
         return key != null && replica.mayHaveHandedOff(key, loaded.object(), cluster);
     }
 
@@ -65,21 +64,15 @@ final class FallbackWriters {
 
     /// Returns whether the request is a plain `SET` or `DEL`, which is meant to supersede all earlier writes.
     static boolean replacesAll(ReplicaRequest.CreateEvent request) {
-        return request.mutation().replacesKey()
-                && (request.past() == null || !request.attempt().isFirst());
+        return request.mutation().replacesKey() && request.past() == null;
     }
 
     /// Returns whether the request is the second round of a write whose first event may have another writer. It must
     /// be refused, because a writer corrects only its own sums.
     static boolean continuesEarlierWriter(ReplicaDraft replica, ReplicaRequest.Change request) {
-        OperationId operation = request instanceof ReplicaRequest.CreateEvent create
-                        && !create.attempt().isFirst()
-                        && !replacesAll(create)
-                ? create.operation()
-                : request instanceof ReplicaRequest.ChangeRows change && change.foundBefore() != null
-                        ? change.operation()
-                        : null;
-        return operation != null
-                && (replica.hasRenewedWriter() || replica.state().mayPrecedeWriter(operation));
+        return request instanceof ReplicaRequest.ExecuteWrite write
+                && write.firstRound() != null
+                && !write.mutation().replacesKey()
+                && (replica.hasRenewedWriter() || replica.state().mayPrecedeWriter(write.operation()));
     }
 }

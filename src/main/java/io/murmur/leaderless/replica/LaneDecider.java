@@ -205,8 +205,8 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 case ReplicaRequest.Execute request ->
                     new ExecuteStep(draft, collections, replica, loaded, execution)
                             .execute(request, Objects.requireNonNull(handle.runner()));
-                case ReplicaRequest.ChangeRows request ->
-                    new ExecuteStep(draft, collections, replica, loaded, execution).changeRows(request);
+                case ReplicaRequest.ExecuteWrite request ->
+                    new ExecuteStep(draft, collections, replica, loaded, execution).executeWrite(request);
                 case ReplicaRequest.ReadClock(var routing) ->
                     draft.replyNow(
                             loaded.from(), new ReplicaReply.ClockHeld(routing.correlation(), draft.clockOf(replica)));
@@ -243,7 +243,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private boolean writesReservedKey(ReplicaRequest.Change request) {
         boolean isReserved = request instanceof ReplicaRequest.CreateEvent create
                 ? isReserved(create.key())
-                : request instanceof ReplicaRequest.ChangeRows change
+                : request instanceof ReplicaRequest.ExecuteWrite change
                         ? isReserved(change.key())
                         : request instanceof ReplicaRequest.Execute execute
                                 && !execute.isQuery()
@@ -275,7 +275,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.Evict _, ReplicaRequest.ReadClock _ -> false;
-            case ReplicaRequest.ChangeRows change -> mayBeFallback(change.key(), partition, cluster);
+            case ReplicaRequest.ExecuteWrite change -> mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
             case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.RemovePurged _, ReplicaRequest.MaintainRows _ -> true;
@@ -294,7 +294,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
     private static @Nullable Refusal refusalOf(LaneCommand.Handle handle, ReplicaRequest.Change request) {
         return switch (request) {
             case ReplicaRequest.CreateEvent create -> handle.refusalFor(create.mutation());
-            case ReplicaRequest.ChangeRows change -> handle.refusalFor(change.mutation());
+            case ReplicaRequest.ExecuteWrite change -> handle.refusalFor(change.mutation());
             case ReplicaRequest.MaintainRows _ ->
                 handle.hasRefusal(Refusal.DISK_FULL) && !handle.acceptsRemovals() ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Execute query

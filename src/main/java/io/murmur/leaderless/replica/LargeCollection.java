@@ -271,16 +271,7 @@ final class LargeCollection implements LocalCollection.Source {
             createEvent(
                     row,
                     (event, terms) -> terms.merge()
-                            .applyElementChange(
-                                    objectOf(row),
-                                    Sibling::isRemoval,
-                                    List.of(new Sibling(
-                                            event.first(),
-                                            event.hybridTime(),
-                                            terms.operation(),
-                                            null,
-                                            null,
-                                            Element.REVERTED))));
+                            .applyElementChange(objectOf(row), Sibling::isRemoval, List.of(event.asMarker(terms))));
         }
     }
 
@@ -299,9 +290,10 @@ final class LargeCollection implements LocalCollection.Source {
                 namespace.conflict(),
                 replica.self(),
                 operation,
-                Attempt.SUPERSEDE,
+                Attempt.GENERAL,
                 CausalPast.EMPTY,
-                now.wallMillis());
+                now.wallMillis(),
+                context.derivesExpiry());
         new DotAssignment(draft, context.namespaces())
                 .recordRow(
                         new RowChange(partition, key, objectOf(key), change.apply(event, terms)),

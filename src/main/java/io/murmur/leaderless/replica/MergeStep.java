@@ -124,7 +124,9 @@ final class MergeStep {
             recordMerge(replica, merged.row(), merged.ids(), isIndexed, now);
         }
         // The acknowledgement also reports the siblings of which the sender does not know.
-        draft.replyStored(loaded, UnseenBySender.of(merged.row().after(), request.object(), request.applied()));
+        draft.replyStored(
+                loaded,
+                UnseenBySender.of(merged.row().before(), merged.row().after(), request.object(), request.applied()));
     }
 
     /// Merges a head and its rows, all or none, unless they exceed [#FREED_BYTES_MAX]. Each retry then gets further.

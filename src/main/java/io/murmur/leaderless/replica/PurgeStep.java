@@ -276,7 +276,11 @@ final class PurgeStep {
         return object.isAlive()
                 && (object.hasFieldLifetimes()
                         || object.hasRows()
-                        || object.siblings().stream().anyMatch(Sibling::isExpiry));
+                        || object.siblings().stream()
+                                .anyMatch(sibling -> sibling.isExpiry()
+                                        || (sibling.isValue()
+                                                && sibling.element() == null
+                                                && sibling.expiry() == null)));
     }
 
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the

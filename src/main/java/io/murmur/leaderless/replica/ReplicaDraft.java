@@ -5,13 +5,18 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
+import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// The working copy of one replica's counters and operation ids while a batch is being decided. It is part of a
@@ -67,6 +72,22 @@ final class ReplicaDraft {
     Dot nextDot() {
         hasCreatedEvent = true;
         return new Dot(self, ++lastCounter);
+    }
+
+    /// Returns the dots and the timestamp that the next events would get.
+    NewEvents nextEvents(int count, Now now) {
+        List<Dot> dots = new ArrayList<>(count);
+        while (dots.size() < count) {
+            dots.add(new Dot(self, lastCounter + 1 + dots.size()));
+        }
+        return new NewEvents(dots, HybridTime.next(hybridTime, now.ownMillis()));
+    }
+
+    /// Records that an operation has created the [#nextEvents].
+    void use(NewEvents events, OperationId operation) {
+        useCountersUpTo(events.dots().getLast().counter());
+        hybridTime(events.hybridTime());
+        markSeen(operation);
     }
 
     /// Records that this replica has created events with all counters up to `counter`.

@@ -119,9 +119,28 @@ final class WriteDraft implements RowEdit.Draft {
         if (refusal != null) {
             return refusal;
         }
-        return RowEdit.isNeeded(current, mutation, past, context.headElementsFor(mutation, current))
+        return RowEdit.isNeeded(
+                        current,
+                        mutation,
+                        past,
+                        context.headElementsFor(mutation, current),
+                        context.now().wallMillis())
                 ? applyToRows(rows, mutation, past)
                 : applyToObject(key, mutation, past);
+    }
+
+    /// Corrects the events that `write` has created in an earlier batch, or returns why the replica may not.
+    @Nullable
+    Refusal amend(Key key, Mutation write, int count, Function<NewEvents, StoredObject> change) {
+        Refusal refusal =
+                replica.mayHaveHandedOff(key, current(key), context.batch().cluster())
+                        ? Refusal.NOT_AN_OWNER
+                        : context.batch().refusalFor(write);
+        if (refusal == null) {
+            hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
+            change(key, count, change);
+        }
+        return refusal;
     }
 
     private void removeElementsBehindMissingRows(Key key) {
@@ -129,10 +148,7 @@ final class WriteDraft implements RowEdit.Draft {
         CausalPast past = pastOf(key, true);
         if (head.siblings().stream().anyMatch(sibling -> HeadMarks.isElementBeyond(past, sibling))
                 && context.rules().safeguards().has(Safeguard.DELETE_ELEMENTS_BEHIND_MISSING_ROWS)) {
-            change(
-                    key,
-                    1,
-                    event -> HeadMarks.removeElementsBeyond(past, head, event, termsOf(Attempt.SUPERSEDE, past)));
+            change(key, 1, event -> HeadMarks.removeElementsBeyond(past, head, event, termsOf(Attempt.GENERAL, past)));
         }
     }
 
@@ -152,19 +168,15 @@ final class WriteDraft implements RowEdit.Draft {
 
     private @Nullable Refusal applyToObject(Key key, Mutation mutation, CausalPast past) {
         StoredObject current = current(key);
-        // The limits of a key are checked only in a first attempt.
-        Refusal refusal = mutation.refusalOf(current, termsOf(Attempt.FIRST, past));
+
+        Terms terms = termsOf(Attempt.GENERAL, past);
+        Refusal refusal = mutation.refusalOf(current, terms);
         if (refusal == Refusal.TOO_MANY_ELEMENTS) {
             overfilled.add(key);
         } else if (refusal != null) {
             return refusal;
         }
-        Attempt attempt = mutation.attemptAfterRead(current);
-        change(
-                key,
-                mutation.events(attempt),
-                events -> mutation.applyTo(current, events, termsOf(attempt, past))
-                        .after());
+        change(key, mutation.events(), events -> mutation.applyTo(current, events, terms));
         return null;
     }
 
@@ -223,11 +235,9 @@ final class WriteDraft implements RowEdit.Draft {
 
     @Override
     public void change(Key key, int count, Function<NewEvents, StoredObject> change) {
-        List<Dot> dots = new ArrayList<>(count);
-        while (dots.size() < count) {
-            dots.add(new Dot(replica.self(), ++lastCounter));
-        }
-        StoredObject after = change.apply(new NewEvents(dots, hybridTime));
+        NewEvents events = nextEvents(count);
+        lastCounter += count;
+        StoredObject after = change.apply(events);
         if (key.isElementRow()) {
             Key owner = key.owner();
             collectionBytes.put(
@@ -239,7 +249,16 @@ final class WriteDraft implements RowEdit.Draft {
             collectionBytes.remove(key);
         }
         changedObjects.put(key, after);
-        newDots.computeIfAbsent(key, _ -> new ArrayList<>(count)).addAll(dots);
+        newDots.computeIfAbsent(key, _ -> new ArrayList<>(count)).addAll(events.dots());
+    }
+
+    /// Returns the events that the next change would get.
+    NewEvents nextEvents(int count) {
+        List<Dot> dots = new ArrayList<>(count);
+        while (dots.size() < count) {
+            dots.add(new Dot(replica.self(), lastCounter + 1 + dots.size()));
+        }
+        return new NewEvents(dots, hybridTime);
     }
 
     @Override
@@ -266,7 +285,7 @@ final class WriteDraft implements RowEdit.Draft {
                 attempt,
                 past,
                 context.now().wallMillis(),
-                !namespace.replicatesBeforeReply(namespace.writeQuorum()));
+                context.derivesExpiry());
     }
 
     void discard() {

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
@@ -12,11 +13,13 @@ import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Safeguard;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -27,30 +30,43 @@ import org.jspecify.annotations.Nullable;
 public final class HeadMarks {
     private HeadMarks() {}
 
-    /// Replaces the writer's [RowSpan], after it has added to rows.
+    /// Replaces the writer's [RowSpan], after it has added to rows. An expired span stays beside the new one, because
+    /// another replica may have renewed it. It then also stands for the rows of all later spans that have expired.
     ///
     /// @param added has the first counter that the writer has just used
-    /// @param expiry the expiry time of the new elements
+    /// @param expiry the expiry time that the write gives the new elements, or null if they expire with the key
     static StoredObject renewSpan(
             StoredObject head, RowSpan added, @Nullable Expiry expiry, NewEvents event, Terms terms) {
-        boolean continues = head.rowSpans().stream()
-                .anyMatch(span -> span.isWrittenBy(terms.self()) && head.keyExpiryTimeOf(span) > terms.wallMillis());
-        var span = new RowSpan(
-                added.type(), continues ? RowSpan.deletedUpTo(head, terms.self()) + 1 : added.since(), added.bytes());
+        List<Sibling> own = head.rowSpans().stream()
+                .filter(span -> span.isWrittenBy(terms.self()))
+                .toList();
+        Sibling last = own.isEmpty() ? null : own.getLast();
+        boolean continues = last != null && head.keyExpiryTimeOf(last) > terms.wallMillis();
+        long since = !continues
+                ? added.since()
+                : own.size() > 1 && own.getLast().part() instanceof RowSpan later
+                        ? later.since()
+                        : RowSpan.deletedUpTo(head, terms.self()) + 1;
+        boolean keepsLast = !continues && own.size() == 1 && keepsExpiredRows(terms);
         // The key has the right type, so its plain values and deletes are hidden. They go together, or one could
         // reappear.
         boolean hasDelete = head.siblings().stream().anyMatch(Sibling::isDelete);
-        boolean dropsValues =
-                hasDelete && head.visible(terms.conflict(), terms.wallMillis()).isEmpty();
-        return write(
+        boolean dropsValues = hasDelete
+                && terms.conflict() == ConflictRule.LAST_WRITER
+                && head.visible(terms.conflict(), terms.wallMillis()).isEmpty();
+        return Addition.apply(
                 head,
-                span,
-                expiry,
-                event,
-                terms,
-                sibling -> sibling.part() instanceof RowSpan
-                        ? sibling.isWrittenBy(terms.self())
-                        : sibling.isDelete() || (dropsValues && sibling.part() == null && sibling.isValue()));
+                sibling -> sibling.part() instanceof RowNote
+                        || sibling.isDelete()
+                        || (dropsValues && sibling.isPlainValue())
+                        || (!keepsLast && sibling.equals(last)),
+                List.of(markOf(head, new RowSpan(added.type(), since, added.bytes()), expiry, event, terms)),
+                terms);
+    }
+
+    /// Returns whether a writer may have two spans, which earlier releases would misread.
+    static boolean keepsExpiredRows(Terms terms) {
+        return terms.derivesExpiry() && terms.isEnabled(Safeguard.KEEP_EXPIRED_VALUES);
     }
 
     /// Makes a restored head cover the rows whose span no other replica had. The replica's own rows stay, because they
@@ -64,35 +80,32 @@ public final class HeadMarks {
             context = context.with(dot);
         }
         return renewSpan(
-                StoredObject.of(context, restored.siblings(), restored.superseded()),
-                span,
-                terms.expiryOf(restored),
-                event,
-                terms);
+                StoredObject.of(context, restored.siblings(), restored.superseded()), span, null, event, terms);
     }
 
     public static StoredObject note(StoredObject head, RowNote note, NewEvents event, Terms terms) {
-        return write(head, note, null, event, terms, _ -> false);
+        return write(head, note, event, terms, _ -> false);
     }
 
-    /// Deletes all rows of a collection that is empty or has expired. A pending expiry ends with it. One that has
-    /// passed must stay, because it may hide elements that other replicas hold.
+    /// Deletes all rows of a collection that is empty or has expired. Its pending deadlines and the hidden values of
+    /// other types end with it. A deadline that has passed stays, because it may hide elements that other replicas
+    /// hold.
     public static StoredObject endRows(StoredObject head, KeyType type, NewEvents event, Terms terms) {
         long wallMillis = terms.wallMillis();
-        boolean keyEnds = head.siblings().stream()
-                .noneMatch(sibling -> sibling.isValue()
-                        && !(sibling.part() instanceof RowSpan)
-                        && head.expiryTimeOf(sibling) > wallMillis);
+        Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
+        boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
+                && head.siblings().stream()
+                        .noneMatch(sibling -> sibling.elementName() != null
+                                && Addition.typeOf(sibling) == type
+                                && isAlive.test(sibling));
+        List<Sibling> pending = head.deadlines().pending(wallMillis);
         return write(
                 head,
                 new Element(type, null),
-                null,
                 event,
                 terms,
                 sibling -> sibling.part() instanceof RowSpan
-                        || (keyEnds
-                                && sibling.isExpiry()
-                                && !Objects.requireNonNull(sibling.expiry()).hasPassed(wallMillis)));
+                        || (keyEnds && (pending.contains(sibling) || isAlive.test(sibling))));
     }
 
     /// Returns whether the head holds this value of an element, although the [history][#pastOf] leaves it out. That
@@ -107,27 +120,27 @@ public final class HeadMarks {
     public static StoredObject removeElementsBeyond(CausalPast past, StoredObject head, NewEvents event, Terms terms) {
         KeyType type =
                 Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
-        return write(head, new Element(type, null), null, event, terms, sibling -> isElementBeyond(past, sibling));
+        return write(head, new Element(type, null), event, terms, sibling -> isElementBeyond(past, sibling));
     }
 
     private static StoredObject write(
-            StoredObject head,
-            Part mark,
-            @Nullable Expiry expiry,
-            NewEvents event,
-            Terms terms,
-            Predicate<Sibling> superseded) {
-        // The last writer decides the type and the size.
-        long time = event.laterThan(head, sibling -> sibling.isValue() || sibling.part() instanceof RowNote)
-                .hybridTime();
+            StoredObject head, Part mark, NewEvents event, Terms terms, Predicate<Sibling> superseded) {
         return terms.merge()
                 .applyElementChange(
                         head,
                         sibling -> sibling.isRemoval() || sibling.part() instanceof RowNote || superseded.test(sibling),
-                        List.of(new Sibling(event.first(), time, terms.operation(), null, expiry, mark)));
+                        List.of(markOf(head, mark, null, event, terms)));
     }
 
-    /// Returns whether a replica has all rows for which the spans of its head stand. A span directly follows its rows.
+    private static Sibling markOf(StoredObject head, Part mark, @Nullable Expiry expiry, NewEvents event, Terms terms) {
+        // The last writer decides the type and the size.
+        NewEvents latest = event.laterThan(head, sibling -> sibling.isValue() || sibling.part() instanceof RowNote)
+                .notBefore(terms.wallMillis());
+        return new Sibling(event.first(), latest.hybridTime(), terms.operation(), null, expiry, mark);
+    }
+
+    /// Returns whether a replica has all rows for which the spans of its head stand. A span directly follows its
+    /// rows.
     public static boolean areRowsWithin(VersionVector events, StoredObject head) {
         return head.rowSpans().stream()
                 .allMatch(span ->

@@ -77,7 +77,8 @@ public final class RowEdit {
     /// Returns whether a write must be applied by this class.
     ///
     /// @param headElements see [RowLimits#headElements]
-    public static boolean isNeeded(StoredObject head, Mutation write, CausalPast past, int headElements) {
+    public static boolean isNeeded(
+            StoredObject head, Mutation write, CausalPast past, int headElements, long wallMillis) {
         if (write instanceof WriteContent content) {
             Content.Elements elements = WriteContent.elementsOf(content.content());
             StoredObject kept = past.context().dominates(head.context()) ? StoredObject.ABSENT : head;
@@ -87,7 +88,18 @@ public final class RowEdit {
         }
         return write instanceof ElementRule rule
                 && rule.type() != KeyType.LIST
-                && (head.hasRows() || (!write.isRemoval() && overflows(head, rule.names(), write, headElements)));
+                && (head.hasRows()
+                        || (!write.isRemoval()
+                                && overflows(withoutExpired(head, wallMillis), rule.names(), write, headElements)));
+    }
+
+    /// The values of a key's earlier life are about to be dropped, so they must not make it large.
+    private static StoredObject withoutExpired(StoredObject head, long wallMillis) {
+        return !head.holdsExpiredAt(wallMillis)
+                ? head
+                : head.withSiblings(head.siblings().stream()
+                        .filter(sibling -> head.keyExpiryTimeOf(sibling) > wallMillis)
+                        .toList());
     }
 
     private static boolean overflows(StoredObject head, Collection<Value> names, Mutation write, int headElements) {
@@ -127,14 +139,20 @@ public final class RowEdit {
 
     /// Returns the number in an element, encoded as by [ElementSum#encodedNumber].
     public long numberAfter(AddToElement increment) {
-        return ElementSum.encodedNumber(
-                increment.type(), statesOf(increment).getFirst().visible(terms.wallMillis()));
+        Sibling visible = statesOf(increment).getFirst().visible(terms.wallMillis());
+        return ElementSum.encodedNumber(increment.type(), visible == null ? null : visible.value());
     }
 
-    /// Deletes the rows of a collection that has expired, before the key is created again.
+    /// Deletes the rows of a collection that has ended with its last field, before the key is created again. Rows that
+    /// have expired with the key stay, like other expired values.
     public void endIfExpired(Mutation write) {
         StoredObject head = head();
-        if (head.hasRows() && !head.isAliveAt(terms.wallMillis()) && !write.isRemoval()) {
+        if (head.hasRows()
+                && !head.isAliveAt(terms.wallMillis())
+                && !write.isRemoval()
+                && (!HeadMarks.keepsExpiredRows(terms)
+                        || head.rowSpans().stream()
+                                .anyMatch(span -> head.keyExpiryTimeOf(span) > terms.wallMillis()))) {
             KeyType type =
                     Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
             draft.change(owner, 1, event -> HeadMarks.endRows(head, type, event, terms));
@@ -153,9 +171,7 @@ public final class RowEdit {
             draft.change(
                     owner,
                     1,
-                    event -> new Mutation.Delete()
-                            .applyTo(head(), event, draft.termsOf(Attempt.SUPERSEDE, past))
-                            .after());
+                    event -> new Mutation.Delete().applyTo(head(), event, draft.termsOf(Attempt.GENERAL, past)));
         }
         Content.Elements elements = Objects.requireNonNull(WriteContent.elementsOf(content.content()));
         List<PutElements.Entry> entries = new ArrayList<>(elements.entries().size());
@@ -212,8 +228,7 @@ public final class RowEdit {
                             head, new RowNote(type, bytes, Expiry.NEVER, VersionVector.EMPTY), event, terms));
             return;
         }
-        long expiresAt = end == Lifetime.KEPT ? CollectionView.expiryTimeOf(head, type, terms.wallMillis()) : end;
-        Expiry expiry = expiresAt <= Lifetime.PLAIN || expiresAt == Expiry.NEVER ? null : Expiry.at(expiresAt);
+        Expiry expiry = end <= Lifetime.PLAIN ? null : Expiry.at(end);
         draft.change(
                 owner,
                 1,
@@ -221,11 +236,8 @@ public final class RowEdit {
     }
 
     private void applyTo(Key key, StoredObject object, Mutation part) {
-        Terms ofObject = draft.termsOf(Attempt.SUPERSEDE, CausalPast.of(object.context()));
-        draft.change(
-                key,
-                part.events(Attempt.SUPERSEDE),
-                events -> part.applyTo(object, events, ofObject).after());
+        Terms ofObject = draft.termsOf(Attempt.GENERAL, CausalPast.of(object.context()));
+        draft.change(key, part.events(), events -> part.applyTo(object, events, ofObject));
     }
 
     /// Returns the part of a change that applies to the elements with these indexes, which are in `object`.

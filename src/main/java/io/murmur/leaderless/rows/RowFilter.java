@@ -10,17 +10,15 @@ import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
-import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
-import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Says which events of the rows readers see, according to a head at one time. The rules of expiry are those of whole
-/// objects, except that an element inherits its time from its writer's [RowSpan].
+/// objects, except that an element expires with its writer's [RowSpan].
 ///
 /// @param type the type of the key, or null if readers see no rows
 /// @param cutoffMillis events from before this time have expired
@@ -39,23 +37,24 @@ record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis
         }
         long cutoffMillis = 0;
         VersionVector expired = VersionVector.EMPTY;
-        for (Sibling event : head.expiries()) {
+        for (Sibling event : head.deadlines().inForce(wallMillis)) {
             Expiry expiry = Objects.requireNonNull(event.expiry());
-            long passedAt = Math.max(expiry.atMillis(), expiry.issuedMillis());
-            if (expiry.hasPassed(wallMillis) && head.keyExpiryTimeOf(elementAt(passedAt - 1, event)) <= wallMillis) {
-                cutoffMillis = Math.max(cutoffMillis, passedAt);
-                expired = expired.merge(Objects.requireNonNull(expiry.appliesTo()));
-            }
+            cutoffMillis = Math.max(cutoffMillis, expiry.endMillis());
+            expired = expired.merge(Objects.requireNonNull(expiry.appliesTo()));
         }
         List<Writer> writers = new ArrayList<>(head.rowSpans().size());
         for (Sibling span : head.rowSpans()) {
             ActorId id = span.dot().actor();
-            long deleted = RowSpan.deletedUpTo(head, id);
-            writers.add(new Writer(
-                    id,
-                    head.keyExpiryTimeOf(span) <= wallMillis
-                            ? PartitionClock.LAST_COUNTER
-                            : Math.max(deleted, expired.counterOf(id))));
+            long hidden = Math.max(RowSpan.deletedUpTo(head, id), expired.counterOf(id));
+            // The writer has an earlier span too. If that has expired, its rows are hidden, but not deleted yet.
+            if (!writers.isEmpty()
+                    && writers.getLast().id.equals(id)
+                    && writers.removeLast().hidden == PartitionClock.LAST_COUNTER
+                    && span.part() instanceof RowSpan later) {
+                hidden = Math.max(hidden, later.since() - 1);
+            }
+            writers.add(
+                    new Writer(id, head.keyExpiryTimeOf(span) <= wallMillis ? PartitionClock.LAST_COUNTER : hidden));
         }
         KeyType type = head.typeAt(rule, wallMillis);
         return new RowFilter(
@@ -63,17 +62,6 @@ record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis
                 writers,
                 cutoffMillis,
                 hashOfExpired(head, wallMillis));
-    }
-
-    /// Returns an element that shows whether a concurrent or later event has overridden an expiry.
-    private static Sibling elementAt(long millis, Sibling expiry) {
-        return new Sibling(
-                expiry.dot(),
-                HybridTime.atMillis(millis),
-                expiry.operation(),
-                null,
-                null,
-                new Element(KeyType.SET, Value.EMPTY));
     }
 
     private static long hashOfExpired(StoredObject head, long wallMillis) {

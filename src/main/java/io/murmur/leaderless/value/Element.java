@@ -53,8 +53,7 @@ public record Element(KeyType type, @Nullable Value name) implements Part {
         };
     }
 
-    /// The part of an event that reverts a change of something other than an element, such as an addition to a
-    /// HyperLogLog. Such an event also needs a [Part].
+    /// The part of an event that only removes siblings, for example to take a write back.
     public static final Element REVERTED = new Element(KeyType.SET, null);
 
     @Override

@@ -194,7 +194,8 @@ public record ElementTotals(List<Entry> entries) {
                 Long known = starts.get(element);
                 starts.put(element, known == null ? total.since() : Math.min(known, total.since()));
             } else if (sibling.part() instanceof RowSpan span && sibling.isWrittenBy(writer)) {
-                starts.put(RowSpan.RECORDED_AS, span.since());
+                Long known = starts.get(RowSpan.RECORDED_AS);
+                starts.put(RowSpan.RECORDED_AS, known == null ? span.since() : Math.min(known, span.since()));
             }
         }
         return starts;

@@ -3,24 +3,49 @@ package io.murmur.leaderless.value;
 import io.murmur.leaderless.version.VersionVector;
 import org.jspecify.annotations.Nullable;
 
-/// The time at which values expire. An expiry is either part of a value, as after `SET EX`, or a separate *expiry
-/// event* that applies to existing values, as after `EXPIRE`.
+/// A time at which values expire. It is either part of a value, as after `SET EX`, or a separate *expiry event*, as
+/// after `EXPIRE`. [Deadlines] says to which values it applies.
 ///
-/// @param atMillis the time from which readers do not see the value, in wall-clock milliseconds since 1970. [#NEVER]
-///     if the value does not expire
-/// @param issuedMillis the wall-clock time at which an expiry event was issued. In an unbroken series of expiries of
-///     the same values, it is the time of the first one. It is 0 for an expiry that is part of a value
-/// @param appliesTo the causal context of the writer of an expiry event. The event applies to the values that this
-///     context covers, and overrides the expiry events that it covers. Null for an expiry that is part of a value
+/// @param atMillis the time from which readers do not see the values, in wall-clock milliseconds since 1970, or
+///     [#NEVER]
+/// @param issuedMillis the time at which an expiry event was issued. An event that replaces a pending one continues its
+///     *series*, and inherits this time. It is 0 for an expiry that is part of a value
+/// @param appliesTo the causal context of the writer of an expiry event. Null for an expiry that is part of a value
+/// @param view null for an expiry that is part of a value, and for an event from before feature level 19
 public record Expiry(
-        long atMillis, long issuedMillis, @Nullable VersionVector appliesTo) {
+        long atMillis,
+        long issuedMillis,
+        @Nullable VersionVector appliesTo,
+        @Nullable View view) {
 
     /// The expiry time of a value that does not expire.
     public static final long NEVER = Long.MAX_VALUE;
 
+    /// What the writer of an expiry event knew about earlier expiry times. The events that told it may be gone.
+    ///
+    /// @param floorMillis the values that it had seen had expired if they were made before this time
+    /// @param longestMillis the latest expiry time of the series, including this event
+    public record View(long floorMillis, long longestMillis) {}
+
+    /// Creates an expiry without a [View].
+    public Expiry(long atMillis, long issuedMillis, @Nullable VersionVector appliesTo) {
+        this(atMillis, issuedMillis, appliesTo, null);
+    }
+
     /// Returns whether the value has expired at the given time.
     public boolean hasPassed(long wallMillis) {
         return atMillis <= wallMillis;
+    }
+
+    /// Returns the time from which additions are not part of the key that this expiry ends. In earlier releases, an
+    /// event with a time in the past ended the key when it was issued.
+    public long endMillis() {
+        return view == null ? Math.max(atMillis, issuedMillis) : atMillis;
+    }
+
+    /// Returns the latest expiry time of this event's series, as far as it is known.
+    public long longestMillis() {
+        return view == null ? atMillis : view.longestMillis;
     }
 
     /// Returns an expiry that is part of a value.

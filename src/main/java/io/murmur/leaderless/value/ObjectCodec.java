@@ -23,6 +23,7 @@ public final class ObjectCodec {
     private static final int SIBLING_VALUE = 1;
     private static final int SIBLING_EXPIRING_VALUE = 2;
     private static final int SIBLING_EXPIRY = 3;
+    private static final int SIBLING_EXPIRY_WITH_VIEW = 20;
     static final int SIBLING_BYTES_MIN = 32;
 
     /// Reads the parts of all data types.
@@ -74,7 +75,13 @@ public final class ObjectCodec {
         } else if (value != null) {
             out.u8(SIBLING_VALUE).shared(value.bytes());
         } else if (expiry != null && appliesTo != null) {
-            appliesTo.writeTo(out.u8(SIBLING_EXPIRY).i64(expiry.atMillis()).i64(expiry.issuedMillis()));
+            Expiry.View view = expiry.view();
+            appliesTo.writeTo(out.u8(view == null ? SIBLING_EXPIRY : SIBLING_EXPIRY_WITH_VIEW)
+                    .i64(expiry.atMillis())
+                    .i64(expiry.issuedMillis()));
+            if (view != null) {
+                out.varint(view.floorMillis()).varint(view.longestMillis() - expiry.atMillis());
+            }
         } else {
             out.u8(SIBLING_DELETE);
         }
@@ -150,11 +157,19 @@ public final class ObjectCodec {
                 Expiry expiry = Expiry.at(in.i64());
                 yield new Sibling(dot, hybridTime, operation, Value.ofOwned(in.bytes()), expiry);
             }
-            case SIBLING_EXPIRY ->
-                new Sibling(
-                        dot, hybridTime, operation, null, new Expiry(in.i64(), in.i64(), VersionVector.readFrom(in)));
+            case SIBLING_EXPIRY, SIBLING_EXPIRY_WITH_VIEW ->
+                new Sibling(dot, hybridTime, operation, null, readExpiry(kind, in));
             default -> parts.read(kind, new Sibling(dot, hybridTime, operation, null), in);
         };
+    }
+
+    private static Expiry readExpiry(int kind, BytesReader in) {
+        long atMillis = in.i64();
+        return new Expiry(
+                atMillis,
+                in.i64(),
+                VersionVector.readFrom(in),
+                kind == SIBLING_EXPIRY ? null : new Expiry.View(in.varint(), atMillis + in.varint()));
     }
 
     private static int estimateSize(StoredObject object) {

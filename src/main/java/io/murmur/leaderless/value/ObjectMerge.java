@@ -7,7 +7,6 @@ import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -29,12 +28,10 @@ public final class ObjectMerge {
 
     private final boolean dropsCoveredSiblings;
     private final boolean tracksSupersededTotals;
-    private final boolean keepsExpiryBeforeSeries;
 
     public ObjectMerge(Safeguards safeguards) {
         this.dropsCoveredSiblings = safeguards.has(Safeguard.MERGE_BY_CONTEXT);
         this.tracksSupersededTotals = safeguards.has(Safeguard.SUBTRACT_SUPERSEDED_INCREMENTS);
-        this.keepsExpiryBeforeSeries = safeguards.has(Safeguard.KEEP_EXPIRY_BEFORE_SERIES);
     }
 
     /// Returns the merge (least upper bound) of `left` and `right`.
@@ -92,77 +89,11 @@ public final class ObjectMerge {
         return !dropsCoveredSiblings || !other.covers(dot);
     }
 
-    /// Applies an expiry event to `current`. The event supersedes the earlier expiry events that its writer had seen,
-    /// but no value.
+    /// Applies a change that leaves the rest of the key in place. Removes the siblings that `superseded` selects, and
+    /// adds `written`. Unlike [#write], it adds only its own events to the context, so it never supersedes a value
+    /// that only other replicas hold.
     ///
-    /// The writer's context is not merged into the object. It may cover values that only other replicas hold, and a
-    /// merge would then delete those values there. The last expiry that has already passed is kept, because the new
-    /// expiry would otherwise bring back expired values. So is the last one that had passed at the new expiry's
-    /// issue time: the new expiry overrides those that have passed since, so they hide nothing.
-    ///
-    /// @param wallMillis the time that decides whether a value has expired
-    public StoredObject expire(StoredObject current, Sibling written, long wallMillis) {
-        Expiry expiry = Objects.requireNonNull(written.expiry());
-        VersionVector writerContext = Objects.requireNonNull(expiry.appliesTo());
-        List<Sibling> kept = new ArrayList<>(current.siblings());
-        long seriesMillis = keepsExpiryBeforeSeries ? Math.min(wallMillis, expiry.issuedMillis()) : wallMillis;
-        kept.removeIf(sibling -> sibling.isExpiry()
-                && writerContext.covers(sibling.dot())
-                && (expiry.hasPassed(wallMillis)
-                        || !(isLatestPassedExpiry(sibling, current, wallMillis)
-                                || isLatestPassedExpiry(sibling, current, seriesMillis))));
-        kept.add(written);
-        return sortedObject(current.context().with(written.dot()), kept, current);
-    }
-
-    private static boolean isLatestPassedExpiry(Sibling expiry, StoredObject current, long wallMillis) {
-        return hasPassed(expiry, wallMillis)
-                && current.siblings().stream()
-                        .noneMatch(other -> hasPassed(other, wallMillis) && other.expiryCovers(expiry.dot()));
-    }
-
-    private static boolean hasPassed(Sibling sibling, long wallMillis) {
-        Expiry expiry = sibling.expiry();
-        return sibling.isExpiry() && expiry != null && expiry.hasPassed(wallMillis);
-    }
-
-    /// Applies an increment to `current`. It supersedes only the previous increment of the same count
-    /// ([RunningTotal]).
-    ///
-    /// An earlier count of the same writer may have expired here while another replica has extended its expiry. So
-    /// the last expired count is kept until the next count has also expired.
-    ///
-    /// @param wallMillis the time that decides whether a value has expired
-    public StoredObject applyIncrement(StoredObject current, Sibling written, long wallMillis) {
-        List<Sibling> kept = new ArrayList<>(current.siblings());
-        kept.removeIf(sibling -> isSameCount(sibling, written));
-        Sibling lastExpired = null;
-        for (Sibling sibling : current.siblings()) {
-            boolean isSameWriter = sibling.keyTotal() != null
-                    && sibling.isWrittenBy(written.dot().actor());
-            if (isSameWriter && !isSameCount(sibling, written) && current.expiryTimeOf(sibling) <= wallMillis) {
-                // Drop the previous expired count, if there is one. Removing null does nothing.
-                kept.remove(lastExpired);
-                lastExpired = sibling;
-            }
-        }
-        kept.add(written);
-        return sortedObject(current.context().with(written.dot()), kept, current);
-    }
-
-    private static boolean isSameCount(Sibling before, Sibling written) {
-        RunningTotal left = before.keyTotal();
-        RunningTotal right = written.keyTotal();
-        return left != null
-                && right != null
-                && before.isWrittenBy(written.dot().actor())
-                && left.since() == right.since();
-    }
-
-    /// Applies a change of elements or of a HyperLogLog to `current`. Removes the siblings that `superseded` selects,
-    /// and adds `written`.
-    ///
-    /// @param written the new events, ordered by dot: one for each element, or a single one for a removal
+    /// @param written the new events, ordered by dot
     public StoredObject applyElementChange(StoredObject current, Predicate<Sibling> superseded, List<Sibling> written) {
         List<Sibling> kept = new ArrayList<>(current.siblings().size() + written.size());
         List<Sibling> removed = new ArrayList<>();
@@ -183,6 +114,7 @@ public final class ObjectMerge {
     private static Totals totalsAfterElementChange(
             List<Sibling> removed, Dot supersedingDot, List<Sibling> kept, Totals before) {
         List<ElementTotals.Entry> otherWritersEntries = new ArrayList<>(0);
+        Totals totals = before;
         for (Sibling sibling : removed) {
             RunningTotal added = sibling.elementTotal();
             Element element = sibling.element();
@@ -190,15 +122,25 @@ public final class ObjectMerge {
                 otherWritersEntries.add(new ElementTotals.Entry(element, sibling.dot(), added, supersedingDot));
             } else if (sibling.part() instanceof RowSpan && !sibling.isWrittenBy(supersedingDot.actor())) {
                 otherWritersEntries.add(RowSpan.supersededUpTo(sibling.dot(), supersedingDot));
+            } else if (sibling.part() instanceof RunningTotal sum && !sibling.isWrittenBy(supersedingDot.actor())) {
+                totals = totals.with(new Totals.Entry(sibling.dot(), sum));
             }
         }
-        return before.with(before.ofElements().afterSuperseding(supersedingDot, otherWritersEntries, kept));
+        return totals.with(totals.ofElements().afterSuperseding(supersedingDot, otherWritersEntries, kept));
     }
 
     /// Applies a write or a delete to `current`. It supersedes the siblings that the context of `past` covers. The
     /// other siblings are concurrent, and stay.
     public StoredObject write(StoredObject current, CausalPast past, Sibling written) {
+        return write(current, past, written, null);
+    }
+
+    /// Like [#write(StoredObject, CausalPast, Sibling)], but keeps the expiry event `spared` of `current`.
+    public StoredObject write(StoredObject current, CausalPast past, Sibling written, @Nullable Sibling spared) {
         List<Sibling> kept = siblingsNotCoveredBy(current, past.context());
+        if (spared != null && past.context().covers(spared.dot())) {
+            kept.add(spared);
+        }
         kept.add(written);
         kept.sort(BY_DOT);
         VersionVector context = current.context().merge(past.context()).with(written.dot());
@@ -244,10 +186,5 @@ public final class ObjectMerge {
             }
         }
         return kept;
-    }
-
-    private static StoredObject sortedObject(VersionVector context, List<Sibling> kept, StoredObject before) {
-        kept.sort(BY_DOT);
-        return StoredObject.of(context, kept, before.superseded());
     }
 }

@@ -16,6 +16,9 @@ public record OperationId(long origin, long sequence) implements Comparable<Oper
     /// Stands for the id of a program that only reads.
     public static final OperationId NONE = new OperationId(0, 0);
 
+    /// The id that all removals of expired values share. They may be repeated, see also [#ofEvictions].
+    public static final OperationId CLEANUP = new OperationId(0, 1);
+
     private static final int COUNTER_BITS = 20;
 
     /// The high 32 bits of the origin of a decision. Stored events contain it, so it must never change.

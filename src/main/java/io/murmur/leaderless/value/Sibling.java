@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 /// @param hybridTime the timestamp of the event, see [io.murmur.leaderless.version.HybridTime]
 /// @param operation the operation that created the event
 /// @param value the written value. Null for a delete, an increment, a member of a set or an expiry
-/// @param expiry when the value, increment or element expires, or null if it does not expire
+/// @param expiry the time of an expiry event, or the time that is stored with a value. Null if there is none
 /// @param part the content that the event adds beside other events, or null if the event replaces the whole key
 public record Sibling(
         Dot dot,
@@ -66,6 +66,16 @@ public record Sibling(
     /// Returns whether this sibling makes the key exist. That is true of a value, and of most parts ([Part#isValue]).
     public boolean isValue() {
         return value != null || (part != null && part.isValue());
+    }
+
+    /// Returns whether this is a value that replaces the whole key, as that of `SET` does.
+    public boolean isPlainValue() {
+        return value != null && part == null;
+    }
+
+    /// Returns the expiry time that is stored in this event, or [Expiry#NEVER]. Readers use [Deadlines].
+    public long storedExpiryTime() {
+        return expiry == null ? Expiry.NEVER : expiry.atMillis();
     }
 
     /// Returns whether this is a delete of the whole key.
@@ -120,20 +130,6 @@ public record Sibling(
     public boolean expiryCovers(Dot event) {
         VersionVector writerContext = expiry == null ? null : expiry.appliesTo();
         return writerContext != null && writerContext.covers(event);
-    }
-
-    /// Returns whether this is an expiry event that applies to `other`.
-    ///
-    /// An expiry applies to a plain value only if the expiry's writer had seen that value. A part is different,
-    /// because it modifies the existing data instead of replacing it. A part that began before the expiry passed
-    /// expires with the rest of the key, even if the expiry's writer had not seen it.
-    boolean setsExpiryOf(Sibling other) {
-        if (!isExpiry() || expiry == null) {
-            return false;
-        }
-        // An expiry that was issued with a time in the past takes effect only when it was issued.
-        long passedAtMillis = Math.max(expiry.atMillis(), expiry.issuedMillis());
-        return expiryCovers(other.dot) || (other.part != null && other.sinceMillis() < passedAtMillis);
     }
 
     /// Returns the wall-clock time at which this event was created, or at which its count began.

@@ -39,7 +39,9 @@ public final class StoredObject {
     private final List<Sibling> expiries;
     private final List<Sibling> rowSpans;
     private final @Nullable FieldLifetimes lifetimes;
+    private final Deadlines deadlines;
     private final long expiresAt;
+    private final long firstExpiresAt;
     private final int valueBytes;
     /// The type of the collection if all values are its elements, and otherwise null.
     private final @Nullable KeyType onlyType;
@@ -52,9 +54,11 @@ public final class StoredObject {
         this.context = context;
         this.siblings = siblings;
         this.expiries = expiriesOf(siblings);
+        this.deadlines = Deadlines.among(siblings);
         this.lifetimes = FieldLifetimes.among(siblings);
         // Each write asks for these several times, and a collection has thousands of siblings.
         long latest = Long.MIN_VALUE;
+        long earliest = Expiry.NEVER;
         int bytes = 0;
         KeyType type = null;
         List<Sibling> spans = List.of();
@@ -66,12 +70,15 @@ public final class StoredObject {
                 spans.add(sibling);
             }
             type = sibling.isValue() ? commonType(type, sibling.element()) : type;
-            if (latest != Expiry.NEVER && sibling.isValue()) {
-                latest = Math.max(latest, expiryTimeOf(sibling));
+            if (sibling.isValue()) {
+                long expiryTime = expiryTimeOf(sibling);
+                latest = Math.max(latest, expiryTime);
+                earliest = Math.min(earliest, expiryTime);
             }
         }
         this.rowSpans = spans;
         this.expiresAt = latest;
+        this.firstExpiresAt = earliest;
         this.valueBytes = bytes;
         this.onlyType = type == KeyType.STRING ? null : type;
     }
@@ -217,6 +224,40 @@ public final class StoredObject {
         return Math.min(keyExpiryTimeOf(value), fieldExpiryTimeOf(value));
     }
 
+    /// Returns the wall-clock time in milliseconds at which `value` expires with its key.
+    public long keyExpiryTimeOf(Sibling value) {
+        return deadlines.expiryTimeOf(value);
+    }
+
+    public Deadlines deadlines() {
+        return deadlines;
+    }
+
+    /// Returns whether the object still holds a value that has expired, with its key or as a field.
+    public boolean holdsExpiredAt(long wallMillis) {
+        return firstExpiresAt <= wallMillis;
+    }
+
+    /// Returns the time that `TTL` shows: that of the last value to expire with the key, even if a value of another
+    /// type hides it now. The result is [Long#MIN_VALUE] if the key does not exist.
+    public long expiryTimeAt(ConflictRule rule, long wallMillis) {
+        return keyExpiryTime(lostToLastWriter(rule).negate(), wallMillis);
+    }
+
+    /// Selects the plain values and deletes that readers never see, because a later one wins.
+    public Predicate<Sibling> lostToLastWriter(ConflictRule rule) {
+        Predicate<Sibling> isPlain = sibling -> sibling.isPlainValue() || sibling.isDelete();
+        Sibling winner = rule == ConflictRule.LAST_WRITER
+                ? siblings.stream()
+                        .filter(isPlain)
+                        .max(Sibling::compareByWriteOrder)
+                        .orElse(null)
+                : null;
+        return winner == null
+                ? _ -> false
+                : isPlain.and(sibling -> !sibling.dot().equals(winner.dot()));
+    }
+
     /// Returns the expiry time that `value` has as the field of a hash, or [Expiry#NEVER].
     public long fieldExpiryTimeOf(Sibling value) {
         Part part = value.part();
@@ -254,80 +295,6 @@ public final class StoredObject {
             }
         }
         return latest;
-    }
-
-    /// Returns whether an expiry event of `value` has passed. A concurrent event can keep the value alive, but its
-    /// second round may still learn of that expiry, and put it into force.
-    public boolean hasPassedExpiryOf(Sibling value, long wallMillis) {
-        for (Sibling event : expiries) {
-            if (Math.max(atMillis(event), issuedAt(event)) <= wallMillis && event.setsExpiryOf(value)) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /// Returns whether an expiry event would apply to a part that is added at the given time.
-    public boolean hasPendingExpiry(long millis) {
-        return expiries.stream().anyMatch(event -> Math.max(atMillis(event), issuedAt(event)) > millis);
-    }
-
-    /// Returns the wall-clock time in milliseconds at which `value` expires with its key.
-    ///
-    /// - An expiry event that applies to the value overrides the value's own expiry, unless a later expiry event
-    ///   overrides that event.
-    /// - Among concurrent expiry events, the latest expiry time wins.
-    /// - An expiry that had passed before the next one was issued stays in force, so expired values never come
-    ///   back.
-    public long keyExpiryTimeOf(Sibling value) {
-        Expiry valueExpiry = value.expiry();
-        long valueExpiryMillis = valueExpiry == null ? Expiry.NEVER : valueExpiry.atMillis();
-        if (expiries.isEmpty()) {
-            return valueExpiryMillis;
-        }
-        long firstIssuedMillis = Expiry.NEVER;
-        long latestActiveExpiry = Long.MIN_VALUE;
-        long earliestPassedExpiry = Expiry.NEVER;
-        for (Sibling sibling : expiries) {
-            if (sibling.setsExpiryOf(value)) {
-                long expiryMillis = atMillis(sibling);
-                long nextIssuedMillis = nextIssuedAt(sibling);
-                firstIssuedMillis = Math.min(firstIssuedMillis, issuedAt(sibling));
-                // An expiry that no later event overrides is active. The latest active expiry wins.
-                latestActiveExpiry = nextIssuedMillis == Expiry.NEVER
-                        ? Math.max(latestActiveExpiry, expiryMillis)
-                        : latestActiveExpiry;
-                // An overridden expiry still counts if it had passed before the overriding event was issued.
-                earliestPassedExpiry = expiryMillis <= nextIssuedMillis && nextIssuedMillis != Expiry.NEVER
-                        ? Math.min(earliestPassedExpiry, expiryMillis)
-                        : earliestPassedExpiry;
-            }
-        }
-        // The value's own expiry applies if no event sets one, or if it had passed before the first event.
-        if (latestActiveExpiry == Long.MIN_VALUE || valueExpiryMillis <= firstIssuedMillis) {
-            return valueExpiryMillis;
-        }
-        return Math.min(latestActiveExpiry, earliestPassedExpiry);
-    }
-
-    private static long atMillis(Sibling expiry) {
-        return Objects.requireNonNull(expiry.expiry()).atMillis();
-    }
-
-    private static long issuedAt(Sibling expiry) {
-        return Objects.requireNonNull(expiry.expiry()).issuedMillis();
-    }
-
-    /// Returns the earliest time at which an event that overrides `expiry` was issued, or [Expiry#NEVER] if there is
-    /// no such event.
-    private long nextIssuedAt(Sibling expiry) {
-        long nextIssuedMillis = Expiry.NEVER;
-        for (Sibling sibling : expiries) {
-            if (sibling.expiryCovers(expiry.dot())) {
-                nextIssuedMillis = Math.min(nextIssuedMillis, issuedAt(sibling));
-            }
-        }
-        return nextIssuedMillis;
     }
 
     /// Returns the siblings that a reader sees, with the last writer first ([Sibling#compareByWriteOrder]).

@@ -9,6 +9,7 @@ import io.murmur.leaderless.version.VersionVector;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Records which increments of a counter a write, such as `SET` or `DEL`, has superseded. For each writer, it holds
@@ -55,6 +56,32 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
             }
         }
         return null;
+    }
+
+    /// Returns whether the increment `event` of a sum has been superseded.
+    public boolean hasSuperseded(Sibling sum, Dot event) {
+        Entry superseded = supersededPartOf(sum);
+        return superseded != null && superseded.dot.counter() >= event.counter();
+    }
+
+    /// Returns whether the increments of a sum that have not been superseded add up to 0.
+    public boolean leavesNothingOf(Sibling sum) {
+        Entry superseded = Objects.requireNonNullElse(supersededPartOf(sum), new Entry(sum.dot(), 0));
+        return sum.part() instanceof RunningTotal count
+                && count.total() == superseded.total
+                && Decimals.add(count.fraction(), BigDecimal.ZERO)
+                        .equals(Decimals.add(superseded.fraction, BigDecimal.ZERO));
+    }
+
+    private @Nullable Entry supersededPartOf(Sibling sum) {
+        long since = ((RunningTotal) Objects.requireNonNull(sum.part())).since();
+        Element element = sum.element();
+        if (element == null) {
+            Entry entry = entryOf(sum.dot().actor());
+            return entry == null || entry.dot.counter() < since ? null : entry;
+        }
+        ElementTotals.Entry entry = ofElements.supersededPart(element, sum.dot().actor(), since);
+        return entry == null ? null : new Entry(entry.event(), entry.total(), entry.fraction());
     }
 
     /// Returns the merge (least upper bound) of these totals and `other`.

@@ -14,6 +14,7 @@
 ///
 /// - The context of an object covers the dot of each of its siblings.
 /// - The merge is commutative, associative and idempotent.
+/// - Merges and digests never depend on the current time. Only readers and writers use [Deadlines].
 @NullMarked
 package io.murmur.leaderless.value;
 

@@ -138,14 +138,9 @@ class ConcurrentEffectsTest {
 
     @Test
     void anExpiredFieldComesBackIfItsCountDoesNotInheritTheTime() {
-        assertEquals(
-                "2",
-                readAfterMerge(
-                        Safeguards.without(Safeguard.COUNT_INHERITS_FIELD_EXPIRY),
-                        "HSETEX k PX 50 FIELDS 1 f 1",
-                        "HINCRBY k f 1",
-                        "wait;HSET k g 1",
-                        "HLEN k"));
+        String[] history = {"HSETEX k PX 50 FIELDS 1 f 1", "HINCRBY k f 1", "wait;HSET k f 5", "HGET k f"};
+        assertEquals("5", readAfterMerge(Safeguards.ALL, history));
+        assertEquals("6", readAfterMerge(Safeguards.without(Safeguard.COUNT_INHERITS_FIELD_EXPIRY), history));
     }
 
     @Test
@@ -153,7 +148,7 @@ class ConcurrentEffectsTest {
         String[] history = {"SADD k a b;PEXPIRE k 999", "SREM k a", "SREM k b", "SADD k c;PTTL k"};
 
         assertEquals("-1", readAfterMerge(Safeguards.ALL, history));
-        assertNotEquals("-1", readAfterMerge(Safeguards.without(Safeguard.DELETE_BEFORE_CREATING), history));
+        assertNotEquals("-1", readAfterMerge(Safeguards.without(Safeguard.NEW_KEY_DROPS_DEADLINE), history));
     }
 
     @Test

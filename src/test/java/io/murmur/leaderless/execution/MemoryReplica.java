@@ -197,12 +197,9 @@ public final class MemoryReplica {
             refusal = mutation.refusalOf(
                     current, termsOf(execute.operation(), Attempt.FIRST, current.past(), wallMillis));
             if (refusal == null) {
-                Attempt attempt = mutation.attemptAfterRead(current);
-                Terms terms = termsOf(execute.operation(), attempt, current.past(), wallMillis);
-                changed.put(
-                        key,
-                        mutation.applyTo(current, newEvents(mutation.events(attempt), wallMillis), terms)
-                                .after());
+
+                Terms terms = termsOf(execute.operation(), Attempt.GENERAL, current.past(), wallMillis);
+                changed.put(key, mutation.applyTo(current, newEvents(mutation.events(), wallMillis), terms));
             }
             return refusal == null;
         }

@@ -187,7 +187,13 @@ class CoordinatorMachineTest {
         StoredObject written = object(A, 1, "v");
         assertEquals(
                 List.of(C, B),
-                receivers(reply(A, new ReplicaReply.EventCreated(correlation, written, List.of(), false))));
+                receivers(reply(
+                        A,
+                        new ReplicaReply.EventCreated(
+                                correlation,
+                                written,
+                                List.of(written.siblings().getFirst().dot()),
+                                false))));
         reply(A, new ReplicaReply.Stored(correlation));
         assertEquals(
                 List.of(new Output.Answer<>(1, new Outcome.Written(CausalPast.of(written.context()), false))),

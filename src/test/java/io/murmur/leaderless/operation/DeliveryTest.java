@@ -23,6 +23,7 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
@@ -65,7 +66,12 @@ class DeliveryTest {
         return stand.reply(
                 A,
                 new ReplicaReply.EventCreated(
-                        CORRELATION | FIRST, created, List.of(dot(A, 3)), true, List.of(), before));
+                        CORRELATION | FIRST,
+                        created,
+                        List.of(dot(A, 3)),
+                        new WriteResult(true, 1),
+                        StoredObject.of(before, List.of()),
+                        0));
     }
 
     private static ReplicaRequest change() {

@@ -17,6 +17,8 @@ import static io.murmur.leaderless.operation.OperationHarness.sent;
 import static io.murmur.leaderless.operation.OperationHarness.stored;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.ConflictRule;
@@ -36,6 +38,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.Dot;
@@ -52,15 +55,25 @@ import org.junit.jupiter.api.Test;
 class WriteMachineTest {
 
     private static final int FIRST = 0;
-    private static final int SUPERSEDE = 1;
+    private static final int OTHER_PHASE = 1;
     private static final int RECALL = 2;
     private static final OperationId OPERATION = OperationHarness.operation(1);
     private static final StoredObject WRITTEN = object(A, 1, "v");
 
     private final OperationHarness stand = new OperationHarness();
 
-    private void begin(@Nullable VersionVector context, boolean repetition) {
-        stand.begin(machine(context, repetition));
+    private WriteMachine begin(@Nullable VersionVector context, boolean repetition) {
+        WriteMachine machine = machine(context, repetition);
+        stand.begin(machine);
+        return machine;
+    }
+
+    /// Returns what the write hands to the general route.
+    private static @Nullable FirstRound firstRoundOf(WriteMachine machine) {
+        assertTrue(machine.isDone());
+        return assertInstanceOf(Successor.GeneralRoute.class, machine.successor())
+                .work()
+                .firstRound();
     }
 
     private WriteMachine machine(@Nullable VersionVector context, boolean repetition) {
@@ -116,31 +129,6 @@ class WriteMachineTest {
         assertEquals(List.of(), stand.afterMillis(2000));
     }
 
-    /// Two deletes may both miss a value that other replicas hold. After the merge, the local replica finds the
-    /// value for only one of them.
-    @Test
-    void deleteMergesRemoteValueBeforeSupersedingIt() {
-        var put = new ClientOperation.Put(KEY, new Mutation.Delete(), null, OPERATION, AttemptCount.ONLY, 0);
-        stand.begin(new WriteMachine(
-                stand.target(), OperationHarness.ticket(), put, new Level(2, 2), OperationHarness.SETTINGS));
-        StoredObject deleted =
-                StoredObject.of(VersionVector.of(dot(A, 1)), List.of(new Sibling(dot(A, 1), 1_001, OPERATION, null)));
-        stand.reply(A, created(FIRST, deleted, false));
-        stand.reply(A, stored(FIRST));
-        StoredObject theirs = object(B, 4, "v");
-        CausalPast past = deleted.past().merge(theirs.past());
-        var again = new ReplicaRequest.CreateEvent(
-                routing(SUPERSEDE), KEY, new Mutation.Delete(), past, OPERATION, Attempt.SUPERSEDE);
-        assertEquals(
-                List.of(sent(A, merge(FIRST, theirs)), asked(A, again, 1000)),
-                stand.reply(B, new ReplicaReply.Stored(CORRELATION | FIRST, theirs)));
-        StoredObject gone = StoredObject.of(
-                past.context().with(dot(A, 2)), List.of(new Sibling(dot(A, 2), 1_002, OPERATION, null)));
-        stand.reply(A, created(SUPERSEDE, gone, true));
-        stand.reply(A, stored(SUPERSEDE));
-        assertEquals(List.of(answered(new Outcome.Written(gone.past(), true))), stand.reply(B, stored(SUPERSEDE)));
-    }
-
     @Test
     void countsEachReplicaOnceAndIgnoresOtherNodes() {
         begin(null, false);
@@ -148,7 +136,7 @@ class WriteMachineTest {
         assertEquals(List.of(), stand.reply(B, stored(FIRST)));
         assertEquals(List.of(), stand.reply(B, stored(FIRST)));
         assertEquals(List.of(), stand.reply(new NodeId(0xD), stored(FIRST)));
-        assertEquals(List.of(), stand.reply(C, stored(SUPERSEDE)));
+        assertEquals(List.of(), stand.reply(C, stored(OTHER_PHASE)));
         assertFalse(stand.isDone());
     }
 
@@ -160,26 +148,35 @@ class WriteMachineTest {
     }
 
     @Test
-    void plainWriteSupersedesRemoteSiblingsWithSecondDot() {
-        begin(null, false);
+    void passesToTheGeneralRouteIfTheQuorumKnewMore() {
+        WriteMachine machine = begin(null, false);
         stand.reply(A, created(FIRST, WRITTEN, false));
         stand.reply(A, stored(FIRST));
         VersionVector held = VersionVector.of(dot(B, 8)).with(dot(C, 2));
-        VersionVector all = held.merge(WRITTEN.context());
+        assertEquals(List.of(), stand.reply(B, beyond(FIRST, held)));
         assertEquals(
-                List.of(asked(A, create(SUPERSEDE, all, Attempt.SUPERSEDE), 1000)),
-                stand.reply(B, beyond(FIRST, held)));
-        StoredObject second = StoredObject.of(all.with(dot(A, 2)), List.of(OperationHarness.sibling(dot(A, 2), "v")));
-        ReplicaRequest frame = merge(SUPERSEDE, second, dot(A, 2));
-        assertEquals(List.of(sent(B, frame), sent(C, frame)), stand.reply(A, created(SUPERSEDE, second, true)));
-        // Acknowledgements of the first round do not count in the second, and late ones are ignored.
-        assertEquals(List.of(), stand.reply(C, stored(FIRST)));
-        assertEquals(List.of(), stand.reply(A, stored(SUPERSEDE)));
-        // One supersede round is enough. A sibling that appears after it was not acknowledged before this write
-        // began.
+                new FirstRound(List.of(dot(A, 1)), StoredObject.ABSENT, WRITTEN, StoredObject.of(held, List.of()), 0),
+                firstRoundOf(machine));
+    }
+
+    @Test
+    void staysOnTheFastRouteIfOnlyItsOwnLaterWritesWereReported() {
+        begin(null, false);
+        stand.reply(A, created(FIRST, WRITTEN, false));
+        stand.reply(A, stored(FIRST));
         assertEquals(
-                List.of(answered(new Outcome.Written(CausalPast.of(second.context()), true))),
-                stand.reply(C, beyond(SUPERSEDE, VersionVector.of(dot(C, 9)))));
+                List.of(answered(new Outcome.Written(WRITTEN.past(), false))),
+                stand.reply(B, beyond(FIRST, VersionVector.of(dot(A, 2)))));
+    }
+
+    @Test
+    void passesToTheGeneralRouteIfItsReplicaDoesNotDecideAlone() {
+        for (ReplicaReply reply :
+                List.of(new ReplicaReply.NeedsQuorum(CORRELATION), new ReplicaReply.NeedsRows(CORRELATION))) {
+            WriteMachine machine = begin(null, false);
+            assertEquals(List.of(), stand.reply(A, reply));
+            assertNull(firstRoundOf(machine));
+        }
     }
 
     @Test
@@ -232,10 +229,13 @@ class WriteMachineTest {
             Failure failure = Failure.fromCreateRefusal(reason);
             boolean isForwarded = failure.isSpecificToNode();
             if (failure.dependsOnKeyContents()) {
-                continue; // DoubtedRefusalTest has these.
+                assertEquals(List.of(), fresh.reply(A, refused(FIRST, reason)));
+                assertNull(firstRoundOf(machine));
+                continue;
             }
             assertEquals(isForwarded ? List.of() : List.of(failed(failure)), fresh.reply(A, refused(FIRST, reason)));
-            assertEquals(isForwarded ? failure : null, machine.localRefusal());
+            assertEquals(
+                    isForwarded ? new Successor.OtherReplica(machine.operation(), failure) : null, machine.successor());
             assertTrue(machine.isDone());
         }
     }
@@ -251,22 +251,13 @@ class WriteMachineTest {
         assertTrue(machine.maySwitchEpoch());
     }
 
-    @Test
-    void aRefusedSecondCreateIsUnknown() {
-        begin(null, false);
-        stand.reply(A, created(FIRST, WRITTEN, false));
-        stand.reply(A, stored(FIRST));
-        stand.reply(B, beyond(FIRST, VersionVector.of(dot(B, 8))));
-        assertEquals(List.of(failed(Failure.UNKNOWN)), stand.reply(A, refused(SUPERSEDE, Refusal.DISK_FULL)));
-    }
-
     /// Another client set an expiry between the attempts. An expiry is not a conflicting value.
     @Test
     void retryKeepsConcurrentExpiry() {
         begin(null, true);
         Sibling expiry = new Sibling(
                 dot(B, 9), 2_000, OperationHarness.operation(88), null, new Expiry(9_000, 1_000, WRITTEN.context()));
-        StoredObject both = new ObjectMerge(Safeguards.ALL).expire(WRITTEN, expiry, 0);
+        StoredObject both = new ObjectMerge(Safeguards.ALL).applyElementChange(WRITTEN, _ -> false, List.of(expiry));
         for (NodeId replica : List.of(A, B)) {
             stand.reply(replica, new ReplicaReply.Recalled(CORRELATION | RECALL, ReplicaReply.Memory.SEEN, both));
         }
@@ -279,7 +270,7 @@ class WriteMachineTest {
     /// The expiry was set on an earlier value, possibly before this write began.
     @Test
     void retrySupersedesExpiryOfRemovedValue() {
-        begin(null, true);
+        WriteMachine machine = begin(null, true);
         Dot gone = dot(C, 3);
         Sibling expiry = new Sibling(
                 dot(B, 9),
@@ -293,8 +284,8 @@ class WriteMachineTest {
             stand.reply(replica, new ReplicaReply.Recalled(CORRELATION | RECALL, ReplicaReply.Memory.SEEN, both));
         }
         assertEquals(List.of(), stand.reply(A, stored(RECALL)));
-        assertEquals(
-                List.of(asked(A, create(SUPERSEDE, known, Attempt.SUPERSEDE), 1000)), stand.reply(B, stored(RECALL)));
+        assertEquals(List.of(), stand.reply(B, stored(RECALL)));
+        assertEquals(new FirstRound(List.of(), both, both, StoredObject.ABSENT, 0), firstRoundOf(machine));
     }
 
     /// A majority read may have returned the write from two replicas other than this node.
@@ -427,16 +418,15 @@ class WriteMachineTest {
 
     @Test
     void retryRunsSupersedeRoundThatFirstAttemptMissed() {
-        begin(null, true);
+        WriteMachine machine = begin(null, true);
         StoredObject both = StoredObject.of(
                 VersionVector.of(dot(A, 1)).with(dot(B, 8)),
                 List.of(OperationHarness.sibling(dot(A, 1), "v"), OperationHarness.sibling(dot(B, 8), "old")));
         stand.reply(B, recalled(Memory.SEEN, both));
         stand.reply(C, recalled(Memory.SEEN, WRITTEN));
         stand.reply(B, stored(RECALL));
-        assertEquals(
-                List.of(asked(A, create(SUPERSEDE, both.context(), Attempt.SUPERSEDE), 1000)),
-                stand.reply(A, stored(RECALL)));
+        assertEquals(List.of(), stand.reply(A, stored(RECALL)));
+        assertEquals(new FirstRound(List.of(), both, both, StoredObject.ABSENT, 0), firstRoundOf(machine));
     }
 
     /// One of two concurrent siblings superseded the event. It is impossible to tell which siblings the round

@@ -65,9 +65,13 @@ final class ConflictingDecisionsTest {
             case POP -> changeElement(seen, event, null);
             case PUT_FIELD -> changeElement(seen, event, Value.of("one"));
             case PUT_OTHER_FIELD -> changeElement(seen, event, Value.of("other"));
-            case INCREMENT -> MERGE.applyIncrement(seen, event.with(null, null, new Amount(1, time, 0)), 0);
+            case INCREMENT ->
+                MERGE.applyElementChange(seen, _ -> false, List.of(event.with(null, null, new Amount(1, time, 0))));
             case EXPIRE ->
-                MERGE.expire(seen, new Sibling(dot, time, operation, null, new Expiry(9_000, 0, seen.context())), 0);
+                MERGE.applyElementChange(
+                        seen,
+                        Sibling::isExpiry,
+                        List.of(new Sibling(dot, time, operation, null, new Expiry(9_000, 0, seen.context()))));
         };
     }
 

@@ -17,6 +17,7 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
@@ -135,24 +136,30 @@ class FallbackWriteTest {
     void refusesTheSecondRoundOfAWriteThatAnEarlierWriterHasBegun() {
         assertEquals(REFUSED, secondRoundAfterRenewal());
 
-        fallback.handle(write(new CounterAdd(1), Attempt.FIRST, ++operations));
-        assertInstanceOf(
-                ReplicaReply.EventCreated.class,
-                fallback.handle(write(new CounterAdd(1), Attempt.SUPERSEDE, operations)));
+        assertInstanceOf(ReplicaReply.Executed.class, fallback.handle(beginIncrement()));
     }
 
     @Test
     void acceptsThatSecondRoundWithoutTheSafeguard() {
         fallback = new RowLane(RowLane.FALLBACK, ROWS, Safeguards.without(Safeguard.ONE_WRITER_PER_WRITE));
-        assertInstanceOf(ReplicaReply.EventCreated.class, secondRoundAfterRenewal());
+        assertInstanceOf(ReplicaReply.Executed.class, secondRoundAfterRenewal());
     }
 
     private @Nullable ReplicaReply secondRoundAfterRenewal() {
-        long begun = ++operations;
-        fallback.handle(write(new CounterAdd(1), Attempt.FIRST, begun));
+        ReplicaRequest.ExecuteWrite secondRound = beginIncrement();
         handOff(KEY);
         fallback.run("INCR sloppy:k");
-        return fallback.handle(write(new CounterAdd(1), Attempt.SUPERSEDE, begun));
+        return fallback.handle(secondRound);
+    }
+
+    /// Executes the first round of an increment, and returns the request of its second round.
+    private ReplicaRequest.ExecuteWrite beginIncrement() {
+        ReplicaRequest.CreateEvent request = write(new CounterAdd(1), Attempt.FIRST, ++operations);
+        var created = assertInstanceOf(ReplicaReply.EventCreated.class, fallback.handle(request));
+        var first = new FirstRound(
+                created.applied(), created.before(), created.object(), StoredObject.ABSENT, created.wallMillis());
+        return new ReplicaRequest.ExecuteWrite(
+                RowLane.ROUTING, KEY, request.mutation(), null, request.operation(), first, false);
     }
 
     @ParameterizedTest

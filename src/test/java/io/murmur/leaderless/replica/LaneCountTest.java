@@ -1,6 +1,5 @@
 package io.murmur.leaderless.replica;
 
-import static io.murmur.leaderless.replica.OneKey.createEvent;
 import static io.murmur.leaderless.replica.OneKey.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,7 +10,8 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.collection.AddToElement;
@@ -20,7 +20,6 @@ import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.value.type.collection.RemoveElements;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.counter.CounterView;
-import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -121,13 +120,16 @@ class LaneCountTest {
         lane.write("k", "100", null);
         add(peer, 50);
         copy(peer, lane);
-        for (int window = 1; window < 6; window++) {
+        for (int window = 1; window < 4 * Addition.EXPIRED_LIVES_MAX; window++) {
             write(lane, new Mutation.Expire(TestLane.WALL + 1_000L * window));
             lane.wallClock(TestLane.WALL + 1_000L * window);
             add(lane, 1);
             write(lane, new Mutation.Expire(LATER));
             assertEquals(1, shownAt(lane, LATER - 1));
-            assertTrue(lane.row("k").siblings().size() <= 7, () -> "it grows: " + lane.row("k"));
+            // Each expired life that is kept has a sum and a deadline.
+            assertTrue(
+                    lane.row("k").siblings().size() <= 2 * Addition.EXPIRED_LIVES_MAX + 6,
+                    () -> "it grows: " + lane.row("k"));
         }
     }
 
@@ -165,24 +167,6 @@ class LaneCountTest {
         add(third, 5);
         third.handle(third.merge("k", theirs));
         assertEquals(5, shownAt(third, SOON));
-    }
-
-    @Test
-    void aSecondEventDoesNotCountAnIncrementTwice() {
-        assertEquals(5, valueAfterSecondEvent(Safeguards.ALL, false));
-        assertEquals(5, valueAfterSecondEvent(Safeguards.ALL, true));
-        assertEquals(10, valueAfterSecondEvent(Safeguards.without(Safeguard.ADD_ONCE), false));
-    }
-
-    private static long valueAfterSecondEvent(Safeguards safeguards, boolean hasEnded) {
-        TestLane at = new TestLane(0xA, safeguards);
-        add(at, 5);
-        if (hasEnded) {
-            write(at, new Mutation.Expire(SOON));
-            at.wallClock(SOON);
-        }
-        createEvent(at, new CounterAdd(5, new Dot(at.self(), 1)), Attempt.SUPERSEDE);
-        return shownAt(at, SOON);
     }
 
     private static Mutation field(long amount) {
@@ -265,20 +249,6 @@ class LaneCountTest {
         assertEquals(Refusal.WRONG_TYPE, refusal(lane, 1));
     }
 
-    @Test
-    void aSecondEventDoesNotCountAFieldIncrementTwice() {
-        for (boolean hasEnded : new boolean[] {false, true}) {
-            TestLane at = new TestLane(0xA);
-            write(at, field(5));
-            if (hasEnded) {
-                write(at, new Mutation.Expire(SOON));
-                at.wallClock(SOON);
-            }
-            createEvent(at, field(5).forSecondRound(new Dot(at.self(), 1)), Attempt.SUPERSEDE);
-            assertEquals("5", fieldIn(at), "ended " + hasEnded);
-        }
-    }
-
     /// The reply to the client must not contain increments that another replica has removed or superseded.
     @Test
     void reportsSupersededFieldIncrementsToTheSender() {
@@ -286,8 +256,8 @@ class LaneCountTest {
         copy(lane, peer);
         write(peer, new RemoveElements(KeyType.HASH, List.of(Value.of("f"))));
         write(peer, new AddToElement(KeyType.HASH, Value.of("g"), 1));
-        assertEquals(
-                peer.row("k").superseded(),
-                OneKey.beyond(peer, write(lane, field(2))).superseded());
+        Totals removed = peer.row("k").superseded();
+        assertEquals(1, removed.ofElements().entries().size());
+        assertEquals(removed, OneKey.beyond(peer, write(lane, field(2))).superseded());
     }
 }

@@ -19,6 +19,7 @@ import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.DropExpired;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
@@ -76,9 +77,9 @@ class LaneElementTest {
     void eachElementIsAnEventThatReplacesItsEarlierOne() {
         var first = write(lane, add("x", "y"));
         assertEquals(2, first.applied().size());
-        assertEquals(List.of(), first.found());
+        assertEquals(2, first.result().number());
         var second = write(lane, add("y", "z"));
-        assertEquals(List.of(Value.of("y")), second.found());
+        assertEquals(1, second.result().number());
         assertEquals(List.of("x", "y", "z"), members(lane));
         assertEquals(3, lane.row("k").siblings().size());
         assertTrue(second.applied().contains(first.applied().get(1)), "what it took the place of is accounted for");
@@ -88,7 +89,7 @@ class LaneElementTest {
     void aRemovalLeavesOneEventUntilTheNextChange() {
         write(lane, add("x", "y", "z"));
         var removed = write(lane, remove("x", "q"));
-        assertEquals(List.of(Value.of("x")), removed.found());
+        assertEquals(1, removed.result().number());
         assertEquals(List.of("y", "z"), members(lane));
         write(lane, remove("y"));
         assertEquals(
@@ -147,10 +148,7 @@ class LaneElementTest {
         for (int i = 0; i < 5; i++) {
             write(lane, add("m" + i));
         }
-        assertEquals(
-                0,
-                TestLane.notices(createEvent(lane, add("m5"), Attempt.FIRST).sendNow())
-                        .size());
+        assertEquals(0, TestLane.notices(createEvent(lane, add("m5")).sendNow()).size());
     }
 
     @Test
@@ -165,7 +163,7 @@ class LaneElementTest {
     }
 
     @Test
-    void onlyTheSecondEventSupersedesExpiredElements() {
+    void onlyACleanupSupersedesExpiredElements() {
         write(lane, add("old"));
         write(lane, new Mutation.Expire(SOON));
         lane.wallClock(SOON);
@@ -173,13 +171,13 @@ class LaneElementTest {
         assertEquals(List.of("new"), members(lane, SOON));
         assertEquals(
                 List.of("new", "old"), members(lane, TestLane.WALL), "another replica may know that it does not end");
-        write(lane, add("new"), Attempt.SUPERSEDE);
+        OneKey.execute(lane, new DropExpired(SOON));
         assertEquals(List.of("new"), members(lane, TestLane.WALL));
     }
 
     @Test
     void supersedesExpiredElementsAtOnceWithoutTheSafeguard() {
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.REDO_STALE_ELEMENT_CHANGE));
+        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.KEEP_EXPIRED_VALUES));
         write(withoutSafeguard, add("old"));
         write(withoutSafeguard, new Mutation.Expire(SOON));
         withoutSafeguard.wallClock(SOON);
@@ -188,67 +186,62 @@ class LaneElementTest {
     }
 
     @Test
-    void theSecondRoundOfRemovingTheLastElementEndsTheExpiry() {
-        TestLane withoutSafeguard = new TestLane(0xC, Safeguards.without(Safeguard.END_EXPIRY_WITH_LAST_ELEMENT));
-        for (TestLane each : List.of(lane, withoutSafeguard)) {
-            write(each, add("old"));
-            write(each, new Mutation.Expire(SOON));
-            write(each, remove("old"));
-            write(each, remove("old"), Attempt.SUPERSEDE);
-            write(each, add("new"));
-        }
+    void removesTheLastElementAndTheExpiryOnTheGeneralRoute() {
+        write(lane, add("old"));
+        write(lane, new Mutation.Expire(SOON));
+        OneKey.assertNeedsQuorum(lane, remove("old"));
+        OneKey.execute(lane, remove("old"));
+        assertEquals(List.of(), lane.row("k").expiries());
+        write(lane, add("new"));
         assertEquals(List.of("new"), members(lane, LATER));
-        assertEquals(List.of(), members(withoutSafeguard, LATER));
     }
 
     @Test
     void theExpiryStaysWhileAnElementIsLeft() {
         write(lane, add("x", "y"));
         write(lane, new Mutation.Expire(SOON));
-        write(lane, remove("x"), Attempt.SUPERSEDE);
+        write(lane, remove("x"));
         assertEquals(List.of("y"), members(lane));
         assertEquals(List.of(), members(lane, LATER));
     }
 
     @Test
-    void reportsConcurrentEventsOfTheSameElementsOnly() {
+    void reportsItsObjectOnlyIfItKnowsMoreThanTheSender() {
         write(peer, add("x", "y"));
-        assertEquals(StoredObject.ABSENT, beyond(peer, write(lane, add("z"))));
-        StoredObject beyond = beyond(peer, write(lane, add("x")));
-        assertEquals(peer.row("k"), beyond);
+        assertReports(peer, lane, add("z"));
+        assertReports(peer, lane, add("x"));
         assertEquals(StoredObject.ABSENT, beyond(lane, write(peer, add("y"))), "it knows no more than that");
+    }
+
+    private static void assertReports(TestLane replica, TestLane writer, Mutation change) {
+        StoredObject held = replica.row("k");
+        assertEquals(held, beyond(replica, write(writer, change)));
     }
 
     @Test
     void reportsAllEventsForARemovalOrAnUnknownExpiry() {
         write(peer, add("x", "y"));
-        StoredObject known = beyond(peer, write(lane, remove("q")));
-        assertEquals(peer.row("k"), known, "which elements were removed is not said");
+        assertReports(peer, lane, remove("q"));
         TestLane third = new TestLane(0xC);
         write(third, add("x"));
         write(third, new Mutation.Expire(SOON));
-        StoredObject ending = beyond(third, write(new TestLane(0xD), add("w")));
-        assertEquals(third.row("k"), ending);
+        assertReports(third, new TestLane(0xD), add("w"));
     }
 
     @Test
     void reportsThatTheKeyHasAnotherType() {
         peer.write("k", "v", null);
-        StoredObject beyond = beyond(peer, write(lane, add("x")));
-        assertEquals(peer.row("k"), beyond);
+        assertReports(peer, lane, add("x"));
     }
 
     @Test
-    void revertsOnlyItsOwnElements() {
+    void withdrawsOnlyItsOwnElements() {
         write(lane, add("x"));
-        var put = new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y", "z"), null, lane.operation(), Attempt.FIRST);
-        lane.handle(put);
-        var back = new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y", "z"), null, put.operation(), Attempt.REVERT);
-        lane.handle(back);
-        assertEquals(List.of("x"), members(lane));
-        assertEquals(2, lane.row("k").siblings().size(), "x, and that something was removed");
+        peer.wallClock(TestLane.WALL + 5);
+        StoredObject string = peer.write("k", "v", null);
+        OneKey.complete(lane, add("y", "z"), write(lane, add("y", "z")), string);
+        assertEquals(1, elementsNamed(lane, "x"));
+        assertEquals(3, lane.row("k").siblings().size(), "x, the string, and that something was removed");
     }
 
     /// The value is hidden by a later delete. If it stayed, it could show again beside elements written by a
@@ -282,14 +275,13 @@ class LaneElementTest {
         assertEquals(List.of("x", "y"), members(lane, LATER));
     }
 
-    /// The second event is not refused, although the concurrent value is all that is left of the key.
+    /// The new event of the general route is not refused, because the element is newer than the concurrent value.
     @Test
     void theOnlyElementIgnoresTheExpiryOfAValueOfAnotherType() {
         write(peer, new Mutation.Set(Value.of("v"), SOON));
+        lane.wallClock(TestLane.WALL + 5);
         write(lane, add("x"));
-        write(lane, remove("x"));
-        lane.handle(lane.merge("k", peer.row("k")));
-        write(lane, add("x"), Attempt.SUPERSEDE);
+        OneKey.complete(lane, add("x"), write(lane, add("x")), peer.row("k"));
         assertEquals(List.of("x"), members(lane, LATER));
     }
 
@@ -308,19 +300,18 @@ class LaneElementTest {
     }
 
     @Test
-    void theFirstEventKeepsTheExpiredElementOfTheSameName() {
+    void anExpiredElementOfTheSameNameDoesNotCountAndIsReplaced() {
         write(lane, add("x"));
         write(lane, new Mutation.Expire(SOON));
         lane.wallClock(LATER);
-        assertEquals(List.of(), write(lane, add("x")).found());
-        assertEquals(2, elements(lane), "the one that has ended, and the new one");
-        write(lane, add("x"), Attempt.SUPERSEDE);
-        assertEquals(1, elements(lane));
+        assertEquals(1, write(lane, add("x")).result().number());
+        assertEquals(1, elementsNamed(lane, "x"));
+        assertEquals(List.of("x"), members(lane, LATER));
     }
 
-    private static long elements(TestLane at) {
+    private static long elementsNamed(TestLane at, String name) {
         return at.row("k").siblings().stream()
-                .filter(sibling -> sibling.element() != null)
+                .filter(sibling -> Value.of(name).equals(sibling.elementName()))
                 .count();
     }
 

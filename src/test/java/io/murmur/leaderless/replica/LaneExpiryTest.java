@@ -12,7 +12,6 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
-import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.ObjectMerge;
@@ -24,7 +23,6 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
-import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
@@ -42,19 +40,18 @@ class LaneExpiryTest {
     private final TestLane lane = new TestLane(0xA);
     private final TestLane peer = new TestLane(0xB);
 
-    private ReplicaRequest.CreateEvent create(
-            @Nullable String value, long expiryMillis, Attempt attempt, @Nullable VersionVector past) {
+    private ReplicaRequest.CreateEvent create(@Nullable String value, long expiryMillis) {
         return new ReplicaRequest.CreateEvent(
                 lane.routing(),
                 Key.of("k"),
                 Mutation.of(value == null ? null : Value.of(value), expiryMillis),
-                past == null ? null : CausalPast.of(past),
+                null,
                 lane.operation(),
-                attempt);
+                Attempt.FIRST);
     }
 
     private Decision<Recorded, ReplicaReply> write(@Nullable String value, long expiryMillis) {
-        return lane.handle(create(value, expiryMillis, Attempt.FIRST, null));
+        return lane.handle(create(value, expiryMillis));
     }
 
     private List<Dot> dots() {
@@ -186,11 +183,9 @@ class LaneExpiryTest {
     void theSecondEventAppliesToValuesOfOtherReplicas() {
         write("v", Lifetime.PLAIN);
         StoredObject theirs = peer.write("k", "theirs", null);
-        write(null, SOON);
-        lane.handle(
-                create(null, SOON, Attempt.SUPERSEDE, lane.row("k").context().merge(theirs.context())));
-        StoredObject here = lane.row("k");
-        assertFalse(here.context().covers(theirs.siblings().getFirst().dot()), "or it would be gone everywhere");
+        Mutation expire = new Mutation.Expire(SOON);
+        StoredObject here = OneKey.complete(lane, expire, OneKey.write(lane, expire), theirs)
+                .object();
         StoredObject both = new ObjectMerge(Safeguards.ALL).merge(here, theirs);
         assertEquals(2, both.visible(ConflictRule.SIBLINGS, TestLane.WALL).size());
         assertFalse(both.isAliveAt(SOON));
@@ -228,6 +223,7 @@ class LaneExpiryTest {
     private static boolean existed(Decision<Recorded, ReplicaReply> decision) {
         return ((ReplicaReply.EventCreated)
                         TestLane.replies(decision.afterDurable()).getFirst())
+                .result()
                 .existed();
     }
 

@@ -1,7 +1,6 @@
 package io.murmur.leaderless.replica;
 
 import static io.murmur.leaderless.replica.OneKey.beyond;
-import static io.murmur.leaderless.replica.OneKey.createEvent;
 import static io.murmur.leaderless.replica.OneKey.refusal;
 import static io.murmur.leaderless.replica.OneKey.write;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -11,10 +10,9 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.encoding.hyperloglog.RedisForm;
-import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.DropExpired;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
@@ -23,7 +21,6 @@ import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAddition;
 import io.murmur.leaderless.version.Dot;
-import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -55,16 +52,26 @@ class LaneHyperLogLogTest {
         return HyperLogLogAddition.in(at.row("k"), wallMillis);
     }
 
+    /// Adds an element until the next addition must combine all of them.
+    private static void addUntilDue(TestLane at, String element) {
+        while (at.row("k").siblings().size() < HyperLogLogAdd.COMBINE_INTERVAL - 1) {
+            write(at, add(element));
+        }
+    }
+
     @Test
     void keepsAdditionsAsSiblingsUntilTheyAreMerged() {
         write(lane, add("x"));
         write(lane, add("y"));
         assertEquals(2, lane.row("k").siblings().size());
         assertEquals(of("x", "y"), seen(lane, TestLane.WALL));
-        var merged = write(lane, add("z"), Attempt.SUPERSEDE);
+        addUntilDue(lane, "y");
+        OneKey.assertNeedsQuorum(lane, add("z"));
+        var merged = OneKey.execute(lane, add("z"));
         assertEquals(1, lane.row("k").siblings().size());
         assertEquals(of("x", "y", "z"), seen(lane, TestLane.WALL));
-        assertEquals(3, merged.applied().size(), "what it took the place of is accounted for");
+        assertEquals(
+                HyperLogLogAdd.COMBINE_INTERVAL, merged.applied().size(), "what it took the place of is accounted for");
     }
 
     /// Only the other replica knows of the delete when the addition is made.
@@ -76,9 +83,7 @@ class LaneHyperLogLogTest {
         var second = write(lane, add("new"));
         StoredObject known = beyond(peer, second);
         assertEquals(of("new"), seen(peer, TestLane.WALL));
-        lane.handle(lane.merge("k", known));
-        assertEquals(of("new"), seen(lane, TestLane.WALL));
-        write(lane, add("new"), Attempt.SUPERSEDE);
+        OneKey.complete(lane, add("new"), second, known);
         assertEquals(of("new"), seen(lane, TestLane.WALL));
     }
 
@@ -96,7 +101,8 @@ class LaneHyperLogLogTest {
         var mine = write(lane, add("x"));
         var theirs = write(peer, add("y"));
         beyond(peer, mine);
-        var merged = write(peer, add("z"), Attempt.SUPERSEDE);
+        addUntilDue(peer, "y");
+        var merged = OneKey.execute(peer, add("z"));
         write(lane, add("w"));
         lane.handle(lane.merge("k", merged.object(), merged.applied().toArray(Dot[]::new)));
         assertEquals(of("x", "y", "z", "w"), seen(lane, TestLane.WALL));
@@ -107,9 +113,8 @@ class LaneHyperLogLogTest {
     @Test
     void reportsAllEventsThatAnAdditionDidNotCover() {
         write(peer, add("y"));
-        assertEquals(
-                peer.row("k").past().context().size() + 1,
-                beyond(peer, write(lane, add("x"))).context().size());
+        StoredObject held = peer.row("k");
+        assertEquals(held, beyond(peer, write(lane, add("x"))));
         assertEquals(StoredObject.ABSENT, beyond(lane, write(peer, add("z"))), "it knows no more than that");
     }
 
@@ -168,32 +173,26 @@ class LaneHyperLogLogTest {
         write(lane, add("new"));
         assertEquals(of("new"), seen(lane, SOON));
         assertEquals(of("old", "new"), seen(lane, TestLane.WALL), "another replica may know that it does not end");
-        write(lane, add("new"), Attempt.SUPERSEDE);
+        OneKey.execute(lane, new DropExpired(SOON));
         assertEquals(of("new"), seen(lane, TestLane.WALL));
     }
 
     @Test
-    void revertsOnlyItsOwnAddition() {
+    void withdrawsOnlyItsOwnAddition() {
         write(lane, add("x"));
-        var put = new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y"), null, lane.operation(), Attempt.FIRST);
-        lane.handle(put);
-        lane.handle(new ReplicaRequest.CreateEvent(
-                lane.routing(), Key.of("k"), add("y"), null, put.operation(), Attempt.REVERT));
+        OneKey.complete(lane, add("y"), write(lane, add("y")), peer.write("k", "v", null));
         assertEquals(of("x"), seen(lane, TestLane.WALL));
-        assertEquals(2, lane.row("k").siblings().size(), "x, and that something was taken back");
-        write(lane, add("z"));
-        assertEquals(2, lane.row("k").siblings().size());
+        assertEquals(3, lane.row("k").siblings().size(), "x, the string, and that something was taken back");
     }
 
     @Test
     void additionsDoNotCountAsSiblings() {
         for (int i = 0; i < 12; i++) {
-            write(lane, add("m" + i));
+            StoredObject added = write(new TestLane(0x10 + i), add("m" + i)).object();
+            var decision = lane.handle(lane.merge("k", added));
+            assertEquals(List.of(), TestLane.notices(decision.sendNow()));
         }
-        assertEquals(
-                0,
-                TestLane.notices(createEvent(lane, add("last"), Attempt.FIRST).sendNow())
-                        .size());
+        assertEquals(12, lane.row("k").siblings().size());
+        assertEquals(1, OneKey.execute(lane, add("last")).object().siblings().size());
     }
 }

@@ -17,7 +17,6 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
-import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -25,6 +24,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
@@ -91,7 +91,13 @@ class LaneWriteTest {
         assertEquals(List.of(), decision.sendNow());
         assertEquals(
                 List.of(
-                        new ReplicaReply.EventCreated(correlation, written, List.of(dot(1)), false),
+                        new ReplicaReply.EventCreated(
+                                correlation,
+                                written,
+                                List.of(dot(1)),
+                                new WriteResult(false, 0),
+                                StoredObject.ABSENT,
+                                TestLane.WALL),
                         new ReplicaReply.Stored(correlation)),
                 TestLane.replies(decision.afterDurable()));
     }
@@ -111,7 +117,7 @@ class LaneWriteTest {
         var created = created(lane.handle(lane.set("k", "x", null)));
         assertEquals(List.of(dot(3), dot(1), dot(2)), created.applied());
         assertEquals(1, lane.row("k").siblings().size());
-        assertTrue(created.existed());
+        assertTrue(created.result().existed());
     }
 
     private static ReplicaReply.EventCreated created(Decision<Recorded, ReplicaReply> decision) {
@@ -202,20 +208,18 @@ class LaneWriteTest {
     }
 
     @Test
-    void executesTheSecondEventOfAnAttempt() {
-        ReplicaRequest.CreateEvent first = lane.set("k", "v", null);
-        StoredObject created = created(lane.handle(first)).object();
-        var second = new ReplicaRequest.CreateEvent(
-                lane.routing(),
-                first.key(),
-                first.mutation(),
-                CausalPast.of(created.context()),
-                first.operation(),
-                Attempt.SUPERSEDE);
-        assertEquals(List.of(dot(2), dot(1)), created(lane.handle(second)).applied());
+    void completesAWriteWithANewEvent() {
+        Mutation set = Mutation.set(Value.of("v"));
+        var created = OneKey.write(lane, set);
+        StoredObject reported =
+                StoredObject.of(new TestLane(0xB).write("k", "old", null).context(), List.of());
+        assertEquals(
+                List.of(dot(2), dot(1)),
+                OneKey.complete(lane, set, created, reported).applied());
         assertEquals(
                 List.of(dot(2)),
                 lane.row("k").siblings().stream().map(Sibling::dot).toList());
+        assertTrue(lane.row("k").context().dominates(reported.context()));
     }
 
     private ReplicaRequest.CreateEvent forwarded(OperationId operation) {

@@ -345,7 +345,7 @@ class LargeCollectionTest {
                 IntStream.range(0, 39).mapToObj(field -> Value.of("f" + field)).toList();
         assertEquals(
                 new ReplicaReply.Refused(1, Refusal.TOO_MANY_ELEMENTS),
-                first.handle(new ReplicaRequest.ChangeRows(
+                first.handle(new ReplicaRequest.ExecuteWrite(
                         RowLane.ROUTING,
                         KEY,
                         new RemoveElements(KeyType.HASH, names),
@@ -403,7 +403,7 @@ class LargeCollectionTest {
             assertEquals(List.of(row), needed.lackingSums());
             assertEquals(
                     needed,
-                    first.handle(new ReplicaRequest.ChangeRows(
+                    first.handle(new ReplicaRequest.ExecuteWrite(
                             RowLane.ROUTING,
                             KEY,
                             new AddToElement(KeyType.HASH, Value.of("n"), 1),

@@ -26,6 +26,7 @@ import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
@@ -51,8 +52,9 @@ import org.jspecify.annotations.Nullable;
 /// One replica with large collections, on a table in memory. A test moves rows between such replicas by hand.
 public final class RowLane implements RowStore {
     static final Routing ROUTING = new Routing(1, 0, 1);
-    private static final Namespaces NAMESPACES =
-            new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.active("sloppy", 2, 2, true)));
+    static final Namespaces NAMESPACES = new Namespaces(
+            TestNamespace.active("default", 2, 2),
+            List.of(TestNamespace.active("sloppy", 2, 2, true), TestNamespace.passive("passive", 1)));
 
     /// The node that is no replica, but a fallback node for the keys `sloppy:*`.
     static final long FALLBACK = 4;
@@ -89,7 +91,7 @@ public final class RowLane implements RowStore {
                 ROUTING,
                 TestRunners.keysOf(commands),
                 TestRunners.programOf(commands).encode(),
-                new OperationId(cluster.self().bits(), ++sequence),
+                new OperationId(cluster.self().bits() << Byte.SIZE, ++sequence),
                 false);
         ReplicaReply reply = handle(request);
         for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
@@ -179,6 +181,11 @@ public final class RowLane implements RowStore {
 
     @Nullable
     ReplicaReply handle(ReplicaRequest.Change request) {
+        return repliesTo(request, Set.of()).stream().findFirst().orElse(null);
+    }
+
+    /// Handles a request while the lane is closed for these reasons, and returns all replies.
+    List<ReplicaReply> repliesTo(ReplicaRequest.Change request, Set<Refusal> closed) {
         NodeId self = cluster.self();
         Loaded loaded = request instanceof ReplicaRequest.Execute program
                 ? Loaded.ofProgram(self, program, key -> object(0, key))
@@ -190,7 +197,7 @@ public final class RowLane implements RowStore {
                                 : StoredObject.ABSENT);
         var decision = decider.decide(
                 state,
-                new LaneCommand.Handle(cluster, List.of(loaded), Set.of(), List.of(), false, runner, this, features),
+                new LaneCommand.Handle(cluster, List.of(loaded), closed, List.of(), false, runner, this, features),
                 new Now(0, wallMillis));
         writtenBytes = 0;
         decision.events().forEach(this::store);
@@ -198,8 +205,7 @@ public final class RowLane implements RowStore {
                 .flatMap(output -> output instanceof Output.Send<ReplicaReply>(_, ReplicaReply reply, _)
                         ? Stream.of(reply)
                         : Stream.empty())
-                .findFirst()
-                .orElse(null);
+                .toList();
     }
 
     private void store(Recorded recorded) {

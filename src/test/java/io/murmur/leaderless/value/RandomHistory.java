@@ -119,8 +119,10 @@ public final class RandomHistory {
         Reached current = replicas.get(replica);
         ActorId actor = actors.get(replica);
         Dot dot = new Dot(actor, counters.merge(actor, 1L, Long::sum));
-        Expiry expiry = new Expiry(
-                1 + random.nextInt(9), random.nextInt(9), current.object().context());
+        long atMillis = 1 + random.nextInt(9);
+        Expiry.View view =
+                random.nextBoolean() ? null : new Expiry.View(random.nextInt(9), atMillis + random.nextInt(3));
+        Expiry expiry = new Expiry(atMillis, random.nextInt(9), current.object().context(), view);
         OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
         TreeSet<Dot> superseded = new TreeSet<>(current.known());
         superseded.retainAll(expiries);
@@ -129,7 +131,9 @@ public final class RandomHistory {
         TreeSet<Dot> known = new TreeSet<>(current.known());
         known.add(dot);
         Sibling written = new Sibling(dot, random.nextInt(4), operation, null, expiry);
-        create(replica, new Reached(merge.expire(current.object(), written, Long.MIN_VALUE), known));
+        create(
+                replica,
+                new Reached(merge.applyElementChange(current.object(), Sibling::isExpiry, List.of(written)), known));
     }
 
     /// An increment at `replica`. It supersedes the previous increment of the same actor, and nothing else.
@@ -151,7 +155,11 @@ public final class RandomHistory {
         RunningTotal before = amountOf(current.object(), actor);
         Amount amount = amountAfter(before, added, dot, random.nextInt(9));
         Sibling written = new Sibling(dot, random.nextInt(4), operation, null, expiry, amount);
-        create(replica, new Reached(merge.applyIncrement(current.object(), written, Long.MIN_VALUE), known));
+        StoredObject after = merge.applyElementChange(
+                current.object(),
+                sibling -> sibling.isWrittenBy(actor) && sibling.keyTotal() != null,
+                List.of(written));
+        create(replica, new Reached(after, known));
     }
 
     /// A write of one or two elements at `replica`, or their removal. It supersedes the deletes, the removals

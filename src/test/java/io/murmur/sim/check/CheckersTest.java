@@ -322,7 +322,8 @@ class CheckersTest {
         create(1, FIRST, a(1), Attempt.FIRST);
         assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));
         history.violations().clear();
-        create(1, object(context(a(2))), a(2), Attempt.REVERT);
+        create(1, object(context(a(2))), a(2), Attempt.GENERAL);
+        history.withdrawn(id(1));
         assertEquals(0, breaches(new RefusedMeansNotExecuted(true)));
         read(2, FIRST);
         assertEquals(1, breaches(new RefusedMeansNotExecuted(true)));

@@ -1,6 +1,5 @@
 package io.murmur.sim.check;
 
-import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.sim.History;
 import java.util.List;
 
@@ -26,7 +25,7 @@ public final class RefusedMeansNotExecuted implements Checker {
                 List<History.Creating> events = history.creationsOf(operation.key()).stream()
                         .filter(creating -> creating.operation().equals(operation.write()))
                         .toList();
-                if (events.stream().anyMatch(event -> event.attempt() == Attempt.REVERT)) {
+                if (!events.isEmpty() && history.wasWithdrawn(events.getFirst().operation())) {
                     checkTakenBack(history, operation);
                 } else {
                     history.judged("RefusedMeansNotExecuted.refused");

@@ -3,6 +3,7 @@ package io.murmur.sim.check;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.sim.History;
 
 /// Checks the second half of at-most-once execution. Suppose that one read has shown an operation, and a later read
@@ -46,7 +47,7 @@ public final class SupersededStaysSuperseded implements Checker {
     private static void checkShown(History history, Sibling shown, History.Operation third) {
         History.Creating creating = history.creating(third.key(), shown.dot());
         // The evictions of a node share one id, although they are not attempts of one operation.
-        if (creating != null && creating.attempt().isFirst() && !shown.isEviction()) {
+        if (creating != null && creating.attempt() != Attempt.GENERAL && !shown.isEviction()) {
             checkTry(history, creating, third);
         }
     }

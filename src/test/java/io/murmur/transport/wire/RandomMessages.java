@@ -158,7 +158,9 @@ final class RandomMessages {
         Value value = maybe(this::value);
         Expiry expiry = random.nextInt(3) > 0
                 ? null
-                : value == null ? new Expiry(number(), number(), context()) : Expiry.at(number());
+                : value == null
+                        ? new Expiry(number(), number(), context(), maybe(() -> new Expiry.View(number(), number())))
+                        : Expiry.at(number());
         if (random.nextInt(4) == 0) {
             Expiry partExpiry = random.nextBoolean() ? null : Expiry.at(number());
             return new Sibling(
@@ -223,7 +225,7 @@ final class RandomMessages {
         KeyType type = collection();
         List<Value> names = names().isEmpty() ? List.of(value()) : List.of(Value.of("other"), value());
         if (type != KeyType.SET && random.nextInt(3) == 0) {
-            return new AddToElement(type, value(), random.nextLong(), maybe(this::dot));
+            return new AddToElement(type, value(), random.nextLong());
         }
         if (random.nextInt(4) == 0) {
             TreeMap<Value, Value> entries = new TreeMap<>();
@@ -317,7 +319,7 @@ final class RandomMessages {
     }
 
     private Mutation addition() {
-        return new CounterAdd(random.nextLong(), maybe(this::dot));
+        return new CounterAdd(random.nextLong());
     }
 
     private Mutation union() {

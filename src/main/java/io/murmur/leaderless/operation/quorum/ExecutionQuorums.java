@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.dialogue.Quorums;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +31,15 @@ public record ExecutionQuorums(
         return new ExecutionQuorums(
                 reads ? new Quorum(readTarget, readQuorum) : null,
                 level.pushes() ? new Quorum(target, writeQuorum) : null);
+    }
+
+    /// Selects the quorums of a removal of expired values. Its read meets every write quorum, even in `passive`.
+    public static ExecutionQuorums ofCleanup(Target target, Level level, Safeguards safeguards) {
+        int readQuorum = safeguards.has(Safeguard.READ_RENEWALS_BEFORE_CLEANUP)
+                ? Quorums.intersecting(target.voters().size(), level.writeQuorum())
+                : 1;
+        return new ExecutionQuorums(
+                new Quorum(target, readQuorum), level.pushes() ? new Quorum(target, level.writeQuorum()) : null);
     }
 
     /// Selects the quorums of a read of large collections. Its write quorum is that of a blocking read repair.

@@ -27,7 +27,7 @@ import java.util.List;
 /// anti-entropy has resolved the difference (found by simulation). This class is mutable.
 public final class CatchUp implements WritePhase {
 
-    /// The phase numbers in correlation ids. The other phases of a write use the numbers 0 to 5.
+    /// The phase numbers in correlation ids. The other phases of a write use lower numbers.
     private static final int READ_PHASE = 6;
     private static final int MERGE_PHASE = 7;
 

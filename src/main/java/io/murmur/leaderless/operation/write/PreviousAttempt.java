@@ -5,7 +5,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 
 /// The state of a key at the replicas that remember an earlier attempt of a write. That attempt may have stopped
-/// before its second round, which supersedes the other values of the key.
+/// before the general route, which supersedes the other values of the key.
 public record PreviousAttempt(OperationId operation, StoredObject object) {
 
     /// Returns whether the object still has siblings that the write should have superseded.

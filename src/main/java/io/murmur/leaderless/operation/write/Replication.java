@@ -25,11 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// replica does not reply. This class is mutable.
 public final class Replication implements WritePhase {
 
-    /// The phase number of a write's first event.
+    /// The phase number of a new event.
     public static final int FIRST = 0;
-
-    /// The phase number of the second event, which supersedes the siblings that replicas held beside the first event.
-    public static final int SECOND = 1;
 
     /// The phase number of an event that an earlier attempt created and that replicas remember.
     public static final int REMEMBERED = 2;

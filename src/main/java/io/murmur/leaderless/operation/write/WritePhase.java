@@ -4,7 +4,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 
 /// One phase of a write. `WriteMachine` runs one phase at a time and chooses the next.
-public sealed interface WritePhase permits CatchUp, OperationLookup, Replication, Learning, RefusalCheck, Correction {
+public sealed interface WritePhase permits CatchUp, OperationLookup, Replication {
 
     /// Returns the number of this phase, which is part of the correlation id of its requests. The write uses it to
     /// ignore late replies to other phases.

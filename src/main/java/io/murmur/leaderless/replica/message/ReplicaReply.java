@@ -5,9 +5,9 @@ import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
-import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
@@ -43,28 +43,30 @@ public sealed interface ReplicaReply extends Message {
     /// the other replicas.
     ///
     /// @param applied the new dot, and the dots that it superseded
-    /// @param existed whether the key had a visible value on this replica before the write
-    /// @param found the elements named by the write that this replica already held
-    /// @param before the context of the object before the write
+    /// @param result the reply, if no other replica knows more
+    /// @param before the object before the write, see [FirstRound#local]
+    /// @param wallMillis the time that decided whether values had expired
     record EventCreated(
             long correlation,
             StoredObject object,
             List<Dot> applied,
-            boolean existed,
-            List<Value> found,
-            VersionVector before)
+            WriteResult result,
+            StoredObject before,
+            long wallMillis)
             implements OfWrite {
 
         public EventCreated {
             applied = List.copyOf(applied);
-            found = List.copyOf(found);
         }
 
-        /// Creates the reply for a write that names no elements, to a key that the replica did not know.
+        /// Creates the reply for a write of a whole key that the replica did not know.
         public EventCreated(long correlation, StoredObject object, List<Dot> applied, boolean existed) {
-            this(correlation, object, applied, existed, List.of(), VersionVector.EMPTY);
+            this(correlation, object, applied, new WriteResult(existed, 0), StoredObject.ABSENT, 0);
         }
     }
+
+    /// The replica has created no event, because the write must take the general route.
+    record NeedsQuorum(long correlation) implements OfWrite {}
 
     /// The replica has executed a [ReplicaRequest.Execute], and all its events are durable.
     ///
@@ -78,7 +80,7 @@ public sealed interface ReplicaReply extends Message {
     }
 
     /// The replica has created no event, because the write changes element rows. It needs a
-    /// [ReplicaRequest.ChangeRows]. A program gets this reply if rows of its collections are missing.
+    /// [ReplicaRequest.ExecuteWrite]. A program gets this reply if rows of its collections are missing.
     ///
     /// @param lackingSums if only the deleted sums of some counts are missing, the keys of their rows
     record NeedsRows(long correlation, List<Key> lackingSums) implements OfWrite {
@@ -138,11 +140,10 @@ public sealed interface ReplicaReply extends Message {
 
     /// The acknowledgement of a request: its change is durable on this replica.
     ///
-    /// @param beyond the replica's state of the key if it holds siblings that the request's context did not cover,
-    ///     and otherwise [StoredObject#ABSENT]. It includes the whole context, not only the dots of those siblings.
-    ///     An event that supersedes a sibling must also supersede all events that the sibling had superseded, or
-    ///     they would reappear. The siblings themselves are included only if the sender needs them, for example
-    ///     after an increment, or if this replica knows more about a changed element
+    /// @param beyond what the replica reports if it knows more than the sender ([UnseenBySender]), and otherwise
+    ///     [StoredObject#ABSENT]. It includes the whole context, not only the dots of the unseen siblings. An event
+    ///     that supersedes a sibling must also supersede all events that the sibling had superseded, or they would
+    ///     reappear
     record Stored(long correlation, StoredObject beyond) implements ReplicaReply {
 
         /// Creates the acknowledgement of a replica that holds nothing beyond the request's object.

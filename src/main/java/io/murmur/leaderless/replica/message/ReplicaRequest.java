@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -82,17 +83,18 @@ public sealed interface ReplicaRequest extends Message {
         }
     }
 
-    /// Like [CreateEvent], for a large collection. The reply is a [ReplicaReply.Executed], whose result is the
-    /// number for the client. Only a coordinator on the same node sends this request.
+    /// Like [CreateEvent], on the general route. Only a coordinator on the same node sends this request. The reply is a
+    /// [ReplicaReply.Executed]. Its result has a byte that is 0, or 1 plus the ordinal of the [Refusal] for which
+    /// the first round was withdrawn. The two fields of a `WriteResult` follow.
     ///
-    /// @param foundBefore if a first round has changed only the head, the elements that it has found there
-    record ChangeRows(
+    /// @param firstRound null unless the fast route has created events
+    record ExecuteWrite(
             Routing routing,
             Key key,
             Mutation mutation,
             @Nullable CausalPast past,
             OperationId operation,
-            @Nullable List<Value> foundBefore,
+            @Nullable FirstRound firstRound,
             boolean needsWholeWrites)
             implements KeyChange {}
 

@@ -1,7 +1,6 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import org.jspecify.annotations.Nullable;
@@ -17,10 +16,12 @@ public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded,
     Refusal refusalOf(StoredObject current, Terms terms);
 
     /// Returns the number of events that the write needs.
-    int events(Attempt attempt);
+    default int events() {
+        return 1;
+    }
 
     /// Applies the write to `current`, using the dots and the timestamp in `events`.
-    Changed applyTo(StoredObject current, NewEvents events, Terms terms);
+    StoredObject applyTo(StoredObject current, NewEvents events, Terms terms);
 
     /// A write of a value, a delete or an expiry. It affects all contents of the key, regardless of their type.
     sealed interface OfWholeKey extends Mutation {
@@ -36,13 +37,8 @@ public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded,
         }
 
         @Override
-        default int events(Attempt attempt) {
-            return 1;
-        }
-
-        @Override
-        default Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-            return new Changed(current, WholeKey.applyTo(this, current, events, terms));
+        default StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
+            return WholeKey.applyTo(this, current, events, terms);
         }
     }
 
@@ -82,18 +78,6 @@ public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded,
     /// Returns the expiry time of the key after this write, or a [Lifetime] constant.
     default long end() {
         return Lifetime.PLAIN;
-    }
-
-    /// Returns this write as it must be executed in a second round. An increment remembers `event`, the event of the
-    /// first round, so that the amount is not added twice.
-    default Mutation forSecondRound(Dot event) {
-        return this;
-    }
-
-    /// Returns how this write is applied to a replica that has just merged the state of a read quorum. That replica
-    /// knows as much as in a second round.
-    default Attempt attemptAfterRead(StoredObject current) {
-        return Attempt.SUPERSEDE;
     }
 
     /// Returns an estimate of the bytes that this write adds to an object, or 0 if they are few.

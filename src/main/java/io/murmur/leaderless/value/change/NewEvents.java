@@ -1,9 +1,11 @@
 package io.murmur.leaderless.value.change;
 
+import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,6 +19,19 @@ public record NewEvents(List<Dot> dots, long hybridTime) {
 
     public Dot first() {
         return dots.getFirst();
+    }
+
+    /// Returns the first event as the marker of a removal, which has no content.
+    public Sibling asMarker(Terms terms) {
+        return new Sibling(first(), hybridTime, terms.operation(), null, null, Element.REVERTED);
+    }
+
+    /// Returns the same events with a timestamp of at least `wallMillis`. On a node whose own clock is behind, an
+    /// addition would otherwise count as made before a deadline that its writer has seen pass.
+    public NewEvents notBefore(long wallMillis) {
+        return hybridTime >= HybridTime.atMillis(wallMillis)
+                ? this
+                : new NewEvents(dots, HybridTime.atMillis(wallMillis));
     }
 
     /// Returns the same events with a timestamp later than those of the siblings that `selector` selects. Otherwise one

@@ -8,10 +8,8 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
-import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The parameters with which a replica executes a [Mutation].
@@ -19,10 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// @param conflict decides which of several plain values readers see
 /// @param self the writer that creates the events
 /// @param operation the id of the client's operation
-/// @param attempt which event of the operation to create
 /// @param past the causal history that the write has seen. The change may supersede only events of this history
 /// @param wallMillis the time that decides whether a value has expired
-/// @param isLocal whether the write is acknowledged without asking another replica, as in `passive`
+/// @param derivesExpiry whether all members derive expiry times by the rules of [io.murmur.leaderless.value.Deadlines]
 public record Terms(
         Rules rules,
         ConflictRule conflict,
@@ -31,9 +28,9 @@ public record Terms(
         Attempt attempt,
         CausalPast past,
         long wallMillis,
-        boolean isLocal) {
+        boolean derivesExpiry) {
 
-    /// Creates the terms of a write that other replicas confirm.
+    /// Creates the terms in a cluster whose members all run this version.
     public Terms(
             Rules rules,
             ConflictRule conflict,
@@ -42,7 +39,7 @@ public record Terms(
             Attempt attempt,
             CausalPast past,
             long wallMillis) {
-        this(rules, conflict, self, operation, attempt, past, wallMillis, false);
+        this(rules, conflict, self, operation, attempt, past, wallMillis, true);
     }
 
     /// The settings that apply to all changes.
@@ -60,28 +57,29 @@ public record Terms(
         return rules.merge();
     }
 
-    /// Returns the current expiry of the key, which a new sibling inherits, or null if the key does not expire.
+    /// Returns the same terms at another time.
+    public Terms at(long otherMillis) {
+        return new Terms(rules, conflict, self, operation, attempt, past, otherMillis, derivesExpiry);
+    }
+
+    /// Returns whether readers see that the key exists.
+    public boolean shows(StoredObject object) {
+        return object.isAliveAt(wallMillis)
+                && (conflict != ConflictRule.LAST_WRITER || object.typeAt(conflict, wallMillis) != null);
+    }
+
+    /// Returns the time at which the key expires, as the expiry of a value that replaces it. Null if there is none.
     public @Nullable Expiry expiryOf(StoredObject current) {
-        return expiryOf(current, _ -> true);
+        long atMillis = current.expiryTimeAt(conflict, wallMillis);
+        return atMillis == Expiry.NEVER || atMillis <= wallMillis ? null : Expiry.at(atMillis);
     }
 
-    /// Like [#expiryOf(StoredObject)], but only the selected values count.
-    public @Nullable Expiry expiryOf(StoredObject current, Predicate<Sibling> selector) {
-        long expiresAtMillis = current.keyExpiryTime(selector, wallMillis);
-        return expiresAtMillis == Expiry.NEVER || expiresAtMillis <= wallMillis ? null : Expiry.at(expiresAtMillis);
-    }
-
-    /// Returns whether the next increment may be added to a count, instead of starting a new one.
+    /// Returns whether the next increment may be added to a count, instead of starting a new one. A count that only a
+    /// concurrent deadline keeps alive is not continued, because that deadline may still be withdrawn
+    /// ([FirstRound]).
     public boolean mayContinue(Sibling count, StoredObject current) {
         return current.expiryTimeOf(count) > wallMillis
-                && !(current.hasPassedExpiryOf(count, wallMillis)
+                && !(current.deadlines().hasPassedFor(count, wallMillis)
                         && isEnabled(Safeguard.NEW_COUNT_AFTER_PASSED_EXPIRY));
-    }
-
-    /// Returns whether one of the selected counts includes an increment, and has not expired.
-    public boolean isInLiveCount(Dot increment, StoredObject current, Predicate<Sibling> selector) {
-        return current.siblings().stream()
-                .anyMatch(count ->
-                        count.includes(increment) && selector.test(count) && current.expiryTimeOf(count) > wallMillis);
     }
 }

@@ -5,11 +5,14 @@ import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
-import io.murmur.machine.Value;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The rules for writes that affect the whole key: values, deletes and expiries.
@@ -18,8 +21,7 @@ final class WholeKey {
     private WholeKey() {}
 
     static @Nullable Refusal refusalOf(Mutation.OfWholeKey write, StoredObject current, Terms terms) {
-        boolean isExpiry = write instanceof Mutation.Expire;
-        if (isExpiry && terms.attempt().isFirst() && !current.isAliveAt(terms.wallMillis())) {
+        if (write instanceof Mutation.Expire && !terms.shows(current)) {
             return Refusal.NO_SUCH_KEY;
         }
         return countConcurrentSiblings(current, terms.past().context())
@@ -37,80 +39,107 @@ final class WholeKey {
     }
 
     static StoredObject applyTo(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
-        Sibling newSibling = newSibling(write, current, events, terms);
-        if (newSibling.isExpiry()) {
-            return expire(current, newSibling, terms);
+        long end = write.end();
+        if (write instanceof Mutation.Expire) {
+            return expire(current, end, events, terms);
         }
+        Expiry expiry = end == Lifetime.PLAIN ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
+        var written = new Sibling(events.first(), events.hybridTime(), terms.operation(), write.value(), expiry);
         CausalPast past = terms.past();
         // This branch runs only in tests that switch the safeguard off: the delete leaves no sibling.
-        if (newSibling.isDelete() && !terms.isEnabled(Safeguard.DELETE_HAS_DOT)) {
+        if (written.isDelete() && !terms.isEnabled(Safeguard.DELETE_HAS_DOT)) {
             List<Sibling> remaining = new ArrayList<>(current.siblings());
             remaining.removeIf(sibling -> past.context().covers(sibling.dot()));
             return StoredObject.of(current.context().merge(past.context()), remaining);
         }
-        return terms.merge().write(current, past, newSibling);
+        return terms.merge().write(current, past, written, written.isDelete() ? lastPassed(current, terms) : null);
     }
 
-    /// Applies an expiry event. A time may have passed without effect, because a concurrent, later one wins.
-    /// The new event replaces the winner, and must not put the loser into force. So its series begins before that
-    /// time. With quorums it does not, because the winner's own second round may still have to yield.
-    private static StoredObject expire(StoredObject current, Sibling event, Terms terms) {
+    /// Returns the last expiry event at which the key ended, or null. It is kept, because it also ends the additions of
+    /// that time that have not arrived yet.
+    private static @Nullable Sibling lastPassed(StoredObject current, Terms terms) {
+        if (current.expiries().isEmpty() || !terms.isEnabled(Safeguard.KEEP_PASSED_DEADLINE)) {
+            return null;
+        }
+        long seriesMillis = seriesStart(current.deadlines().pending(terms.wallMillis()), terms);
+        return current.expiries().stream()
+                .filter(event -> event.storedExpiryTime() <= seriesMillis)
+                .max(Comparator.comparingLong(Sibling::storedExpiryTime))
+                .orElse(null);
+    }
+
+    private static long seriesStart(List<Sibling> pending, Terms terms) {
+        long start = terms.wallMillis();
+        for (Sibling event : pending) {
+            start = Math.min(start, Objects.requireNonNull(event.expiry()).issuedMillis());
+        }
+        return start;
+    }
+
+    /// Applies an expiry event, which replaces the earlier ones. It extends exactly the values that are alive. Those
+    /// that have expired stay, together with their deadlines, because another replica may have renewed them.
+    private static StoredObject expire(StoredObject current, long atMillis, NewEvents events, Terms terms) {
         long wallMillis = terms.wallMillis();
-        StoredObject after = terms.merge().expire(current, event, wallMillis);
-        Expiry expiry = Objects.requireNonNull(event.expiry());
-        if (!terms.isLocal()
-                || current.expiries().size() < 2
-                || expiry.hasPassed(wallMillis)
-                || !terms.isEnabled(Safeguard.EXPIRE_KEEPS_VISIBLE_VALUES)) {
-            return after;
+        List<Sibling> pending = current.deadlines().pending(wallMillis);
+        long longest = atMillis;
+        for (Sibling event : pending) {
+            longest = Math.max(longest, Objects.requireNonNull(event.expiry()).longestMillis());
         }
-        long earliestEnd = current.siblings().stream()
-                .filter(value -> value.isValue() && current.keyExpiryTimeOf(value) > wallMillis)
-                .mapToLong(after::keyExpiryTimeOf)
-                .min()
-                .orElse(Expiry.NEVER);
-        if (earliestEnd > wallMillis) {
-            return after;
-        }
-        Expiry continued = new Expiry(expiry.atMillis(), Math.max(1, earliestEnd) - 1, expiry.appliesTo());
-        StoredObject kept = terms.merge()
-                .expire(
-                        current,
-                        new Sibling(event.dot(), event.hybridTime(), event.operation(), null, continued),
-                        wallMillis);
-        boolean revives = current.siblings().stream()
-                .anyMatch(value -> value.isValue()
-                        && current.keyExpiryTimeOf(value) <= wallMillis
-                        && kept.keyExpiryTimeOf(value) > wallMillis);
-        return revives ? after : kept;
-    }
-
-    private static Sibling newSibling(Mutation.OfWholeKey write, StoredObject current, NewEvents events, Terms terms) {
-        Value value = write.value();
-        long lifetime = write.end();
-        boolean expires = value != null && lifetime != Lifetime.PLAIN;
-        Expiry expiry = !expires ? null : lifetime == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(lifetime);
-        if (write instanceof Mutation.Expire) {
-            VersionVector appliesTo = current.context().merge(terms.past().context());
-            // An expiry event that has arrived since the first round may have extended the values in time.
-            VersionVector tooLate =
-                    terms.attempt() == Attempt.REVERT ? terms.past().context() : VersionVector.EMPTY;
-            expiry = new Expiry(lifetime, issuedMillis(current, tooLate, terms.wallMillis()), appliesTo);
-        }
-        return new Sibling(events.first(), events.hybridTime(), terms.operation(), value, expiry);
-    }
-
-    /// Returns the time at which a new expiry event counts as issued. If the event follows an expiry that has not
-    /// passed yet, it inherits the issue time of that expiry, because the values have not expired in between.
-    private static long issuedMillis(StoredObject current, VersionVector tooLate, long wallMillis) {
-        long issued = wallMillis;
-        for (Sibling sibling : current.siblings()) {
-            Expiry earlierExpiry = sibling.expiry();
-            boolean isStillPending = earlierExpiry != null && !earlierExpiry.hasPassed(wallMillis);
-            if (sibling.isExpiry() && earlierExpiry != null && isStillPending && !tooLate.covers(sibling.dot())) {
-                issued = Math.min(issued, earlierExpiry.issuedMillis());
+        Set<Long> endsOfExpired = new TreeSet<>();
+        for (int i = 0;
+                current.holdsExpiredAt(wallMillis) && i < current.siblings().size();
+                i++) {
+            Sibling value = current.siblings().get(i);
+            if (hasEnded(value, current, wallMillis)) {
+                endsOfExpired.add(current.keyExpiryTimeOf(value));
             }
         }
-        return issued;
+        Sibling lastPassed = lastPassed(current, terms);
+        var expiry = new Expiry(
+                atMillis,
+                seriesStart(pending, terms),
+                current.context().merge(terms.past().context()),
+                terms.derivesExpiry() && terms.isEnabled(Safeguard.EXPIRE_SPARES_EXPIRED)
+                        ? new Expiry.View(floorOf(current, wallMillis), longest)
+                        : null);
+        StoredObject after = Addition.supersede(
+                current,
+                current.lostToLastWriter(terms.conflict())
+                        .or(sibling -> sibling.isExpiry()
+                                && !sibling.equals(lastPassed)
+                                && !endsOfExpired.contains(sibling.storedExpiryTime())),
+                List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, expiry)),
+                terms);
+        Invariant.check(
+                expiry.view() == null
+                        || !after.holdsExpiredAt(wallMillis)
+                        || expiry.hasPassed(wallMillis)
+                        || after.siblings().stream()
+                                .allMatch(value ->
+                                        hasEnded(value, current, wallMillis) == hasEnded(value, after, wallMillis)),
+                "a new expiry time must neither end a live value nor revive an expired one");
+        return after;
+    }
+
+    private static boolean hasEnded(Sibling sibling, StoredObject object, long wallMillis) {
+        return object.holdsExpiredAt(wallMillis) && sibling.isValue() && object.keyExpiryTimeOf(sibling) <= wallMillis;
+    }
+
+    /// Returns a time before which the expired values were made, and from which the live ones were. After a concurrent
+    /// renewal, an expired value can be newer than a live one. It is then above the floor, and is dropped.
+    private static long floorOf(StoredObject current, long wallMillis) {
+        long afterExpired = 0;
+        long oldestAlive = Expiry.NEVER;
+        for (Sibling event : current.hasRows() ? current.deadlines().inForce(wallMillis) : List.<Sibling>of()) {
+            afterExpired = Math.max(afterExpired, event.storedExpiryTime());
+        }
+        for (Sibling sibling : current.siblings()) {
+            if (hasEnded(sibling, current, wallMillis)) {
+                afterExpired = Math.max(afterExpired, sibling.sinceMillis() + 1);
+            } else if (sibling.isValue()) {
+                oldestAlive = Math.min(oldestAlive, sibling.sinceMillis());
+            }
+        }
+        return Math.min(afterExpired, oldestAlive);
     }
 }

@@ -73,7 +73,7 @@ public record WriteContent(Content content, long end) implements Mutation {
     }
 
     @Override
-    public int events(Attempt attempt) {
+    public int events() {
         Content.Elements elements = elementsOf(content);
         return elements == null
                 ? 1
@@ -105,12 +105,11 @@ public record WriteContent(Content content, long end) implements Mutation {
     /// A collection is written as a delete followed by the elements. The delete stays a sibling, so that the other
     /// replicas report all that it has not superseded ([UnseenBySender]).
     @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         if (!(elementsOf(content) instanceof Content.Elements(var type, var entries))) {
             return new Mutation.Set(text(), end).applyTo(current, events, terms);
         }
-        StoredObject deleted =
-                new Mutation.Delete().applyTo(current, events, terms).after();
+        StoredObject deleted = new Mutation.Delete().applyTo(current, events, terms);
         Expiry expiry = end == Lifetime.PLAIN ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
         List<Sibling> written = new ArrayList<>(entries.size());
         entries.forEach((name, value) -> written.add(new Sibling(
@@ -131,7 +130,7 @@ public record WriteContent(Content content, long end) implements Mutation {
             after = terms.merge()
                     .applyElementChange(after, _ -> false, events.asLifetimes(fieldExpiries(), after, terms));
         }
-        return new Changed(current, after);
+        return after;
     }
 
     /// Writes [#KIND] and then the rest of the write.

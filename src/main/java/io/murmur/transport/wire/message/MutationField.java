@@ -11,7 +11,6 @@ import io.murmur.leaderless.value.change.TypeChange;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
-import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Value;
@@ -33,20 +32,17 @@ final class MutationField {
     /// to another data type instead.
     private static final int HAS_AMOUNT = 32;
 
-    /// The flag of an increment in its second round. The dot with which the first round added the amount follows.
-    private static final int HAS_FIRST_ROUND_DOT = 64;
     private static final int HAS_TOTALS = 128;
 
     /// All flags that this class may set.
-    static final int FLAGS = HAS_VALUE | HAS_CONTEXT | HAS_EXPIRY | HAS_AMOUNT | HAS_FIRST_ROUND_DOT | HAS_TOTALS;
+    static final int FLAGS = HAS_VALUE | HAS_CONTEXT | HAS_EXPIRY | HAS_AMOUNT | HAS_TOTALS;
 
     private MutationField() {}
 
     static int flagsOf(Mutation mutation, @Nullable CausalPast past) {
         int flags = past == null ? 0 : past.totals().isEmpty() ? HAS_CONTEXT : HAS_CONTEXT | HAS_TOTALS;
         return switch (mutation) {
-            case CounterAdd(_, var firstRoundDot) ->
-                flags | (firstRoundDot == null ? HAS_AMOUNT : HAS_AMOUNT | HAS_FIRST_ROUND_DOT);
+            case CounterAdd _ -> flags | HAS_AMOUNT;
             case TypeChange _, WriteContent _ -> flags | HAS_EXPIRY | HAS_AMOUNT;
             case Mutation.Recorded _ -> throw new InvariantViolation("the effects of commands are not sent");
             case Mutation.OfWholeKey write ->
@@ -79,7 +75,7 @@ final class MutationField {
         Value value = has(flags, HAS_VALUE) ? Fields.readValue(in) : null;
         VersionVector context = has(flags, HAS_CONTEXT) ? VersionVector.readFrom(in) : null;
         Mutation mutation = mutation(flags, value, in);
-        if (has(flags, HAS_AMOUNT) && (value != null || (has(flags, HAS_EXPIRY) && has(flags, HAS_FIRST_ROUND_DOT)))) {
+        if (has(flags, HAS_AMOUNT) && value != null) {
             throw new MalformedBytes("an increment or a change of another data type has contradictory flags");
         }
         Totals totals = has(flags, HAS_TOTALS) ? Totals.readFrom(in) : Totals.EMPTY;
@@ -94,7 +90,7 @@ final class MutationField {
         if (!has(flags, HAS_AMOUNT)) {
             return readWholeKeyWrite(flags, value, in);
         }
-        return has(flags, HAS_EXPIRY) ? DataTypes.readChange(in) : readIncrement(flags, in);
+        return has(flags, HAS_EXPIRY) ? DataTypes.readChange(in) : new CounterAdd(in.i64());
     }
 
     private static Mutation readWholeKeyWrite(int flags, @Nullable Value value, BytesReader in) {
@@ -104,9 +100,5 @@ final class MutationField {
             throw new MalformedBytes("an expiry has no time");
         }
         return Mutation.of(value, expiry);
-    }
-
-    private static Mutation readIncrement(int flags, BytesReader in) {
-        return new CounterAdd(in.i64(), has(flags, HAS_FIRST_ROUND_DOT) ? Dot.readFrom(in) : null);
     }
 }

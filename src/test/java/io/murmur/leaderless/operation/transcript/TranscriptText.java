@@ -114,8 +114,7 @@ final class TranscriptText {
             case Mutation.Set(var value, _) -> "=" + value;
             case Mutation.Delete _ -> " deleted";
             case Mutation.Expire(var end) -> end(end);
-            case CounterAdd(var amount, var before) ->
-                signed(amount) + (before == null ? "" : " unless " + dot(before) + " counts");
+            case CounterAdd(var amount) -> signed(amount);
             case HyperLogLogAdd(var seen) -> " unite about " + seen.estimate();
             case AddToElement add -> " " + add.name() + " +" + add.amount();
             case PutElements(_, var entries, _) ->
@@ -148,7 +147,7 @@ final class TranscriptText {
         return switch (request) {
             case ReplicaRequest.Execute execute -> "execute on " + execute.keys();
             case ReplicaRequest.CreateEvent create ->
-                (create.attempt().isFirst() ? "mint " : "mint second ")
+                "mint "
                         + create.key()
                         + mutation(create.mutation())
                         + (create.past() == null ? "" : " knowing " + known(create.past()));
@@ -171,7 +170,8 @@ final class TranscriptText {
             case ReplicaRequest.Read read -> "read " + read.key();
             case ReplicaRequest.ReadAfter read -> "read " + read.key() + " after " + context(read.seen());
             case ReplicaRequest.ListRows list -> "rows, " + list.limit();
-            case ReplicaRequest.ChangeRows _ -> "change rows";
+            case ReplicaRequest.ExecuteWrite write ->
+                (write.firstRound() == null ? "execute " : "complete ") + write.key() + mutation(write.mutation());
             case ReplicaRequest.ReadRows _ -> "read rows";
             case ReplicaRequest.MergeRows _ -> "merge rows";
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
@@ -191,6 +191,7 @@ final class TranscriptText {
         return switch (reply) {
             case ReplicaReply.Executed _ -> "executed";
             case ReplicaReply.NeedsRows _ -> "needs rows";
+            case ReplicaReply.NeedsQuorum _ -> "needs a quorum";
             case ReplicaReply.RowsHeld _ -> "held rows";
             case ReplicaReply.NeedsKeys(_, var keys) -> "needs keys " + keys;
             case ReplicaReply.ClockHeld(_, var clock) -> "has events " + clock;

@@ -166,7 +166,7 @@ public final class IncrementsAddUp implements Checker {
                 Expiry expiry = end.expiry();
                 History.Operation said = history.operationOf(end.operation());
                 return expiry != null
-                        && end.value() == null
+                        && !(end.isPlainValue() && expiry.atMillis() == Expiry.NEVER)
                         && (expiry.atMillis() > began
                                 || said == null
                                 || said.acknowledged() == null

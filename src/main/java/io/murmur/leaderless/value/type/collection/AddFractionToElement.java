@@ -5,8 +5,6 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -42,12 +40,7 @@ public record AddFractionToElement(KeyType type, Value name, BigDecimal result)
     }
 
     @Override
-    public int events(Attempt attempt) {
-        return 1;
-    }
-
-    @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         return new CollectionStep(this, current, terms).applyTo(events);
     }
 

@@ -75,6 +75,12 @@ public final class CollectionView {
         return sums.isEmpty() ? base : sums.applyTo(base);
     }
 
+    /// Returns the value that an element has after an increment, or null if it is not a number.
+    static @Nullable Value valueAfter(StoredObject object, Element target, long amount, long wallMillis) {
+        ElementSum sums = new ElementSum(target);
+        return sums.valueWith(collect(List.of(object), target, wallMillis, sums), amount);
+    }
+
     /// Returns the number in an element before it is rounded. It is 0 if the element does not exist, and null if it is
     /// not a finite number.
     public static @Nullable BigDecimal exactNumberOf(List<StoredObject> objects, Element target, long wallMillis) {
@@ -112,10 +118,5 @@ public final class CollectionView {
             }
         }
         return names;
-    }
-
-    /// Returns the time at which a collection that exists expires as a whole, or [Expiry#NEVER].
-    public static long expiryTimeOf(StoredObject object, KeyType type, long wallMillis) {
-        return object.keyExpiryTime(sibling -> CollectionStep.isElementOf(type, sibling), wallMillis);
     }
 }

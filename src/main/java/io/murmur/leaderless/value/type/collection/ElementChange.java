@@ -3,15 +3,15 @@ package io.murmur.leaderless.value.type.collection;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.TypeChange;
+import io.murmur.machine.Value;
+import java.util.SortedSet;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
@@ -20,10 +20,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The change supersedes the events of the same elements that this replica holds. It also supersedes the events of
 /// earlier deletes and removals, which hide nothing on this replica any more.
-///
-/// The first round keeps expired elements, because other replicas may know of an extended expiry. The second round
-/// knows the combined state of several replicas, and removes the expired elements. If the key turns out to have
-/// another type, the second round reverts the change instead.
+
 public sealed interface ElementChange extends TypeChange, ElementRule
         permits PutElements, AddToElement, RemoveElements {
 
@@ -32,30 +29,28 @@ public sealed interface ElementChange extends TypeChange, ElementRule
     Refusal refusalOfElements(StoredObject current, Terms terms);
 
     @Override
-    default int events(Attempt attempt) {
-        return 1;
-    }
-
-    @Override
     default @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
-        if (!terms.attempt().isFirst()) {
-            // The first round has already been executed, so the second round must not be refused.
-            return null;
-        }
+
         KeyType actualType = current.typeAt(terms.conflict(), terms.wallMillis());
         return actualType == null || actualType == type() ? refusalOfElements(current, terms) : Refusal.WRONG_TYPE;
     }
 
     @Override
-    default Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    default StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         return new CollectionStep(this, current, terms).applyTo(events);
     }
 
-    /// Returns the causal history without totals. The totals of all elements would be as large as the key. They are
-    /// not needed, because clients do not send back the history that they receive for a change of elements.
-    @Override
-    default CausalPast pastForClient(StoredObject object) {
-        return CausalPast.of(object.context());
+    /// Returns the changed elements that exist in `object`.
+    default SortedSet<Value> existingIn(StoredObject object, long wallMillis) {
+        SortedSet<Value> names = new TreeSet<>(names());
+        SortedSet<Value> existing = new TreeSet<>();
+        for (Sibling sibling : object.siblings()) {
+            Value name = CollectionStep.nameIn(names, type(), sibling);
+            if (name != null && object.expiryTimeOf(sibling) > wallMillis) {
+                existing.add(name);
+            }
+        }
+        return existing;
     }
 
     /// Reads the change that follows the byte `kind`. That byte also encodes the type of the collection.

@@ -13,7 +13,6 @@ import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.type.counter.CounterView;
 import io.murmur.leaderless.value.type.counter.Increments;
 import io.murmur.leaderless.version.ActorId;
-import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Value;
 import java.math.BigDecimal;
 import org.jspecify.annotations.Nullable;
@@ -65,11 +64,18 @@ public final class ElementSum {
         if (visible == null) {
             return null;
         }
+        Value sum = valueWith(base, 0);
+        return sum == null ? visible : visible.withVisibleValue(sum);
+    }
+
+    /// Returns the element's value after a further increment, or null if it is not a number.
+    @Nullable
+    Value valueWith(@Nullable Sibling base, long amount) {
+        increments.add(amount);
         Value baseValue = base == null ? null : base.value();
-        Value sum = element.type() == KeyType.SORTED_SET
+        return element.type() == KeyType.SORTED_SET
                 ? scoreOf(addedToScore(scoreOf(baseValue)))
                 : increments.addedTo(baseValue);
-        return sum == null ? visible : visible.withVisibleValue(sum);
     }
 
     private double addedToScore(double base) {
@@ -105,8 +111,7 @@ public final class ElementSum {
 
     /// Returns the visible number of an element as a long. For a hash, this is the integer, or 0 if the value is not
     /// a number. For a sorted set, it is the bit pattern of the score.
-    public static long encodedNumber(KeyType type, @Nullable Sibling visible) {
-        Value value = visible == null ? null : visible.value();
+    public static long encodedNumber(KeyType type, @Nullable Value value) {
         if (type == KeyType.SORTED_SET) {
             return Double.doubleToLongBits(scoreOf(value));
         }
@@ -136,12 +141,5 @@ public final class ElementSum {
     static @Nullable RunningTotal continuedTotalOf(StoredObject object, Element element, Terms terms) {
         Sibling count = currentCountOf(object, element, terms.self(), terms.wallMillis());
         return count != null && terms.mayContinue(count, object) ? count.elementTotal() : null;
-    }
-
-    /// Returns whether the increment of `event` has neither expired nor been superseded.
-    static boolean isCounted(StoredObject object, Element element, @Nullable Dot event, Terms terms) {
-        return event != null
-                && terms.isInLiveCount(event, object, count -> element.equals(count.element()))
-                && !object.superseded().ofElements().covers(element, event);
     }
 }

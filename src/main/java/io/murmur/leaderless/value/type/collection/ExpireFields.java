@@ -4,8 +4,6 @@ import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -36,12 +34,12 @@ public record ExpireFields(SortedMap<Value, Long> expiresAt) implements Mutation
     }
 
     @Override
-    public int events(Attempt attempt) {
+    public int events() {
         return expiresAt.size();
     }
 
     @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         return new CollectionStep(this, current, terms).applyTo(events);
     }
 

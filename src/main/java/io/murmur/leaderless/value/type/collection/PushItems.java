@@ -5,8 +5,6 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ListNames;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -38,12 +36,12 @@ public record PushItems(boolean isLeft, List<Value> values) implements Mutation.
     }
 
     @Override
-    public int events(Attempt attempt) {
+    public int events() {
         return values.size();
     }
 
     @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         long position = isLeft ? -events.hybridTime() : events.hybridTime();
         if (terms.isEnabled(Safeguard.PUSH_BEYOND_KNOWN_ENDS)) {
             position = beyondEnd(current, position);

@@ -3,15 +3,12 @@ package io.murmur.leaderless.value.type.collection;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
-import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Effect;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -19,7 +16,6 @@ import io.murmur.leaderless.value.change.Terms;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -74,21 +70,13 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     }
 
     @Override
-    public int events(Attempt attempt) {
-        // Each element needs its own event. A revert is a single removal.
-        return attempt == Attempt.REVERT ? 1 : entries.size();
-    }
-
-    @Override
     public @Nullable Refusal refusalOfElements(StoredObject current, Terms terms) {
         return CollectionStep.refusalIfFull(names(), current, terms);
     }
 
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
-        Expiry expiry = expiresAt == Lifetime.KEPT
-                ? CollectionStep.expiryOfElements(type, current, terms)
-                : Expiry.at(expiresAt);
+        Expiry expiry = expiresAt == Lifetime.KEPT ? null : Expiry.at(expiresAt);
         List<Sibling> written = new ArrayList<>(entries.size());
         for (int i = 0; i < entries.size(); i++) {
             Entry entry = entries.get(i);
@@ -99,27 +87,16 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
         return written;
     }
 
-    /// Returns whether a second round is needed. In a set, leftover events of the same element do not matter, because
-    /// members have no values.
+    /// Each element needs its own event.
     @Override
-    public boolean isIncomplete(Effect effect) {
-        CollectionEffect collectionEffect = new CollectionEffect(this, effect);
-        return (type != KeyType.SET && collectionEffect.hasLeftoverEvents()) || collectionEffect.hasExpired();
+    public int events() {
+        return entries.size();
     }
 
+    /// Returns the number of elements that did not exist before.
     @Override
-    public boolean hasWrongType(StoredObject stateWithoutChange, ConflictRule rule, long wallMillis) {
-        return CollectionEffect.hasOtherType(type, stateWithoutChange, rule, wallMillis);
-    }
-
-    /// Returns the number of elements that did not exist before. If concurrent changes add the same element and see
-    /// each other, only the change with the earliest timestamp counts the element as new.
-    @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
-        return (long) entries.size()
-                - new CollectionEffect(this, effect)
-                        .previouslyExisting(existingElements, effect.earlierEvents())
-                        .size();
+    public long replyNumber(StoredObject before, Terms terms) {
+        return (long) entries.size() - existingIn(before, terms.wallMillis()).size();
     }
 
     @Override

@@ -2,19 +2,16 @@ package io.murmur.leaderless.value.type.collection;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Effect;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -44,12 +41,6 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
         return null;
     }
 
-    /// A second round spares the events that are newer than its causal history.
-    @Override
-    public boolean replaces(Sibling sibling, Terms terms) {
-        return terms.attempt().isFirst() || terms.past().context().covers(sibling.dot());
-    }
-
     @Override
     public List<Sibling> createSiblings(StoredObject current, NewEvents events, Terms terms) {
         // One event without a name stands for the removal of all the elements.
@@ -57,25 +48,10 @@ public record RemoveElements(KeyType type, List<Value> names) implements Element
         return List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, null, removal));
     }
 
-    @Override
-    public boolean isIncomplete(Effect effect) {
-        return new CollectionEffect(this, effect).hasLeftoverEvents();
-    }
-
     /// Returns the number of removed elements.
     @Override
-    public long replyNumber(Effect effect, ConflictRule rule, Collection<Value> existingElements) {
-        return new CollectionEffect(this, effect)
-                .previouslyExisting(existingElements, _ -> true)
-                .size();
-    }
-
-    /// Returns the number of elements that the coordinator's replica has found in both rounds. In the second round it
-    /// also finds the elements that only other replicas held, unless another removal came first.
-    @Override
-    public long replyNumberAfterSecondRound(
-            long firstRoundNumber, Effect effect, ConflictRule rule, Collection<Value> existingElements) {
-        return existingElements.size();
+    public long replyNumber(StoredObject before, Terms terms) {
+        return existingIn(before, terms.wallMillis()).size();
     }
 
     @Override

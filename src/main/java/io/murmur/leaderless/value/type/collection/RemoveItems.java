@@ -2,8 +2,6 @@ package io.murmur.leaderless.value.type.collection;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -26,17 +24,12 @@ public record RemoveItems(BitSet indexes) implements Mutation.Recorded {
     }
 
     @Override
-    public int events(Attempt attempt) {
-        return 1;
-    }
-
-    @Override
     public boolean isRemoval() {
         return true;
     }
 
     @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
         List<Value> names = new ArrayList<>(indexes.cardinality());
         int index = 0;
         for (Value name :

@@ -113,11 +113,16 @@ public record Amount(
         if (previous == null) {
             return new Amount(increment, event.counter(), wallMillis);
         }
-        Amount same = new Amount(previous.total(), previous.since(), previous.sinceMillis(), previous.fraction());
+        return new Amount(previous.total(), previous.since(), previous.sinceMillis(), previous.fraction())
+                .plus(increment, Expiry.NEVER);
+    }
+
+    @Override
+    public Amount plus(long amount, long fieldExpiry) {
         // A whole total may wrap around, which cancels out only in a sum of 64-bit integers.
-        return same.fraction == null
-                ? new Amount(same.total + increment, same.since, same.sinceMillis)
-                : same.plusFraction(BigDecimal.valueOf(increment));
+        return fraction == null
+                ? new Amount(total + amount, since, sinceMillis)
+                : plusFraction(BigDecimal.valueOf(amount));
     }
 
     /// Returns this running total after a fractional increment.

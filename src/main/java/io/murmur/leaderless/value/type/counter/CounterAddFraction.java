@@ -3,8 +3,6 @@ package io.murmur.leaderless.value.type.counter;
 import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Attempt;
-import io.murmur.leaderless.value.change.Changed;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -43,18 +41,8 @@ public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded
     }
 
     @Override
-    public int events(Attempt attempt) {
-        return 1;
-    }
-
-    @Override
-    public Changed applyTo(StoredObject current, NewEvents events, Terms terms) {
-        Sibling count = CounterAdd.currentCountOf(current, terms);
-        Amount total = Amount.afterIncrement(
-                        count == null ? null : count.keyTotal(), 0, events.first(), terms.wallMillis())
-                .plusFraction(result.subtract(sumIn(current, terms)));
-        Sibling written = new Sibling(
-                events.first(), events.hybridTime(), terms.operation(), null, terms.expiryOf(current), total);
-        return new Changed(current, terms.merge().applyIncrement(current, written, terms.wallMillis()));
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
+        return CounterAdd.add(
+                current, events, terms, total -> total.plusFraction(result.subtract(sumIn(current, terms))));
     }
 }

@@ -21,6 +21,10 @@ public final class Increments {
         fraction = added == null ? fraction : Decimals.add(fraction, added);
     }
 
+    public void add(long amount) {
+        whole += amount;
+    }
+
     /// Subtracts the superseded part of a count.
     public void subtract(long total, @Nullable BigDecimal supersededFraction) {
         whole -= total;

@@ -61,7 +61,7 @@ public final class DataCommands {
                 .serve("PEXPIRE", expiryCommands::pexpire)
                 .serve("EXPIREAT", expiryCommands::expireAt)
                 .serve("PEXPIREAT", expiryCommands::pexpireAt)
-                .serve("PERSIST", expiryCommands::persist)
+                .serveExclusively("PERSIST", expiryCommands::persist)
                 .serveExclusively("GETEX", expiryCommands::getEx)
                 .serve("TTL", expiryCommands::ttl)
                 .serve("PTTL", expiryCommands::pttl)

@@ -14,7 +14,6 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
-import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -23,6 +22,7 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /// The dependencies that the handlers for leaderless (`active` and `passive`) keys share. This record also has their
@@ -49,19 +49,9 @@ public record DataDependencies(
         return new ClientOperation.Put(key, mutation, past, operationIds.next(), AttemptCount.ONLY, 0);
     }
 
-    /// Converts a value to a reply.
-    @FunctionalInterface
-    public interface ValueToReply {
-
-        /// Returns the reply for a value.
-        ///
-        /// @param value the value, or null if the key does not exist
-        Reply reply(@Nullable Value value);
-    }
-
-    /// Reads the key at argument 1, and replies with the result of `toReply` for its value. Replies with `WRONGTYPE`
-    /// if the key holds a collection.
-    public void readValue(Call call, ValueToReply toReply) {
+    /// Reads the key at argument 1, and passes on its value, which is null if the key does not exist. Replies with an
+    /// error instead if the read fails, or if the key holds a collection.
+    void readValue(Call call, BiConsumer<@Nullable Value, StoredObject> onValue) {
         Key key = arguments.key(call, 1);
         call.submit(new ClientOperation.Get(key, 0), outcome -> {
             if (!(outcome instanceof Outcome.Read(var object))) {
@@ -69,7 +59,7 @@ public record DataDependencies(
             } else if (isCollection(key, object)) {
                 call.answer(FailureReplies.of(Failure.WRONG_TYPE));
             } else {
-                call.answer(toReply.reply(visibleValue(key, object)));
+                onValue.accept(visibleValue(key, object), object);
             }
         });
     }
@@ -90,17 +80,11 @@ public record DataDependencies(
         return sibling.expiry() == null && sibling.part() == null;
     }
 
-    /// Returns the expiry time of a key in milliseconds since 1970. For a string, this is the expiry time of the
-    /// value that `GET` returns. For a collection, the expiry times of single fields do not count.
+    /// Returns the expiry time of a key in milliseconds since 1970 ([StoredObject#expiryTimeAt]).
     ///
     /// Returns [Expiry#NEVER] if the key does not expire, and [Lifetime#PLAIN] if the key does not exist.
     public long expiryOf(Key key, StoredObject object) {
-        KeyType type = isCollection(key, object) ? typeOf(key, object) : null;
-        if (type != null) {
-            return CollectionView.expiryTimeOf(object, type, expiryOptions.now());
-        }
-        List<Sibling> visibleSiblings = visibleSiblings(key, object);
-        return visibleSiblings.isEmpty() ? Lifetime.PLAIN : object.expiryTimeOf(visibleSiblings.getFirst());
+        return Math.max(Lifetime.PLAIN, object.expiryTimeAt(namespaces.of(key).conflict(), expiryOptions.now()));
     }
 
     /// Returns the value and the expiry time of a key, or null if it does not exist.

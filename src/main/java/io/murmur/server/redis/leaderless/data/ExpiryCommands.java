@@ -4,7 +4,6 @@ import io.murmur.engine.keyspace.Expiry;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
@@ -17,10 +16,9 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.FailureReplies;
-import java.util.List;
 import java.util.function.LongUnaryOperator;
 
-/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`)  keys.
+/// Implements the commands that read and set expiry times, for leaderless (`active` and `passive`) keys.
 ///
 /// An expiry is stored as a separate event. It supersedes the expiries that were acknowledged before, but it never
 /// supersedes a value. If expiries are concurrent, the latest expiry time wins.
@@ -98,18 +96,23 @@ final class ExpiryCommands {
         return dependencies.newWrite(key, Mutation.of(null, expiry));
     }
 
-    /// Implements `PERSIST`. A read determines the reply, and the write that follows removes the expiry time.
+    /// Implements `PERSIST`. As in the engine, it writes nothing if the key does not expire.
     void persist(Call call) {
         Key key = arguments.key(call, 1);
-        ReadThenWrite steps = new ReadThenWrite(call);
-        call.submit(
-                new ClientOperation.Get(key, 0),
-                outcome -> steps.onRead(outcome, object -> {
-                    long expiry = dependencies.expiryOf(key, object);
-                    return expiry == Lifetime.ENDLESS || expiry == Lifetime.PLAIN ? Replies.ZERO : ONE;
-                }));
-        // Operations on one key run in the order of their submission, so the write starts after the read.
-        call.submit(newExpiryWrite(key, Lifetime.ENDLESS), steps::onWritten);
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (!(outcome instanceof Outcome.Read(var object))) {
+                call.answer(FailureReplies.of(outcome));
+            } else if (expires(key, object)) {
+                call.submit(newExpiryWrite(key, Lifetime.ENDLESS), written -> call.answer(toExpireReply(written)));
+            } else {
+                call.answer(Replies.ZERO);
+            }
+        });
+    }
+
+    private boolean expires(Key key, StoredObject object) {
+        long expiry = dependencies.expiryOf(key, object);
+        return expiry != Lifetime.ENDLESS && expiry != Lifetime.PLAIN;
     }
 
     /// Implements `GETEX`. Sets the expiry time only after a read has found a value to return.
@@ -117,23 +120,23 @@ final class ExpiryCommands {
         Request request = call.request();
         Key key = arguments.key(call, 1);
         int optionIndex = indexOfLastOption(request);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            ReadThenWrite steps = new ReadThenWrite(call);
-            if (outcome instanceof Outcome.Read(var object) && dependencies.isCollection(key, object)) {
-                call.answer(FailureReplies.of(Failure.WRONG_TYPE));
-                return;
-            }
-            steps.onRead(outcome, object -> value(key, object));
-            if (!steps.keyExisted || optionIndex == 0) {
-                call.answer(steps.reply);
+        Expiry unit = optionIndex == 0 ? null : Expiry.parseOption(request, optionIndex);
+        dependencies.readValue(call, (value, object) -> {
+            if (value == null || optionIndex == 0 || (unit == null && !expires(key, object))) {
+                call.answer(ReadCommands.bulkOrNull(value));
                 return;
             }
             // As in Redis, the time is checked only if the key exists.
             try {
-                Expiry unit = Expiry.parseOption(request, optionIndex);
                 long expiry =
                         unit == null ? Lifetime.ENDLESS : expiryOptions.parseForWrite(request, optionIndex + 1, unit);
-                call.submit(newExpiryWrite(key, expiry), steps::onWritten);
+                // If the key has ended since the read, the command counts as executed just before.
+                call.submit(
+                        newExpiryWrite(key, expiry),
+                        outcome -> call.answer(
+                                outcome instanceof Outcome.Written || isNoSuchKey(outcome)
+                                        ? Reply.bulk(value.bytes())
+                                        : FailureReplies.of(outcome)));
             } catch (CommandError invalidTime) {
                 call.answer(invalidTime.reply());
             }
@@ -155,12 +158,6 @@ final class ExpiryCommands {
             index += unit == null ? 1 : 2;
         }
         return last;
-    }
-
-    private Reply value(Key key, StoredObject object) {
-        List<Sibling> visible = dependencies.visibleSiblings(key, object);
-        var value = visible.isEmpty() ? null : visible.getFirst().value();
-        return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 
     void ttl(Call call) {
@@ -202,46 +199,5 @@ final class ExpiryCommands {
                                     ? NO_EXPIRY
                                     : Reply.number(Math.max(0, convert.applyAsLong(expiry))));
         });
-    }
-
-    /// Combines the outcomes of a read and of the write that follows it into one reply.
-    private final class ReadThenWrite {
-
-        private final Call call;
-        private Reply reply = Replies.NULL;
-        private boolean readFailed;
-        private boolean keyExisted;
-
-        ReadThenWrite(Call call) {
-            this.call = call;
-        }
-
-        private interface ObjectToReply {
-            Reply reply(StoredObject object);
-        }
-
-        void onRead(Outcome outcome, ObjectToReply toReply) {
-            if (outcome instanceof Outcome.Read(var object)) {
-                reply = toReply.reply(object);
-                keyExisted = object.isAliveAt(expiryOptions.now());
-            } else {
-                readFailed = true;
-                reply = FailureReplies.of(outcome);
-            }
-        }
-
-        /// Replies when the write has finished. The replica that coordinates the write may lack the value that the
-        /// read returned. In that case nothing was written, and the client is told to retry.
-        void onWritten(Outcome outcome) {
-            if (isNoSuchKey(outcome) && keyExisted) {
-                call.answer(FailureReplies.of(Failure.TRY_AGAIN));
-            } else if (isNoSuchKey(outcome)) {
-                call.answer(reply);
-            } else if (outcome instanceof Outcome.Written) {
-                call.answer(readFailed ? FailureReplies.partlyWritten() : reply);
-            } else {
-                call.answer(FailureReplies.of(outcome));
-            }
-        }
     }
 }

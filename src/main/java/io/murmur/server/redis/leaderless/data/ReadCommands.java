@@ -30,7 +30,7 @@ public final class ReadCommands {
     }
 
     void get(Call call) {
-        dependencies.readValue(call, ReadCommands::bulkOrNull);
+        dependencies.readValue(call, (value, _) -> call.answer(bulkOrNull(value)));
     }
 
     void type(Call call) {
@@ -76,7 +76,7 @@ public final class ReadCommands {
         Reply reply(Key key, StoredObject object);
     }
 
-    private static Reply bulkOrNull(@Nullable Value value) {
+    static Reply bulkOrNull(@Nullable Value value) {
         return value == null ? Replies.NULL : Reply.bulk(value.bytes());
     }
 

@@ -144,7 +144,7 @@ class CollectionViewTest {
                 element(new Dot(A, NOW + 1), KeyType.SET, "after", null));
         Sibling expiry = new Sibling(
                 new Dot(B, 1), 1, new OperationId(6, 6), null, new Expiry(NOW, 10, StoredObject.ABSENT.context()));
-        StoredObject both = merge.merge(object, merge.expire(StoredObject.ABSENT, expiry, 0));
+        StoredObject both = merge.merge(object, put(StoredObject.ABSENT, expiry));
         assertEquals(List.of("after=null"), shown(both, KeyType.SET));
     }
 

@@ -45,6 +45,10 @@ class CounterViewTest {
         return merge.write(object, object.past(), sibling(dot, value));
     }
 
+    private StoredObject add(StoredObject object, Sibling sum) {
+        return merge.applyElementChange(object, earlier -> sum.includes(earlier.dot()), List.of(sum));
+    }
+
     private static List<String> shown(StoredObject object) {
         return object.visible(ConflictRule.SIBLINGS, NOW).stream()
                 .map(sibling -> String.valueOf(sibling.value()))
@@ -55,7 +59,7 @@ class CounterViewTest {
     void addsIncrementsToEachConcurrentValue() {
         StoredObject one = set(StoredObject.ABSENT, new Dot(A, 1), "10");
         StoredObject two = set(StoredObject.ABSENT, new Dot(B, 1), "-3");
-        StoredObject added = merge.applyIncrement(merge.merge(one, two), amount(new Dot(A, 2), 5, 2), NOW);
+        StoredObject added = add(merge.merge(one, two), amount(new Dot(A, 2), 5, 2));
         assertEquals(List.of("2", "15"), shown(added));
         assertEquals(
                 2,
@@ -66,10 +70,9 @@ class CounterViewTest {
 
     @Test
     void showsTheSumOfIncrementsIfThereIsNoValue() {
-        StoredObject added = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), -4, 1), NOW);
+        StoredObject added = add(StoredObject.ABSENT, amount(new Dot(A, 1), -4, 1));
         assertEquals(List.of("-4"), shown(added));
-        StoredObject both =
-                merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+        StoredObject both = merge.merge(added, add(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1)));
         assertEquals(List.of("2"), shown(both));
         assertTrue(both.isAlive());
         assertEquals(0, CounterView.visibleNumber(StoredObject.ABSENT, ConflictRule.SIBLINGS, NOW));
@@ -80,8 +83,7 @@ class CounterViewTest {
     void showsValuesThatAreNoNumbersUnchanged() {
         for (String value : List.of("x", "", "1.5", " 1", "+1", "01", "-0", "9223372036854775808", "1".repeat(50))) {
             StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), value);
-            StoredObject added =
-                    merge.merge(object, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1), NOW));
+            StoredObject added = merge.merge(object, add(StoredObject.ABSENT, amount(new Dot(B, 1), 6, 1)));
             assertEquals(List.of(value), shown(added));
             assertNull(CounterView.visibleNumber(added, ConflictRule.SIBLINGS, NOW));
         }
@@ -90,18 +92,17 @@ class CounterViewTest {
     @Test
     void sumsWrapAroundOnOverflow() {
         StoredObject object = set(StoredObject.ABSENT, new Dot(A, 1), Long.toString(Long.MAX_VALUE));
-        StoredObject added = merge.applyIncrement(object, amount(new Dot(A, 2), 1, 2), NOW);
+        StoredObject added = add(object, amount(new Dot(A, 2), 1, 2));
         assertEquals(List.of(Long.toString(Long.MIN_VALUE)), shown(added));
-        StoredObject back =
-                merge.merge(added, merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1), NOW));
+        StoredObject back = merge.merge(added, add(StoredObject.ABSENT, amount(new Dot(B, 1), -1, 1)));
         assertEquals(List.of(Long.toString(Long.MAX_VALUE)), shown(back), "what comes back into range is right");
     }
 
     @Test
     void aWriteSupersedesOnlyTheIncrementsItKnew() {
-        StoredObject three = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
+        StoredObject three = add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1));
         StoredObject written = set(three, new Dot(B, 1), "100");
-        StoredObject seven = merge.applyIncrement(three, amount(new Dot(A, 2), 7, 1), NOW);
+        StoredObject seven = add(three, amount(new Dot(A, 2), 7, 1));
         assertEquals(List.of("100"), shown(written));
         assertEquals(List.of("104"), shown(merge.merge(written, seven)), "four of the seven came after");
         assertEquals(List.of("4"), shown(merge.merge(deleted(three), seven)));
@@ -118,8 +119,8 @@ class CounterViewTest {
     /// The superseded amount of the earlier counter must not be subtracted from the new counter.
     @Test
     void restartedCounterSubtractsNothing() {
-        StoredObject three = merge.applyIncrement(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1), NOW);
-        StoredObject anew = merge.applyIncrement(deleted(three), amount(new Dot(A, 2), 5, 2), NOW);
+        StoredObject three = add(StoredObject.ABSENT, amount(new Dot(A, 1), 3, 1));
+        StoredObject anew = add(deleted(three), amount(new Dot(A, 2), 5, 2));
         assertEquals(List.of("5"), shown(anew));
         assertEquals(List.of("5"), shown(merge.merge(anew, three)));
     }
@@ -129,8 +130,8 @@ class CounterViewTest {
         StoredObject value = set(StoredObject.ABSENT, new Dot(A, 1), "1");
         Sibling expiry =
                 new Sibling(new Dot(A, 2), 2, new OperationId(7, 9), null, new Expiry(NOW - 1, 0, value.context()));
-        StoredObject ending = merge.expire(value, expiry, NOW);
-        StoredObject added = merge.applyIncrement(value, amount(new Dot(B, 1), 5, 1), NOW);
+        StoredObject ending = merge.applyElementChange(value, _ -> false, List.of(expiry));
+        StoredObject added = add(value, amount(new Dot(B, 1), 5, 1));
         assertEquals(List.of(), shown(merge.merge(ending, added)));
     }
 

@@ -1,0 +1,50 @@
+package io.murmur.leaderless.operation;
+
+import io.murmur.leaderless.operation.message.AttemptCount;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.DropExpired;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import java.util.LinkedHashMap;
+import java.util.SequencedMap;
+import org.jspecify.annotations.Nullable;
+
+/// The keys of one coordinator that live on with expired values, and wait for their [DropExpired].
+///
+/// The queue is not durable, and a key leaves it even if too few replicas are reachable. Its next write adds it again.
+final class Cleanups {
+
+    /// How long values must have expired. A renewal that was in flight at that time can still arrive.
+    static final long GRACE_MILLIS = 1_000;
+
+    private static final int KEYS_MAX = 1_024;
+
+    private final SequencedMap<Key, Long> dueNanos = new LinkedHashMap<>();
+
+    /// Queues a key that a client's operation has left in this state, if that is necessary.
+    void consider(Key key, StoredObject object, Ticket ticket, Now now) {
+        if (!ticket.isInternal() && dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
+            dueNanos.putIfAbsent(key, now.nanosAfterMillis(GRACE_MILLIS));
+        }
+    }
+
+    boolean isEmpty() {
+        return dueNanos.isEmpty();
+    }
+
+    /// Removes the next key that is due, and returns its write. Returns null if there is none.
+    ClientOperation.@Nullable Put next(Now now) {
+        if (dueNanos.isEmpty() || !now.hasReached(dueNanos.firstEntry().getValue())) {
+            return null;
+        }
+        return new ClientOperation.Put(
+                dueNanos.pollFirstEntry().getKey(),
+                new DropExpired(now.wallMillis() - GRACE_MILLIS),
+                null,
+                OperationId.CLEANUP,
+                AttemptCount.ONLY,
+                0);
+    }
+}

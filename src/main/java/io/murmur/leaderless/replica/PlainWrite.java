@@ -1,0 +1,114 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.rows.RowEdit;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.FirstRound;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.WriteResult;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Value;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/// Executes a plain write, such as `INCR` or `HSET`, on the general route. The replica has merged what a quorum knows.
+/// If the write comes from the fast route with an event, [FirstRound] says what is left to do.
+final class PlainWrite {
+
+    private final WriteDraft draft;
+    private final Key key;
+    private final Mutation mutation;
+    private final ReplicaRequest.ExecuteWrite request;
+    private final Terms terms;
+    private WriteResult result = new WriteResult(false, 0);
+
+    /// Why the events of the first round were withdrawn, or null.
+    private @Nullable Refusal withdrawal;
+
+    PlainWrite(WriteDraft draft, ReplicaRequest.ExecuteWrite request) {
+        FirstRound first = request.firstRound();
+        this.draft = draft;
+        this.request = request;
+        this.key = request.key();
+        this.mutation = request.mutation();
+        this.terms = first == null
+                ? draft.termsOf(Attempt.GENERAL, CausalPast.EMPTY)
+                : draft.termsOf(Attempt.GENERAL, first.past()).at(first.wallMillis());
+    }
+
+    /// Changes the draft, or returns why it must be dropped.
+    @Nullable
+    Refusal apply() {
+        FirstRound first = request.firstRound();
+        if (first != null) {
+            return complete(first, first.before(terms.merge()));
+        }
+        StoredObject current = draft.current(key);
+        result = WriteResult.of(mutation, current, terms);
+        return mutation instanceof ElementChange change && current.hasRows()
+                ? applyToRows(change, current)
+                : draft.apply(key, mutation, request.past());
+    }
+
+    private @Nullable Refusal complete(FirstRound first, StoredObject before) {
+        StoredObject current = draft.current(key);
+        boolean isLarge = mutation instanceof ElementChange
+                && current.hasRows()
+                && terms.isEnabled(Safeguard.REPEAT_CHANGE_ON_ROWS);
+        result = first.resultOf(mutation, before, current, terms);
+        withdrawal = first.refusalOf(mutation, before, terms);
+        if (withdrawal == null && isLarge && draft.editOf(key).refusalOf(mutation) == Refusal.NOT_A_NUMBER) {
+            withdrawal = Refusal.NOT_A_NUMBER;
+        }
+        if (withdrawal != null) {
+            return draft.amend(key, mutation, 1, events -> first.withdraw(mutation, before, current, events, terms));
+        } else if (mutation.replacesKey()) {
+            return draft.apply(key, FirstRound.resolve(mutation, before, terms), first.past());
+        } else if (isLarge && !mutation.isIncrement()) {
+            return applyToRows((ElementChange) mutation, before);
+        }
+        Refusal refusal = first.isComplete(mutation, before, current, draft.nextEvents(mutation.events()), terms)
+                ? null
+                : draft.amend(
+                        key,
+                        mutation,
+                        mutation.events(),
+                        events -> first.redo(mutation, before, current, events, terms));
+        if (isLarge && mutation instanceof AddToElement increment) {
+            result = new WriteResult(result.existed(), draft.editOf(key).numberAfter(increment));
+        }
+        return refusal;
+    }
+
+    /// @param head the head without the events of this write
+    private @Nullable Refusal applyToRows(ElementChange change, StoredObject head) {
+        RowEdit rows = draft.editOf(key);
+        Set<Value> existing = change.existingIn(head, terms.wallMillis());
+        if (!change.isIncrement() && change.names().size() <= WriteDraft.ROWS_MAX) {
+            existing.addAll(rows.existingOf(change));
+        }
+        Refusal refusal = draft.apply(key, change, null);
+        long number = change instanceof AddToElement increment
+                ? rows.numberAfter(increment)
+                : change.isRemoval() ? existing.size() : change.names().size() - existing.size();
+        result = new WriteResult(result.existed(), number);
+        return refusal;
+    }
+
+    /// Returns the result in the form that [ReplicaRequest.ExecuteWrite] describes.
+    Value result() {
+        return Value.ofOwned(new BytesWriter(2 + Long.BYTES)
+                .u8(withdrawal == null ? 0 : 1 + withdrawal.ordinal())
+                .u8(result.existed() ? 1 : 0)
+                .i64(result.number())
+                .toByteArray());
+    }
+}

@@ -1,0 +1,240 @@
+package io.murmur.leaderless.value;
+
+import io.murmur.leaderless.version.Dot;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Derives when each value of an object expires with its key. Immutable.
+///
+/// A *deadline* is an expiry event (`EXPIRE`, `PERSIST`), or the time of a plain value (`SET`), which is "never" if it
+/// has none. An *addition* is a value that joins the key instead of replacing it: an element, a sum of increments or a
+/// part of a HyperLogLog. Additions have no time of their own, so a writer that has missed a deadline or its removal
+/// does no harm. The rules are:
+///
+/// 1. An expiry event applies to the values that its replica showed.
+/// 2. A deadline also applies to an addition that its writer had not seen, if that was made before the deadline passed
+///    and had not expired when the deadline was issued. For a series of renewals, the first one counts. The time of a
+///    plain value applies only to the sums and HyperLogLogs that readers combine with it.
+/// 3. A deadline replaces those that its writer had seen. Among the others, the latest time wins.
+///
+/// A value that no deadline applies to keeps the time that is stored with it, if any. Before feature level 19, writers
+/// copied the key's time into every addition.
+public final class Deadlines {
+
+    private static final Deadlines NONE = new Deadlines(List.of());
+
+    private static final Comparator<Deadline> BY_ISSUE =
+            Comparator.comparingLong(Deadline::sinceMillis).thenComparingLong(deadline -> deadline.event.hybridTime());
+
+    /// @param expiry null for a plain value
+    private record Deadline(
+            Sibling event,
+            long atMillis,
+            long sinceMillis,
+            @Nullable Expiry expiry) {
+
+        boolean hasSeen(Dot dot) {
+            return event.expiryCovers(dot);
+        }
+
+        boolean replaces(Deadline other) {
+            return hasSeen(other.event.dot());
+        }
+
+        long endMillis() {
+            return expiry == null ? atMillis : expiry.endMillis();
+        }
+    }
+
+    /// The facts about a value on which its expiry time depends.
+    ///
+    /// @param dot its latest event, or null if no writer of a deadline has seen that
+    /// @param firstDot the event that began it, or null if all writers of deadlines have seen that
+    /// @param ownMillis the time that is stored with it
+    private record Subject(
+            @Nullable Dot dot,
+            @Nullable Dot firstDot,
+            long madeMillis,
+            long ownMillis,
+            @Nullable Part part) {}
+
+    /// In the order in which they were issued.
+    private final List<Deadline> deadlines;
+
+    private Deadlines(List<Deadline> deadlines) {
+        this.deadlines = deadlines;
+    }
+
+    static Deadlines among(List<Sibling> siblings) {
+        List<Deadline> found = List.of();
+        boolean hasAdditions = false;
+        for (int i = 0; i < siblings.size(); i++) {
+            hasAdditions |= joinsPlainValue(siblings.get(i).part());
+        }
+        for (int i = 0; i < siblings.size(); i++) {
+            Sibling sibling = siblings.get(i);
+            if (sibling.isExpiry() || (hasAdditions && sibling.isPlainValue())) {
+                found = found.isEmpty() ? new ArrayList<>(2) : found;
+                found.add(deadlineOf(sibling));
+            }
+        }
+        if (found.size() > 1) {
+            found.sort(BY_ISSUE);
+        }
+        return found.isEmpty() ? NONE : new Deadlines(found);
+    }
+
+    private static boolean joinsPlainValue(@Nullable Part part) {
+        return part != null && part.element() == null;
+    }
+
+    private static Deadline deadlineOf(Sibling event) {
+        Expiry expiry = event.isExpiry() ? event.expiry() : null;
+        return new Deadline(
+                event, event.storedExpiryTime(), expiry == null ? event.sinceMillis() : expiry.issuedMillis(), expiry);
+    }
+
+    /// Returns the time at which a value expires, or [Expiry#NEVER].
+    public long expiryTimeOf(Sibling value) {
+        return deadlines.isEmpty() ? value.storedExpiryTime() : expiryTimeOf(subjectOf(value));
+    }
+
+    private static Subject subjectOf(Sibling value) {
+        Dot dot = value.dot();
+        Dot firstDot = value.part() instanceof RunningTotal total
+                ? new Dot(dot.actor(), total.since())
+                : value.part() instanceof RowSpan span ? new Dot(dot.actor(), span.since()) : dot;
+        return new Subject(dot, firstDot, value.sinceMillis(), value.storedExpiryTime(), value.part());
+    }
+
+    private long expiryTimeOf(Subject value) {
+        List<Deadline> applying = List.of();
+        for (int i = 0; i < deadlines.size(); i++) {
+            Deadline next = deadlines.get(i);
+            if (reaches(next, value) && !wasReplacedBefore(next, value) && isInTime(next, value, applying)) {
+                if (deadlines.size() == 1) {
+                    return next.atMillis;
+                }
+                applying = applying.isEmpty() ? new ArrayList<>(deadlines.size()) : applying;
+                applying.add(next);
+            }
+        }
+        return latestOf(applying, value, _ -> true);
+    }
+
+    /// Returns whether the deadline applies to the value, provided that the value has not expired before.
+    private static boolean reaches(Deadline deadline, Subject value) {
+        boolean isPending = value.part != null && value.madeMillis < deadline.endMillis();
+        return deadline.expiry == null
+                ? isPending && joinsPlainValue(value.part) && value.ownMillis == Expiry.NEVER
+                : isPending || (value.dot != null && deadline.hasSeen(value.dot));
+    }
+
+    /// Returns whether a shorter deadline had replaced this one, and had passed, when the value was made.
+    private boolean wasReplacedBefore(Deadline deadline, Subject value) {
+        for (int i = 0; i < deadlines.size(); i++) {
+            if (deadlines.get(i).replaces(deadline) && !reaches(deadlines.get(i), value)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns whether the value had not expired when the deadline was issued.
+    ///
+    /// @param earlier the deadlines that were issued before, and that apply to the value
+    private static boolean isInTime(Deadline deadline, Subject value, List<Deadline> earlier) {
+        Expiry.View view = deadline.expiry == null ? null : deadline.expiry.view();
+        if (view == null) {
+            // An event of an earlier release respects only the deadlines that it knew.
+            return latestOf(earlier, value, other -> deadline.expiry == null || deadline.replaces(other))
+                    > deadline.sinceMillis;
+        }
+        boolean wasSeen = value.firstDot == null || deadline.hasSeen(value.firstDot);
+        if (wasSeen && value.madeMillis >= view.floorMillis()) {
+            return true;
+        } else if (earlier.isEmpty()) {
+            return !wasSeen && value.ownMillis > deadline.sinceMillis;
+        }
+        // If the writer took the value for expired, only a renewal that it had missed can have kept it alive.
+        return earlier.stream()
+                .anyMatch(other -> !isReplacedIn(earlier, other)
+                        && !(wasSeen && deadline.replaces(other))
+                        && other.atMillis > issuedAgainst(deadline, other));
+    }
+
+    /// Returns the time at which a deadline counts as issued, when it is compared with an earlier one.
+    ///
+    /// A series that spans a concurrent deadline normally has a renewal that came in time. That is not so if the
+    /// other writer has shortened a time that both knew, and only the last renewal is then known to be unseen by
+    /// it.
+    private static long issuedAgainst(Deadline deadline, Deadline other) {
+        boolean isShortened = other.expiry != null && other.atMillis < other.expiry.longestMillis();
+        return isShortened && !deadline.replaces(other)
+                ? Math.max(deadline.sinceMillis, deadline.event.sinceMillis())
+                : deadline.sinceMillis;
+    }
+
+    /// Returns the latest time of the selected deadlines that no other has replaced, or else the value's own time.
+    private static long latestOf(List<Deadline> applying, Subject value, Predicate<Deadline> selector) {
+        long latest = Long.MIN_VALUE;
+        for (int i = 0; i < applying.size(); i++) {
+            Deadline deadline = applying.get(i);
+            if (selector.test(deadline) && !isReplacedIn(applying, deadline, selector)) {
+                latest = Math.max(latest, deadline.atMillis);
+            }
+        }
+        return latest == Long.MIN_VALUE ? value.ownMillis : latest;
+    }
+
+    private static boolean isReplacedIn(List<Deadline> others, Deadline deadline) {
+        return isReplacedIn(others, deadline, _ -> true);
+    }
+
+    private static boolean isReplacedIn(List<Deadline> others, Deadline deadline, Predicate<Deadline> selector) {
+        for (int i = 0; i < others.size(); i++) {
+            if (others.get(i).replaces(deadline) && selector.test(others.get(i))) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns whether a deadline that has passed reaches the value, even if another one keeps it alive.
+    public boolean hasPassedFor(Sibling value, long wallMillis) {
+        Subject subject = subjectOf(value);
+        for (Deadline deadline : deadlines) {
+            if (deadline.expiry != null && deadline.endMillis() <= wallMillis && reaches(deadline, subject)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /// Returns the expiry events that have ended the key: an element that was made just before has expired, even if
+    /// the writers of all other deadlines had seen it.
+    public List<Sibling> inForce(long wallMillis) {
+        List<Sibling> events = new ArrayList<>(0);
+        for (Deadline deadline : deadlines) {
+            var element = new Subject(null, null, deadline.endMillis() - 1, Expiry.NEVER, Element.REVERTED);
+            if (deadline.expiry != null && deadline.atMillis <= wallMillis && expiryTimeOf(element) <= wallMillis) {
+                events.add(deadline.event);
+            }
+        }
+        return events;
+    }
+
+    /// Returns the expiry events that have neither passed nor been replaced.
+    public List<Sibling> pending(long wallMillis) {
+        List<Sibling> events = new ArrayList<>(0);
+        for (Deadline deadline : deadlines) {
+            if (deadline.expiry != null && deadline.endMillis() > wallMillis && !isReplacedIn(deadlines, deadline)) {
+                events.add(deadline.event);
+            }
+        }
+        return events;
+    }
+}

@@ -1,0 +1,148 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// The rules that all writes share which add to a key instead of replacing it: increments, elements and HyperLogLogs.
+///
+/// An addition leaves expired values in place, because another replica may have renewed them in time. [DropExpired]
+/// removes them later.
+public final class Addition {
+
+    /// The number of times that a key can expire and be created again before its replica drops expired values by
+    /// itself. That happens only while it cannot reach enough other replicas.
+    public static final int EXPIRED_LIVES_MAX = 7;
+
+    /// Above this number of expired values, only those that expired first are kept.
+    private static final int EXPIRED_VALUES_MAX = 10_000;
+
+    private Addition() {}
+
+    /// Applies an addition to `current`.
+    ///
+    /// @param superseded selects the siblings that it replaces by the rules of its type
+    /// @param written the new events, without an expiry time
+    public static StoredObject apply(
+            StoredObject current, Predicate<Sibling> superseded, List<Sibling> written, Terms terms) {
+        StoredObject after = supersede(current, obsoleteIn(current, terms).or(superseded), written, terms);
+        Sibling first = written.getFirst();
+        Expiry copy = first.isValue() && first.expiry() == null ? expiryToCopy(current, first, after, terms) : null;
+        if (copy == null) {
+            return after;
+        }
+        List<Sibling> siblings = new ArrayList<>(after.siblings());
+        siblings.replaceAll(sibling -> current.context().covers(sibling.dot())
+                ? sibling
+                : sibling.with(sibling.value(), copy, Objects.requireNonNull(sibling.part())));
+        return after.withSiblings(siblings);
+    }
+
+    /// Replaces the selected siblings with `written`. An expired value goes too if it would be alive without them.
+    static StoredObject supersede(
+            StoredObject current, Predicate<Sibling> selector, List<Sibling> written, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        StoredObject after = terms.merge().applyElementChange(current, selector, written);
+        if (!current.holdsExpiredAt(wallMillis)) {
+            return after;
+        }
+        Set<Dot> revived = new TreeSet<>();
+        for (Sibling value : after.siblings()) {
+            if (value.isValue()
+                    && current.holds(value.dot())
+                    && current.keyExpiryTimeOf(value) <= wallMillis
+                    && after.keyExpiryTimeOf(value) > wallMillis) {
+                revived.add(value.dot());
+            }
+        }
+        return revived.isEmpty()
+                ? after
+                : supersede(current, selector.or(value -> revived.contains(value.dot())), written, terms);
+    }
+
+    /// Returns the expiry time of the values that `added` joins, if readers could not derive it. That is so for readers
+    /// of earlier releases, and for values that have their time only as a copy.
+    private static @Nullable Expiry expiryToCopy(StoredObject before, Sibling added, StoredObject after, Terms terms) {
+        if (!before.holdsExpiredAt(Expiry.NEVER - 1)) {
+            return null;
+        }
+        Predicate<Sibling> isLost = before.lostToLastWriter(terms.conflict());
+        long atMillis = before.keyExpiryTime(
+                value -> typeOf(value) == typeOf(added) && !isLost.test(value), terms.wallMillis());
+        boolean isDerived = terms.derivesExpiry()
+                && terms.isEnabled(Safeguard.DERIVE_EXPIRY)
+                && after.keyExpiryTimeOf(added) <= atMillis;
+        return isDerived || atMillis == Expiry.NEVER || atMillis <= terms.wallMillis() ? null : Expiry.at(atMillis);
+    }
+
+    /// Returns the type of the key that a value belongs to.
+    public static KeyType typeOf(Sibling value) {
+        Element element = value.element();
+        return element == null ? KeyType.STRING : element.type();
+    }
+
+    /// Selects the siblings that every addition supersedes:
+    ///
+    /// - the markers of earlier removals;
+    /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed;
+    /// - pending deadlines if the key does not exist, because they belong to its earlier life;
+    /// - expired values beyond the limits.
+    public static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
+        boolean endsDeadlines = !current.expiries().isEmpty()
+                && !terms.shows(current)
+                && terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE);
+        List<Sibling> pending = endsDeadlines ? current.deadlines().pending(terms.wallMillis()) : List.of();
+        Predicate<Sibling> isLost = current.lostToLastWriter(terms.conflict());
+        long keptUpTo = lastKeptExpiryTime(current, terms);
+        return sibling -> sibling.isRemoval()
+                || isLost.test(sibling)
+                || pending.contains(sibling)
+                || (keptUpTo < terms.wallMillis()
+                        && isDroppable(sibling)
+                        && current.expiryTimeOf(sibling) > keptUpTo
+                        && current.expiryTimeOf(sibling) <= terms.wallMillis());
+    }
+
+    /// The spans of a large collection have a limit of their own. Under last-writer-wins, an expired plain value may
+    /// still hide a concurrent one.
+    private static boolean isDroppable(Sibling sibling) {
+        return sibling.isValue() && sibling.part() != null && !(sibling.part() instanceof RowSpan);
+    }
+
+    /// Returns the time after which values must not have expired in order to be kept. The earliest ones are kept,
+    /// because other replicas are the most likely to have seen and renewed them.
+    private static long lastKeptExpiryTime(StoredObject current, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        if (!current.holdsExpiredAt(wallMillis)) {
+            return Expiry.NEVER;
+        } else if (!terms.isEnabled(Safeguard.KEEP_EXPIRED_VALUES)) {
+            return Long.MIN_VALUE;
+        }
+        List<Sibling> expired = current.siblings().stream()
+                .filter(sibling -> isDroppable(sibling) && current.expiryTimeOf(sibling) <= wallMillis)
+                .toList();
+        if (expired.size() > EXPIRED_VALUES_MAX) {
+            return expired.stream().mapToLong(current::expiryTimeOf).min().orElseThrow();
+        }
+        return expired.stream()
+                .mapToLong(current::keyExpiryTimeOf)
+                .filter(atMillis -> atMillis <= wallMillis)
+                .distinct()
+                .sorted()
+                .skip(EXPIRED_LIVES_MAX - 1)
+                .findFirst()
+                .orElse(Expiry.NEVER);
+    }
+}

@@ -1,0 +1,81 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.leaderless.value.FieldLifetime;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Value;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// Removes the expired values of a key that lives on, and the deadlines that have ended them. A key without live
+/// values is purged instead.
+///
+/// The replica must have merged every renewal that was acknowledged until some time after `upToMillis`.
+///
+/// @param upToMillis the time up to which values must have expired
+public record DropExpired(long upToMillis) implements Mutation.Recorded {
+
+    /// A few expired sums take less space than their removal takes work. Each window of a rate limiter leaves one.
+    private static final int SUMS_MAX = 3;
+
+    /// Returns whether an object has expired values that should be removed.
+    public static boolean isDue(StoredObject object, long wallMillis) {
+        if (!object.holdsExpiredAt(wallMillis) || !object.isAliveAt(wallMillis)) {
+            return false;
+        }
+        int sums = 0;
+        for (Sibling sibling : object.siblings()) {
+            if (sibling.isValue()
+                    && object.expiryTimeOf(sibling) <= wallMillis
+                    && (sibling.keyTotal() == null || ++sums > SUMS_MAX)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    @Override
+    public @Nullable Refusal refusalOf(StoredObject current, Terms terms) {
+        return current.holdsExpiredAt(upToMillis) && current.isAliveAt(terms.wallMillis()) ? null : Refusal.NO_SUCH_KEY;
+    }
+
+    @Override
+    public boolean isRemoval() {
+        return true;
+    }
+
+    @Override
+    public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
+        // A span whose fields have all expired ends with its collection, which needs all rows.
+        Predicate<Sibling> hasExpired = value -> value.isValue()
+                && (value.part() instanceof RowSpan ? current.keyExpiryTimeOf(value) : current.expiryTimeOf(value))
+                        <= upToMillis;
+        SortedSet<Value> keptFields = new TreeSet<>();
+        boolean keepsRows = false;
+        for (Sibling sibling : current.siblings()) {
+            Value name = sibling.elementName();
+            if (sibling.isValue() && !hasExpired.test(sibling)) {
+                keepsRows |= sibling.part() instanceof RowSpan;
+                if (name != null) {
+                    keptFields.add(name);
+                }
+            }
+        }
+        // A deadline may also hide rows of a writer that has added further ones without knowing it.
+        long deadlinesUpTo = keepsRows ? Long.MIN_VALUE : upToMillis;
+        return Addition.supersede(
+                current,
+                hasExpired
+                        .or(current.lostToLastWriter(terms.conflict()))
+                        .or(sibling -> sibling.isRemoval()
+                                || (sibling.isExpiry() && sibling.storedExpiryTime() <= deadlinesUpTo)
+                                || (sibling.part() instanceof FieldLifetime lifetime
+                                        && !keptFields.contains(lifetime.field()))),
+                List.of(events.asMarker(terms)),
+                terms);
+    }
+}

@@ -1,0 +1,292 @@
+package io.murmur.leaderless.value.change;
+
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.ObjectMerge;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RunningTotal;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.machine.Safeguard;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/// What a write has done on the fast route, before a replica of its quorum turned out to know more about the key.
+///
+/// The general route then follows one rule: **the write gets the reply and the effect that it would have had on the
+/// quorum's state**, [#before]. Its events are already durable, so there are three cases:
+///
+/// | on the quorum's state, the write | the replica |
+/// |---|---|
+/// | is refused | [withdraws][#withdraw] the events |
+/// | has the same effect | leaves them, see [#isComplete] |
+/// | has another effect | [replaces][#redo] them |
+///
+/// @param applied the events of the write, followed by those that they have superseded. Empty if an earlier attempt
+///     has created them
+/// @param local the object of the local replica before the write. Values that the write has replaced may be left out
+/// @param written the object of the local replica after the write
+/// @param reported the merge of what the other replicas have reported ([UnseenBySender])
+/// @param wallMillis the time of the write. A renewal that was in time then is still in time
+public record FirstRound(
+        List<Dot> applied, StoredObject local, StoredObject written, StoredObject reported, long wallMillis) {
+
+    public FirstRound {
+        applied = List.copyOf(applied);
+    }
+
+    /// Returns whether the replicas have reported only their causal history, without their siblings.
+    public boolean hasOnlyHistory() {
+        return reported.siblings().isEmpty();
+    }
+
+    /// Returns whether the general route must read the key, because the reports do not tell enough.
+    public boolean needsRead(Mutation write) {
+        return write.replacesKey()
+                ? write.end() == Lifetime.KEPT && hasOnlyHistory()
+                : hasOnlyHistory() || reported.hasRows();
+    }
+
+    /// Returns this round with the result of a read.
+    public FirstRound with(StoredObject read) {
+        return hasOnlyHistory() ? new FirstRound(applied, local, written, read, wallMillis) : this;
+    }
+
+    /// Returns the history that the write may supersede. Later writes of other clients are not part of it.
+    public CausalPast past() {
+        return written.past().merge(reported.past());
+    }
+
+    /// Returns the state of the quorum without this write.
+    public StoredObject before(ObjectMerge merge) {
+        if (hasOnlyHistory()) {
+            return local;
+        } else if (applied.isEmpty() || !reported.context().covers(applied.getFirst())) {
+            return merge.merge(local, reported);
+        }
+        // A replica had the write already, for example from a resend. It cannot tell whether the values that the write
+        // has superseded were still there. They are taken for gone if the key was replaced without our knowledge.
+        Dot first = applied.getFirst();
+        StoredObject merged = merge.merge(written, reported);
+        List<Sibling> siblings = new ArrayList<>(merged.siblings());
+        siblings.removeIf(
+                sibling -> sibling.isWrittenBy(first.actor()) && sibling.dot().counter() >= first.counter());
+        boolean wasReplaced = siblings.stream()
+                .anyMatch(sibling -> (sibling.isPlainValue() || sibling.isDelete())
+                        && !local.context().covers(sibling.dot()));
+        local.siblings().stream()
+                .filter(sibling -> !written.holds(sibling.dot()) && (!wasReplaced || isContinued(sibling, merged)))
+                .forEach(siblings::add);
+        siblings.sort(Comparator.comparing(Sibling::dot));
+        return merged.withSiblings(siblings);
+    }
+
+    private static boolean isContinued(Sibling sum, StoredObject merged) {
+        return merged.siblings().stream()
+                .anyMatch(later -> later.includes(sum.dot()) && Objects.equals(later.element(), sum.element()));
+    }
+
+    /// Returns why the quorum's state refuses the write, or null. A merge may exceed the limits of a key anyway.
+    public @Nullable Refusal refusalOf(Mutation write, StoredObject before, Terms terms) {
+        Refusal refusal = write.replacesKey() ? null : write.refusalOf(before, terms);
+        return refusal == Refusal.TOO_MANY_ELEMENTS
+                        || refusal == Refusal.TOO_MANY_SIBLINGS
+                        || !terms.isEnabled(Safeguard.WITHDRAW_REFUSED_WRITE)
+                ? null
+                : refusal;
+    }
+
+    /// Returns the reply. A removal counts only what the local replica still has, so that of two removals on one
+    /// replica only the first counts an element.
+    public WriteResult resultOf(Mutation write, StoredObject before, StoredObject current, Terms terms) {
+        if (!write.isRemoval() || !write.replyDependsOnOrder()) {
+            return WriteResult.of(write, before, terms);
+        }
+        List<Sibling> left = new ArrayList<>(before.siblings());
+        left.removeIf(sibling -> sibling.isValue()
+                && !current.holds(sibling.dot())
+                && !(local.holds(sibling.dot()) && !written.holds(sibling.dot())));
+        return WriteResult.of(write, before.withSiblings(left), terms);
+    }
+
+    /// Returns the write that replaces the key in the same way as `write` does on the quorum's state.
+    public static Mutation resolve(Mutation write, StoredObject before, Terms terms) {
+        if (write instanceof Mutation.Set(var value, var end) && end == Lifetime.KEPT) {
+            Expiry kept = terms.expiryOf(before);
+            return new Mutation.Set(value, kept == null ? Lifetime.PLAIN : kept.atMillis());
+        }
+        return write;
+    }
+
+    /// Returns whether the events of the first round have all the effect that [#redo] would have.
+    ///
+    /// @param unused dots that no event has yet
+    public boolean isComplete(
+            Mutation write, StoredObject before, StoredObject current, NewEvents unused, Terms terms) {
+        if (!terms.isEnabled(Safeguard.REDO_ON_QUORUM_STATE)) {
+            return true;
+        } else if (write.isOfWholeKey()) {
+            return false;
+        } else if (write.isIncrement()
+                && (hasJoinedExpiredSum(before) || hasOtherTimes(write, before, unused, terms))) {
+            return false;
+        }
+        StoredObject base = withoutOwnEvents(current, terms);
+        StoredObject after = write.applyTo(base, unused, terms);
+        return base.siblings().stream()
+                        .allMatch(sibling -> after.holds(sibling.dot())
+                                || sibling.isRemoval()
+                                || sibling.isDelete()
+                                || !before.holds(sibling.dot()))
+                && (write.isIncrement()
+                        || current.siblings().stream()
+                                .noneMatch(sibling -> isOwn(sibling, terms) && hasWrongTime(sibling, current)));
+    }
+
+    /// A copied time may be outdated. A derived one has passed only if the clocks differ.
+    private boolean hasWrongTime(Sibling own, StoredObject current) {
+        return own.isValue() && (own.expiry() != null || current.expiryTimeOf(own) <= wallMillis);
+    }
+
+    /// Executes a write that does not replace the key again, in place of its first events.
+    public StoredObject redo(Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
+        if (write.isIncrement()) {
+            return redoIncrement(write, before, current, events, terms);
+        } else if (!(write instanceof Mutation.Expire)) {
+            return write.applyTo(withoutOwnEvents(current, terms), events, terms);
+        } else if (before.siblings().stream().noneMatch(value -> isRevived(value, before, current))) {
+            return write.applyTo(current, events, terms);
+        }
+        // The new event must continue the series of the deadlines that the first one has replaced, if they are pending.
+        List<Sibling> base = new ArrayList<>(withoutOwnEvents(current, terms).siblings());
+        before.expiries().stream().filter(event -> !current.holds(event.dot())).forEach(base::add);
+        base.sort(Comparator.comparing(Sibling::dot));
+        StoredObject after = write.applyTo(current.withSiblings(base), events, terms);
+        return after.withSiblings(after.siblings().stream()
+                .filter(sibling -> current.holds(sibling.dot()) || sibling.dot().equals(events.first()))
+                .toList());
+    }
+
+    private boolean isRevived(Sibling value, StoredObject before, StoredObject current) {
+        return value.isValue()
+                && before.keyExpiryTimeOf(value) <= wallMillis
+                && current.keyExpiryTimeOf(value) > wallMillis;
+    }
+
+    /// Adds the amount again only if it went into a sum that had expired. Otherwise it still counts, or a delete has
+    /// taken it.
+    private StoredObject redoIncrement(
+            Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
+        if (hasJoinedExpiredSum(before) || !terms.isEnabled(Safeguard.ADD_ONCE)) {
+            return write.applyTo(
+                    terms.isEnabled(Safeguard.ADD_ONCE) ? withoutOwnEvents(current, terms) : current, events, terms);
+        }
+        Sibling sum = latestSumIn(current, terms);
+        Sibling times =
+                Objects.requireNonNull(write.applyTo(before, events, terms).find(events.first()));
+        Predicate<Sibling> obsolete = Addition.obsoleteIn(withoutOwnEvents(current, terms), terms);
+        if (sum == null || !(sum.part() instanceof RunningTotal total)) {
+            return terms.merge().applyElementChange(current, Sibling::isRemoval, List.of(events.asMarker(terms)));
+        }
+        var same = new Sibling(
+                events.first(),
+                sum.hybridTime(),
+                sum.operation(),
+                null,
+                times.expiry(),
+                total.plus(0, fieldExpiryOf(times)));
+        return terms.merge().applyElementChange(current, obsolete.or(sum::equals), List.of(same));
+    }
+
+    /// Returns whether the write is an increment that has continued a sum which the quorum knows as expired.
+    public boolean hasJoinedExpiredSum(StoredObject before) {
+        Sibling sum = firstEvent();
+        return sum.part() instanceof RunningTotal
+                && before.withSiblings(with(before.siblings(), sum)).expiryTimeOf(sum) <= wallMillis;
+    }
+
+    private static List<Sibling> with(List<Sibling> siblings, Sibling added) {
+        List<Sibling> all = new ArrayList<>(siblings);
+        all.add(added);
+        all.sort(Comparator.comparing(Sibling::dot));
+        return all;
+    }
+
+    /// Returns whether an increment has copied other expiry times than it would on the quorum's state.
+    private boolean hasOtherTimes(Mutation write, StoredObject before, NewEvents unused, Terms terms) {
+        Sibling right =
+                Objects.requireNonNull(write.applyTo(before, unused, terms).find(unused.first()));
+        return right.storedExpiryTime() != firstEvent().storedExpiryTime()
+                || fieldExpiryOf(right) != fieldExpiryOf(firstEvent());
+    }
+
+    private static long fieldExpiryOf(Sibling sum) {
+        return Objects.requireNonNull(sum.part()).inheritedFieldExpiry();
+    }
+
+    private Sibling firstEvent() {
+        return Objects.requireNonNull(written.find(applied.getFirst()));
+    }
+
+    /// Takes the write back with one new event. A sum loses only the amount of this write, because later increments
+    /// may be in it.
+    public StoredObject withdraw(
+            Mutation write, StoredObject before, StoredObject current, NewEvents event, Terms terms) {
+        Sibling sum = write.isIncrement() ? latestSumIn(current, terms) : null;
+        Sibling rest = event.asMarker(terms);
+        if (sum != null && sum.part() instanceof RunningTotal total && write instanceof TypeChange increment) {
+            Dot first = applied.getFirst();
+            long amount = current.superseded().hasSuperseded(sum, first) ? 0 : increment.amount();
+            RunningTotal left = total.plus(-amount, total.inheritedFieldExpiry());
+            // The sum keeps its earlier timestamp, which must not decide the type of the key.
+            Sibling earlier = before.siblings().stream()
+                    .filter(other -> sum.includes(other.dot()) && Objects.equals(other.element(), sum.element()))
+                    .findFirst()
+                    .orElse(sum);
+            var reduced = new Sibling(
+                    event.first(),
+                    earlier.hybridTime(),
+                    OperationId.ofCorrections(terms.self()),
+                    null,
+                    sum.expiry(),
+                    left);
+            rest = current.superseded().leavesNothingOf(reduced) ? rest : reduced;
+        }
+        return terms.merge()
+                .applyElementChange(current, sibling -> sibling.isRemoval() || isOwn(sibling, terms), List.of(rest));
+    }
+
+    /// Returns the sum that includes this increment, or null if it is gone or its writer has begun another. An earlier
+    /// sum must not get a new event, because [io.murmur.leaderless.value.Totals] tells sums apart by their dots.
+    private @Nullable Sibling latestSumIn(StoredObject current, Terms terms) {
+        Sibling latest = null;
+        for (Sibling sibling : current.siblings()) {
+            if (sibling.part() instanceof RunningTotal
+                    && sibling.isWrittenBy(terms.self())
+                    && Objects.equals(sibling.element(), firstEvent().element())) {
+                latest = sibling;
+            }
+        }
+        return latest != null && isOwn(latest, terms) ? latest : null;
+    }
+
+    private boolean isOwn(Sibling sibling, Terms terms) {
+        return sibling.part() instanceof RunningTotal
+                ? firstEvent().part() instanceof RunningTotal
+                        && sibling.includes(applied.getFirst())
+                        && Objects.equals(sibling.element(), firstEvent().element())
+                : sibling.operation().equals(terms.operation());
+    }
+
+    /// Returns the object without the events of this write, and without the sum that includes it.
+    public StoredObject withoutOwnEvents(StoredObject current, Terms terms) {
+        return current.withSiblings(current.siblings().stream()
+                .filter(sibling -> !isOwn(sibling, terms))
+                .toList());
+    }
+}

@@ -1,0 +1,157 @@
+package io.murmur.leaderless.operation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.features.Feature;
+import io.murmur.leaderless.replica.ThreeNodes;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.change.Addition;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Tests when values expire that replicas have written without knowing of each other, and when expired values are
+/// removed. [ThreeNodes] explains the notation.
+class DerivedExpiryTest {
+    private static ThreeNodes passive(boolean isLarge, Safeguards safeguards) {
+        return new ThreeNodes("passive:k", isLarge, safeguards);
+    }
+
+    private static String shownAfter(String history, boolean isLarge, Safeguards safeguards) {
+        ThreeNodes nodes = passive(isLarge, safeguards);
+        nodes.run(history);
+        return nodes.shown();
+    }
+
+    /// All replicas know the first column. They learn of the second only at the end. If a safeguard is named, the
+    /// result is wrong without it.
+    @ParameterizedTest(name = "{0}")
+    @CsvSource(delimiter = '|', textBlock = """
+        a count gets an unseen SET's time | '' | a SET k 0 PXAT @50;b INCRBY k 1 | 1 @50 |
+        and expires with it | '' | a SET k 0 PXAT @50;b INCRBY k 1;wait 100 | none |
+        also if it came first | '' | b INCRBY k 3;a SET k 10 PXAT @50;wait 100 | none |
+        but not if it came after that time | '' | a SET k 9 PXAT @50;wait 100;b INCRBY k 1 | 1 |
+        a deleted count's time ends | a SET k 5 PXAT @500 | a DEL k;b INCRBY k 1 | 1 | DERIVE_EXPIRY
+        a deleted set's time ends | a SADD k x y;a PEXPIREAT k @500 | a DEL k;b SADD k v w | {v w} | DERIVE_EXPIRY
+        a deleted hash's time ends | a HSET k e 1 f 1;a PEXPIREAT k @50 | a DEL k;a HSET k g 1;b HSET k h 1;wait 100 | {g=1 h=1} | DERIVE_EXPIRY
+        an unseen element gets the time | a SADD k x y | a PEXPIREAT k @50;b SADD k z;wait 100 | none |
+        a later element does not | a SADD k x y | a PEXPIREAT k @50;wait 100;b SADD k z | {z} |
+        a renewal extends unseen elements | a SADD k x y;a PEXPIREAT k @50 | b SADD k z;a PEXPIREAT k @900;wait 100 | {x y z} @900 |
+        PERSIST keeps an unseen count | a SET k 1 PXAT @50 | b INCRBY k 2;a PERSIST k;wait 100 | 3 |
+        a late write erases no renewed hash | a HSET k milk 2 tea 1;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b HSET k jam 1;b PEXPIREAT k @900 | {jam=1 milk=2 tea=1} @900 | KEEP_EXPIRED_VALUES
+        nor a renewed count | a INCRBY k 5;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a INCRBY k 1 | 6 @900 | KEEP_EXPIRED_VALUES
+        nor a renewed HyperLogLog | a PFADD k x;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b PFADD k y | about 2 @900 | KEEP_EXPIRED_VALUES
+        a delete does erase it | a SADD k x y;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b DEL k | none |
+        expired members do not return | '' | a SADD k old older;a PEXPIREAT k @50;wait 100;b SADD k new newer;b PEXPIREAT k @900 | {new newer} @900 | EXPIRE_SPARES_EXPIRED
+        an expired count does not return | '' | a INCRBY k 50;a PEXPIREAT k @50;wait 100;b INCRBY k 1;b PEXPIREAT k @900 | 1 @900 | EXPIRE_SPARES_EXPIRED
+        nor after a delete | a SADD k x y;a PEXPIREAT k @50 | b SADD k z;wait 100;a DEL k | none | KEEP_PASSED_DEADLINE
+        nor after two renewals | a SADD k x y;a PEXPIREAT k @50 | b SADD k z;wait 100;a SADD k new;a PEXPIREAT k @500;a PEXPIREAT k @900 | {new} @900 |
+        the longer of two times wins | a SADD k x y | a PEXPIREAT k @900;b PEXPIREAT k @50;wait 100 | {x y} @900 |
+        a renewal keeps what both keep | a SADD k x y | a PEXPIREAT k @500;b PEXPIREAT k @50;heal;wait 100;b PEXPIREAT k @900 | {x y} @900 |
+        a hidden string ends with the set | a SET k old;b SADD k x y | a SREM k x y | none | END_KEY_WITH_LAST_ELEMENT
+        and with the hash | a SET k old;b HSET k f 1 g 1 | a HDEL k f;a HDEL k g | none | END_KEY_WITH_LAST_ELEMENT
+        expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
+        a new key has no old time | a SADD k x y;a PEXPIREAT k @500 | a SREM k x;b SREM k y;heal;a SADD k z | {z} | NEW_KEY_DROPS_DEADLINE
+        """)
+    void replicasAgreeOn(String name, String shared, String apart, String shown, @Nullable Safeguard needed) {
+        String history = shared + ";heal;" + apart;
+        assertEquals(shown, shownAfter(history, false, Safeguards.ALL));
+        assertEquals(shown, shownAfter(history, true, Safeguards.ALL), "with rows");
+        if (needed != null) {
+            assertNotEquals(shown, shownAfter(history, false, Safeguards.without(needed)), "without " + needed);
+        }
+    }
+
+    /// Only the renewal of `b` keeps the first count alive. `b` then shortens its time, and has not seen the increment.
+    @Test
+    void anIncrementDoesNotJoinACountThatOnlyAConcurrentRenewalKeepsAlive() {
+        String history =
+                "a INCRBY k 5;heal;a PEXPIREAT k @50;b PEXPIREAT k @900;heal;wait 100;a INCRBY k 1;b PEXPIREAT k @60";
+        assertEquals("1", shownAfter(history, false, Safeguards.ALL));
+        assertEquals("none", shownAfter(history, false, Safeguards.without(Safeguard.NEW_COUNT_AFTER_PASSED_EXPIRY)));
+    }
+
+    /// `a` has missed a renewal, and cannot reach the other replicas to clean up.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsTheFirstExpiredLivesWhileItIsCutOff(boolean isLarge) {
+        ThreeNodes nodes = passive(isLarge, Safeguards.ALL);
+        nodes.run("a SADD k x y;a PEXPIREAT k @50;heal;cut a;b PERSIST k;wait 100");
+        int siblings = 0;
+        for (int life = 1; life <= 4 * Addition.EXPIRED_LIVES_MAX; life++) {
+            nodes.run("a SADD k m%d n%<d;a PEXPIREAT k @%d;wait 100".formatted(life, 103 * life + 50));
+            siblings = life <= 2 * Addition.EXPIRED_LIVES_MAX
+                    ? nodes.objectAt("a").siblings().size()
+                    : siblings;
+            assertTrue(nodes.objectAt("a").siblings().size() <= siblings, "it grows in life " + life);
+        }
+        if (!isLarge) {
+            assertEquals(
+                    2 * (Addition.EXPIRED_LIVES_MAX + 1), values(nodes, "a").size(), "with the last life");
+        }
+        assertEquals("1 1", nodes.run("heal;a SMISMEMBER k x y"));
+    }
+
+    private static List<Sibling> values(ThreeNodes nodes, String node) {
+        return nodes.objectAt(node).siblings().stream().filter(Sibling::isValue).toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void removesExpiredValuesInTheBackground(boolean isLarge) {
+        var nodes = new ThreeNodes("k", isLarge, Safeguards.ALL);
+        nodes.run("a SADD k x y z;a PEXPIREAT k @50;wait 100;a SADD k new;wait " + Cleanups.GRACE_MILLIS);
+        for (String node : List.of("a", "b", "c")) {
+            assertEquals("{new}", nodes.shownAt(node));
+            assertFalse(nodes.objectAt(node).holdsExpiredAt(Long.MAX_VALUE - 1), () -> node + nodes.objectAt(node));
+            // The deadline may still hide rows.
+            assertEquals(isLarge ? 1 : 0, nodes.objectAt(node).expiries().size());
+        }
+        assertEquals(0, nodes.roundTripsOf("wait 9000"), "nothing is left to do");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, true, {new x y}", "true, true, {new x y}", "false, false, {new}"})
+    void readsRenewalsBeforeItRemovesExpiredValues(boolean isLarge, boolean isOn, String shown) {
+        String history = "a SADD k x y;a PEXPIREAT k @50;heal;c PERSIST k;wait 100;a SADD k new;wait 1000;wait 1000";
+        Safeguards safeguards = isOn ? Safeguards.ALL : Safeguards.without(Safeguard.READ_RENEWALS_BEFORE_CLEANUP);
+        assertEquals(shown, shownAfter(history, isLarge, safeguards));
+    }
+
+    /// Nodes of 0.6 cannot derive the time of an addition, nor decode the view of an expiry event.
+    @ParameterizedTest
+    @CsvSource({"SADD k x, SADD k y, {x y}", "SET k 1, INCRBY k 2, 3", "PFADD k x, PFADD k y, about 2"})
+    void copiesTimesAndCreatesNoNewKindOfEventDuringAnUpgrade(String create, String add, String shown) {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        nodes.useFeatures(feature -> feature != Feature.DERIVED_EXPIRY);
+        nodes.run("a " + create + ";a PEXPIREAT k @500;b " + add);
+        assertNull(nodes.objectAt("c").expiries().getFirst().expiry().view());
+        assertEquals(
+                nodes.objectAt("c").expiresAt(), values(nodes, "c").getLast().storedExpiryTime());
+        assertEquals(shown + " @500", nodes.shown());
+
+        nodes.useFeatures(_ -> true);
+        nodes.run("a PEXPIREAT k @900;wait 600");
+        assertNotNull(nodes.objectAt("c").expiries().getFirst().expiry().view());
+        assertEquals(shown + " @900", nodes.shown());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"SADD k x, SADD k y, {y}", "SET k 5, INCRBY k 2, 2", "PFADD k x, PFADD k y, about 1"})
+    void correctsAnOutdatedCopyDuringAnUpgrade(String create, String add, String shown) {
+        var nodes = new ThreeNodes("k", false, Safeguards.ALL);
+        nodes.useFeatures(feature -> feature != Feature.DERIVED_EXPIRY);
+        nodes.run("a " + create + ";a PEXPIREAT k @500;cut a;b DEL k;join;a " + add);
+        assertEquals(shown, nodes.shown());
+    }
+}
