@@ -42,6 +42,12 @@ class TwoRoutesTest {
         a SADD k x y;a PEXPIREAT k @700  | b PEXPIREAT k @50;wait 100;b SADD k z | PEXPIREAT k @900 | 1  | {z} @900    |
         ''                               | b INCRBY k 20                | INCRBY k 5      | 25           | 25          |
         a INCRBY k 3                     | b DEL k                      | INCRBY k 5      | 5            | 5           |
+        a INCRBY k 3                     | b PEXPIREAT k @500           | INCRBY k 5      | 8            | 8 @500      |
+        a HINCRBY k f 3                  | b PEXPIREAT k @500           | HINCRBY k f 5   | 8            | {f=8} @500  |
+        a HSET k f 1                     | b PEXPIREAT k @500           | HSET k f 2      | 0            | {f=2} @500  |
+        a SADD k x                       | b PEXPIREAT k @500           | SADD k x        | 0            | {x} @500    |
+        a SADD k x                       | b PEXPIREAT k @500           | SREM k x        | 1            | none        |
+        a SADD k x                       | b PEXPIREAT k @500;b SADD k x | SADD k x       | 0            | {x} @500    |
         a INCRBY k 3                     | b SET k 10                   | INCRBY k 5      | 15           | 15          |
         a INCRBY k 3                     | b PEXPIREAT k @50;wait 100   | INCRBY k 5      | 5            | 5           | REDO_ON_QUORUM_STATE
         a SET k 3 PXAT @50               | b PERSIST k;wait 100         | INCRBY k 5      | 8            | 8           |

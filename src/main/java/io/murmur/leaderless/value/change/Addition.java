@@ -99,7 +99,7 @@ public final class Addition {
     /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed;
     /// - pending deadlines if the key does not exist, because they belong to its earlier life;
     /// - expired values beyond the limits.
-    public static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
+    static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
         boolean endsDeadlines = !current.expiries().isEmpty()
                 && !terms.shows(current)
                 && terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE);

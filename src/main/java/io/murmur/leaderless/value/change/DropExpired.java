@@ -29,13 +29,18 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
         }
         int sums = 0;
         for (Sibling sibling : object.siblings()) {
-            if (sibling.isValue()
-                    && object.expiryTimeOf(sibling) <= wallMillis
-                    && (sibling.keyTotal() == null || ++sums > SUMS_MAX)) {
+            if (hasExpired(sibling, object, wallMillis) && (sibling.keyTotal() == null || ++sums > SUMS_MAX)) {
                 return true;
             }
         }
         return false;
+    }
+
+    /// A span whose fields have all expired does not count. It ends with its collection, which needs all rows.
+    private static boolean hasExpired(Sibling value, StoredObject object, long wallMillis) {
+        return value.isValue()
+                && (value.part() instanceof RowSpan ? object.keyExpiryTimeOf(value) : object.expiryTimeOf(value))
+                        <= wallMillis;
     }
 
     @Override
@@ -50,10 +55,7 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
 
     @Override
     public StoredObject applyTo(StoredObject current, NewEvents events, Terms terms) {
-        // A span whose fields have all expired ends with its collection, which needs all rows.
-        Predicate<Sibling> hasExpired = value -> value.isValue()
-                && (value.part() instanceof RowSpan ? current.keyExpiryTimeOf(value) : current.expiryTimeOf(value))
-                        <= upToMillis;
+        Predicate<Sibling> hasExpired = value -> hasExpired(value, current, upToMillis);
         SortedSet<Value> keptFields = new TreeSet<>();
         boolean keepsRows = false;
         for (Sibling sibling : current.siblings()) {

@@ -82,8 +82,7 @@ public record FirstRound(
         local.siblings().stream()
                 .filter(sibling -> !written.holds(sibling.dot()) && (!wasReplaced || isContinued(sibling, merged)))
                 .forEach(siblings::add);
-        siblings.sort(Comparator.comparing(Sibling::dot));
-        return merged.withSiblings(siblings);
+        return sorted(merged, siblings);
     }
 
     private static boolean isContinued(Sibling sum, StoredObject merged) {
@@ -108,9 +107,7 @@ public record FirstRound(
             return WriteResult.of(write, before, terms);
         }
         List<Sibling> left = new ArrayList<>(before.siblings());
-        left.removeIf(sibling -> sibling.isValue()
-                && !current.holds(sibling.dot())
-                && !(local.holds(sibling.dot()) && !written.holds(sibling.dot())));
+        left.removeIf(sibling -> sibling.isValue() && !current.holds(sibling.dot()) && !wasSuperseded(sibling));
         return WriteResult.of(write, before.withSiblings(left), terms);
     }
 
@@ -136,10 +133,10 @@ public record FirstRound(
                 && (hasJoinedExpiredSum(before) || hasOtherTimes(write, before, unused, terms))) {
             return false;
         }
-        StoredObject base = withoutOwnEvents(current, terms);
-        StoredObject after = write.applyTo(base, unused, terms);
-        return base.siblings().stream()
+        StoredObject after = applyAgain(write, before, current, unused, terms);
+        return current.siblings().stream()
                         .allMatch(sibling -> after.holds(sibling.dot())
+                                || isOwn(sibling, terms)
                                 || sibling.isRemoval()
                                 || sibling.isDelete()
                                 || !before.holds(sibling.dot()))
@@ -155,21 +152,47 @@ public record FirstRound(
 
     /// Executes a write that does not replace the key again, in place of its first events.
     public StoredObject redo(Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
-        if (write.isIncrement()) {
-            return redoIncrement(write, before, current, events, terms);
-        } else if (!(write instanceof Mutation.Expire)) {
-            return write.applyTo(withoutOwnEvents(current, terms), events, terms);
-        } else if (before.siblings().stream().noneMatch(value -> isRevived(value, before, current))) {
-            return write.applyTo(current, events, terms);
+        if (write.isIncrement() && !hasJoinedExpiredSum(before) && terms.isEnabled(Safeguard.ADD_ONCE)) {
+            // The amount still counts, or a delete has taken it.
+            return correctTimes(write, before, current, events, terms);
         }
-        // The new event must continue the series of the deadlines that the first one has replaced, if they are pending.
-        List<Sibling> base = new ArrayList<>(withoutOwnEvents(current, terms).siblings());
-        before.expiries().stream().filter(event -> !current.holds(event.dot())).forEach(base::add);
-        base.sort(Comparator.comparing(Sibling::dot));
-        StoredObject after = write.applyTo(current.withSiblings(base), events, terms);
-        return after.withSiblings(after.siblings().stream()
-                .filter(sibling -> current.holds(sibling.dot()) || sibling.dot().equals(events.first()))
-                .toList());
+        // A first expiry event that was in time stays, because it may be all that keeps a value alive.
+        boolean keepsFirst = write instanceof Mutation.Expire
+                ? before.siblings().stream().noneMatch(value -> isRevived(value, before, current))
+                : write.isIncrement() && !terms.isEnabled(Safeguard.ADD_ONCE);
+        return keepsFirst ? write.applyTo(current, events, terms) : applyAgain(write, before, current, events, terms);
+    }
+
+    /// Applies the write as if the first round had not happened. The siblings that it has superseded are put back for
+    /// that, because they decide whether the key exists and which series of deadlines is pending.
+    private StoredObject applyAgain(
+            Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
+        StoredObject after = write.applyTo(rewind(before, current, terms), events, terms);
+        List<Sibling> siblings = new ArrayList<>(after.siblings());
+        siblings.removeIf(sibling -> current.context().covers(sibling.dot()) && !current.holds(sibling.dot()));
+        current.expiries().stream().filter(this::follows).forEach(siblings::add);
+        return sorted(after, siblings);
+    }
+
+    private StoredObject rewind(StoredObject before, StoredObject current, Terms terms) {
+        List<Sibling> siblings = new ArrayList<>(current.siblings());
+        siblings.removeIf(sibling -> isOwn(sibling, terms) || follows(sibling));
+        before.siblings().stream().filter(this::wasSuperseded).forEach(siblings::add);
+        return sorted(current, siblings);
+    }
+
+    /// Returns whether this is the deadline of a later command, which has seen the first round.
+    private boolean follows(Sibling sibling) {
+        return sibling.expiryCovers(applied.getFirst());
+    }
+
+    private boolean wasSuperseded(Sibling sibling) {
+        return local.holds(sibling.dot()) && !written.holds(sibling.dot());
+    }
+
+    private static StoredObject sorted(StoredObject object, List<Sibling> siblings) {
+        siblings.sort(Comparator.comparing(Sibling::dot));
+        return object.withSiblings(siblings);
     }
 
     private boolean isRevived(Sibling value, StoredObject before, StoredObject current) {
@@ -178,18 +201,13 @@ public record FirstRound(
                 && current.keyExpiryTimeOf(value) > wallMillis;
     }
 
-    /// Adds the amount again only if it went into a sum that had expired. Otherwise it still counts, or a delete has
-    /// taken it.
-    private StoredObject redoIncrement(
+    /// Gives the sum the expiry times that it would have copied from the quorum's state, without adding to it.
+    private StoredObject correctTimes(
             Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
-        if (hasJoinedExpiredSum(before) || !terms.isEnabled(Safeguard.ADD_ONCE)) {
-            return write.applyTo(
-                    terms.isEnabled(Safeguard.ADD_ONCE) ? withoutOwnEvents(current, terms) : current, events, terms);
-        }
         Sibling sum = latestSumIn(current, terms);
         Sibling times =
                 Objects.requireNonNull(write.applyTo(before, events, terms).find(events.first()));
-        Predicate<Sibling> obsolete = Addition.obsoleteIn(withoutOwnEvents(current, terms), terms);
+        Predicate<Sibling> obsolete = Addition.obsoleteIn(rewind(before, current, terms), terms);
         if (sum == null || !(sum.part() instanceof RunningTotal total)) {
             return terms.merge().applyElementChange(current, Sibling::isRemoval, List.of(events.asMarker(terms)));
         }
@@ -204,17 +222,11 @@ public record FirstRound(
     }
 
     /// Returns whether the write is an increment that has continued a sum which the quorum knows as expired.
-    public boolean hasJoinedExpiredSum(StoredObject before) {
+    private boolean hasJoinedExpiredSum(StoredObject before) {
         Sibling sum = firstEvent();
-        return sum.part() instanceof RunningTotal
-                && before.withSiblings(with(before.siblings(), sum)).expiryTimeOf(sum) <= wallMillis;
-    }
-
-    private static List<Sibling> with(List<Sibling> siblings, Sibling added) {
-        List<Sibling> all = new ArrayList<>(siblings);
-        all.add(added);
-        all.sort(Comparator.comparing(Sibling::dot));
-        return all;
+        List<Sibling> siblings = new ArrayList<>(before.siblings());
+        siblings.add(sum);
+        return sorted(before, siblings).expiryTimeOf(sum) <= wallMillis;
     }
 
     /// Returns whether an increment has copied other expiry times than it would on the quorum's state.
@@ -281,12 +293,5 @@ public record FirstRound(
                         && sibling.includes(applied.getFirst())
                         && Objects.equals(sibling.element(), firstEvent().element())
                 : sibling.operation().equals(terms.operation());
-    }
-
-    /// Returns the object without the events of this write, and without the sum that includes it.
-    public StoredObject withoutOwnEvents(StoredObject current, Terms terms) {
-        return current.withSiblings(current.siblings().stream()
-                .filter(sibling -> !isOwn(sibling, terms))
-                .toList());
     }
 }
