@@ -64,11 +64,16 @@ public final class Findings {
         progress.accept("NOT SHOWN: " + message);
     }
 
+    /// Returns whether clients must expect this error code when a node stops.
+    public static boolean isDocumented(String error) {
+        return DOCUMENTED.contains(error);
+    }
+
     /// Checks that clients got only the documented errors.
     public void errors(String stage, Map<String, Integer> errors) {
         say(stage + ": errors of clients: " + (errors.isEmpty() ? "none" : new TreeMap<>(errors)));
         errors.forEach((error, count) -> {
-            if (!DOCUMENTED.contains(error)) {
+            if (!isDocumented(error)) {
                 fault(stage + ": clients got " + count + " times " + error);
             }
         });

@@ -89,8 +89,8 @@ final class LeaderlessCommands {
         this.findings = findings;
     }
 
-    /// Checks a cluster in which only some nodes are upgraded. These serve the new reads and transactions of
-    /// overwrites. All nodes refuse the new writes.
+    /// Checks a cluster in which only some nodes are upgraded from a release before 0.6. These serve the new reads
+    /// and transactions of overwrites. All nodes refuse the new writes.
     void checkDuringUpgrade(List<Integer> all, List<Integer> upgraded) {
         for (Round round : newRounds(all)) {
             if (upgraded.contains(round.node)) {
@@ -111,7 +111,7 @@ final class LeaderlessCommands {
         findings.say("new leaderless commands sent to the nodes " + all + ", of which " + upgraded + " are upgraded");
     }
 
-    /// Checks that all nodes serve the new writes, and that they refuse decisions without the setting.
+    /// Checks that all nodes serve the writes that 0.6 has added, and that they refuse decisions without the setting.
     void checkAfterUpgrade(List<Integer> all) {
         for (Round round : newRounds(all)) {
             round.expectRefusals(DECISIONS, "(NOTSUPPORTED|EXECABORT) .*conditions = best-effort.*");

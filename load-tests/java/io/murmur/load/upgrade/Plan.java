@@ -12,6 +12,7 @@ import io.murmur.load.history.Load;
 /// @param settings the settings of all nodes, in addition to the usual ones
 /// @param hasPlans see [Release#hasPlans]
 /// @param allowsRollback see [Release#allowsRollback]
+/// @param hasLeaderlessCommands see [Release#hasLeaderlessCommands]
 record Plan(
         Load load,
         long steadyMillis,
@@ -20,4 +21,5 @@ record Plan(
         long copyMillis,
         String settings,
         boolean hasPlans,
-        boolean allowsRollback) {}
+        boolean allowsRollback,
+        boolean hasLeaderlessCommands) {}

@@ -18,7 +18,7 @@ record Release(String commit, Path folder) {
 
     /// The commits of the releases that the drill can start. It needs users, which 0.1 lacks.
     private static final Map<String, String> VERSIONS =
-            Map.of("0.2", "47c6e03a6", "0.3", "b0c0f80fe", "0.4", "520e53953", "0.5", "d527b2a6b");
+            Map.of("0.2", "47c6e03a6", "0.3", "b0c0f80fe", "0.4", "520e53953", "0.5", "d527b2a6b", "0.6", "d0822ac98");
 
     /// Returns the commit of a version such as `0.5` or `0.5.0`. Any other name is left for git to resolve.
     ///
@@ -73,7 +73,16 @@ record Release(String commit, Path folder) {
     /// Returns whether an upgraded node can be rolled back to this release while another node still runs the
     /// release.
     boolean allowsRollback() throws IOException {
-        return Commands.run(List.of("git", "merge-base", "--is-ancestor", commitOf("0.4"), commit))
+        return isAtLeast("0.4");
+    }
+
+    /// Returns whether this release serves the [LeaderlessCommands].
+    boolean hasLeaderlessCommands() throws IOException {
+        return isAtLeast("0.6");
+    }
+
+    private boolean isAtLeast(String version) throws IOException {
+        return Commands.run(List.of("git", "merge-base", "--is-ancestor", commitOf(version), commit))
                         .exit()
                 == 0;
     }

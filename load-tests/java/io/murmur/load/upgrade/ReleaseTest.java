@@ -10,6 +10,7 @@ final class ReleaseTest {
 
     @Test
     void acceptsVersionsAndCommits() {
+        assertEquals("d0822ac98", Release.commitOf("0.6.0"));
         assertEquals("d527b2a6b", Release.commitOf("0.5"));
         assertEquals("520e53953", Release.commitOf("0.4.0"));
         assertEquals("520e5395", Release.commitOf("520e5395"));

@@ -36,7 +36,8 @@ import java.util.regex.Pattern;
 /// 5. Allows conditions in leaderless namespaces. [LeaderlessCommands] are checked here and in step 2.
 /// 6. Reads every key through every node, and restores the cluster from [Backups].
 ///
-/// After each step, all nodes must be ready and must have the same data and the same users.
+/// After each step, all nodes must be ready and must have the same data and the same users. [ExpiringKeys] are written
+/// and checked between the steps, and also written while a node is stopped for its upgrade.
 ///
 /// If the release has `raft` namespaces, one of them is under load throughout. Otherwise, numbered databases must
 /// stay disabled until an operator enables them, and plans must be rejected until the last node is upgraded.
@@ -63,6 +64,11 @@ final class UpgradeDrill {
             new String[] {"SET", "passive:copied", "x"},
             new String[] {"SET", "copied", "x"},
             new String[] {"ACL", "SETUSER", "copied", "on"});
+    private static final List<String> LEADERLESS = List.of("", "passive:");
+
+    /// The lifetime of the keys that expire during the drill. It lasts for about two stages.
+    private static final long SOON_MILLIS = 45_000;
+
     private static final String[] SELECT = {"SELECT", "1"};
 
     private final MurmurFleet fleet;
@@ -75,6 +81,7 @@ final class UpgradeDrill {
     private final Backups backups;
     private final OldCollections collections;
     private final LeaderlessCommands commands;
+    private final ExpiringKeys expiring;
     private final List<Event> history = new ArrayList<>();
     private final List<Event> raftHistory = new ArrayList<>();
     private final List<Event> oldRaftHistory = new ArrayList<>();
@@ -97,8 +104,8 @@ final class UpgradeDrill {
         this.released = released;
         this.backups = new Backups(questions, findings);
         this.collections = new OldCollections(questions, findings);
-        this.commands =
-                new LeaderlessCommands(questions::askPlainly, List.of("", "passive:"), plan.readyMillis(), findings);
+        this.commands = new LeaderlessCommands(questions::askPlainly, LEADERLESS, plan.readyMillis(), findings);
+        this.expiring = new ExpiringKeys(questions::askPlainly, SOON_MILLIS, findings);
     }
 
     /// Runs the whole upgrade.
@@ -115,6 +122,11 @@ final class UpgradeDrill {
         changeUsers(0, "released");
         backups.mark("old:");
         collections.write(all);
+        // With the next stage, the release executes the first three commands of the oldest keys.
+        for (int round = 0; round < 2; round++) {
+            expiring.advance(LEADERLESS, all);
+            questions.awaitAgreement(0);
+        }
         stage("released", () -> {});
         long releasedNanos = System.nanoTime();
         for (int node : all) {
@@ -124,7 +136,7 @@ final class UpgradeDrill {
                 stage("release started again", () -> startRelease(node, plan.allowsRollback()));
             }
             if (node < all.getLast()) {
-                commands.checkDuringUpgrade(all, all.subList(0, node + 1));
+                checkCommandsWhileMixed(node);
                 checkNothingWasMalformed(name);
             }
             if (!plan.hasPlans()) {
@@ -143,9 +155,20 @@ final class UpgradeDrill {
         commands.checkConditions(all);
         checkNothingWasMalformed("conditions allowed");
         readEverything();
+        questions.awaitAgreement(0);
+        expiring.checkAtEnd("the upgrade", all);
         restoreBackups(releasedNanos);
         collections.report();
+        expiring.report();
         return findings;
+    }
+
+    private void checkCommandsWhileMixed(int lastUpgraded) {
+        if (plan.hasLeaderlessCommands()) {
+            commands.checkAfterUpgrade(all);
+        } else {
+            commands.checkDuringUpgrade(all, all.subList(0, lastUpgraded + 1));
+        }
     }
 
     /// Runs one stage under load, and then compares all replicas.
@@ -192,6 +215,9 @@ final class UpgradeDrill {
             findings.say(name + ": " + questions.awaitAgreement(node));
         }
         collections.read(name, all, System.nanoTime());
+        expiring.check(name, all);
+        expiring.advance(LEADERLESS, all);
+        questions.awaitAgreement(0);
         all.stream()
                 .filter(node -> !questions.isReady(node))
                 .forEach(node -> findings.fault(name + ": node " + node + " is not ready"));
@@ -226,6 +252,9 @@ final class UpgradeDrill {
             findings.fault(name + ": the released version stopped with exit code " + exit);
         }
         backups.make("released", node, released);
+        // The upgraded node gets these writes by repair.
+        expiring.advance(
+                List.of(""), all.stream().filter(other -> other != node).toList());
         fleet.install(node, questions.program());
         if (node > 0) {
             startReplaced(node);
@@ -450,6 +479,7 @@ final class UpgradeDrill {
         }
         backups.restore("grown", all, List.of("old:", RAFT + ":"));
         collections.read("restore of this build", all, System.nanoTime());
+        expiring.check("restore of this build", all);
         backups.restore("released", FIRST, List.of("old:"));
         collections.read("restore of the release", FIRST, releasedNanos);
     }

@@ -36,7 +36,7 @@ public final class UpgradeTest implements Callable<Integer> {
     private static final Path RELEASES = Path.of("target/releases");
 
     @Option(names = "--from", description = "Version or commit of the release (default: ${DEFAULT-VALUE}).")
-    private String from = "0.5";
+    private String from = "0.6";
 
     @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
@@ -88,7 +88,7 @@ public final class UpgradeTest implements Callable<Integer> {
         lines.add("from " + release.commit());
         List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;
-        Plan plan = plan(release.hasPlans(), release.allowsRollback());
+        Plan plan = plan(release);
         try (MurmurFleet fleet = new MurmurFleet(
                 Site.onLoopback(NODES),
                 release.program(),
@@ -107,7 +107,8 @@ public final class UpgradeTest implements Callable<Integer> {
         return findings.allKept() ? 0 : 1;
     }
 
-    private Plan plan(boolean hasPlans, boolean allowsRollback) {
+    private Plan plan(Release release) throws IOException {
+        boolean hasPlans = release.hasPlans();
         return new Plan(
                 new Load("upgrade:", keys, 100, workersPerNode, thinkMicros, 5_000),
                 millis(steadySeconds),
@@ -118,7 +119,8 @@ public final class UpgradeTest implements Callable<Integer> {
                         + "murmur.access.users.default.password = \"" + PASSWORD + "\"\n"
                         + (hasPlans ? UpgradeDrill.OLD_RAFT_SETTINGS : ""),
                 hasPlans,
-                allowsRollback);
+                release.allowsRollback(),
+                release.hasLeaderlessCommands());
     }
 
     private static long millis(double seconds) {

@@ -8,6 +8,7 @@
 /// Nodes are stopped with SIGTERM, and their clients fail over. Besides the clients' history, the drill checks:
 ///
 /// - After each step, all nodes are ready, and `murmur verify` succeeds on the first and the last node.
+/// - Leaderless counters and collections keep their values and expiry times ([ExpiringKeys]).
 /// - A copy of the first upgraded node acknowledges nothing. Only the old nodes can distinguish it from the original.
 /// - A user created through the upgraded node can log in everywhere, with only the granted permissions.
 /// - While a node of 0.2 remains, `SELECT 1`, `murmur databases --on` and `murmur plan commit` are rejected.
