@@ -17,6 +17,7 @@
 /// | `cache` | measures caches with a size limit, and overflows one beside a job queue |
 /// | `clients`, `programs`, `javaclient` | run Redis libraries, programs for Redis, and Murmur's Java client |
 /// | `drill`, `scene`, `history`, `sides` | provide the options, faults and checkers that the drills share |
+/// | `twin` | compares random leaderless commands with a real Redis |
 /// | `fake` | provides a fake store for the unit tests of the load tests |
 @NullMarked
 package io.murmur.load;

@@ -32,6 +32,7 @@ final class FaultsTest {
         "consensus --rounds=0, --rounds must",
         "kills --seconds=0, must be positive",
         "leaderless --nodes=2, --nodes must",
+        "sequential --faults=clock-ahead, --faults takes",
         "membership --cut-off=6, --cut-off takes",
         "catch-up --protocol=paxos, --protocol must"
     })
@@ -53,7 +54,7 @@ final class FaultsTest {
     @Test
     void reportsImpossibleFaultsAsNotShown() throws IOException {
         assertEquals(
-                List.of(NodeFault.KILLED, NodeFault.PAUSED, NodeFault.ALL_KILLED),
+                List.of(NodeFault.KILLED, NodeFault.RESTARTED, NodeFault.PAUSED, NodeFault.ALL_KILLED),
                 runner(1).possible(List.of(NodeFault.values())));
         assertEquals(Findings.INCOMPLETE, findings.exitCode());
     }

@@ -112,6 +112,7 @@ final class Runner {
         during(fleet(), List.of(workloads), () -> {
             steady();
             outages.add(injectAndHeal(fault, fault.victims(node, fleet().size()), List.of(workloads)));
+            List.of(workloads).forEach(workload -> workload.served(outages.getLast()));
             steady();
         });
         return outages.getLast();
@@ -121,6 +122,7 @@ final class Runner {
         String name = String.format(Locale.ROOT, "%02d-%s", outages.size() + 1, fault)
                 + (victims.size() == 1 ? "-" + victims.iterator().next() : "");
         findings.say(name + ": " + fault.what());
+        workloads.forEach(workload -> workload.injecting(name));
         long beginNanos = System.nanoTime();
         injector.begin(fault, victims);
         long effectNanos = System.nanoTime();
@@ -128,6 +130,7 @@ final class Runner {
         if (fault == NodeFault.FAILING_SYNCS && !victims.stream().allMatch(injector::hasEnded)) {
             findings.fault(name + ": the node kept running");
         }
+        workloads.forEach(Workload::healing);
         long healNanos = System.nanoTime();
         injector.end(fault, victims);
         Outage healed = new Outage(name, fault, victims, beginNanos, effectNanos, healNanos, healNanos);

@@ -8,6 +8,7 @@
 /// | [Registers] | [io.murmur.load.history.Checker]: no lost, stale or invented value |
 /// | [Counters] | [io.murmur.load.sides.Increments]: each increment counts once |
 /// | [DivergingWrites] | [io.murmur.load.sides.Divergence]: the writes of all sides survive |
+/// | [TwinWorkload] | [io.murmur.load.twin.TwinClient]: replies, contents and expiry times are those of Redis |
 /// | [LinearizableKeys] | [io.murmur.lab.linear.LinearizabilityChecker] and [Marks] |
 /// | [WriteSchedule], beside a [LightLoad] | [KeyCheck]: every key has its last value |
 ///

@@ -5,6 +5,7 @@ import io.murmur.load.target.Pause;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntToLongFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -22,6 +23,7 @@ public record FaultInjector(
     private static final int LOSS_PERCENT = 10;
     private static final long FLAP_MILLIS = 2_000;
     private static final int CLOCK_SECONDS = 30;
+    private static final int STOP_SECONDS = 60;
     private static final int EIO = 5;
 
     /// Creates an injector for faults of processes and networks.
@@ -54,6 +56,13 @@ public record FaultInjector(
                 nodes.forEach(
                         node -> ProcessHandle.of(pids.applyAsLong(node)).ifPresent(ProcessHandle::destroyForcibly));
                 nodes.parallelStream().forEach(fleet::kill);
+            }
+            case RESTARTED -> {
+                signal("TERM", nodes);
+                nodes.forEach(node -> ProcessHandle.of(pids.applyAsLong(node))
+                        .ifPresent(process -> process.onExit()
+                                .orTimeout(STOP_SECONDS, TimeUnit.SECONDS)
+                                .join()));
             }
             case PAUSED -> signal("STOP", nodes);
             case CUT_OFF, HALVES, FLAPPING -> silence(nodes, true, true);
@@ -92,7 +101,7 @@ public record FaultInjector(
     /// Heals the fault, and restarts the nodes that were killed.
     public void end(NodeFault hit, Set<Integer> nodes) throws IOException {
         switch (hit) {
-            case KILLED, ALL_KILLED -> {
+            case KILLED, RESTARTED, ALL_KILLED -> {
                 for (int node : nodes) {
                     fleet.start(node);
                 }

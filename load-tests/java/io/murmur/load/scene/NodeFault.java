@@ -8,6 +8,7 @@ import java.util.stream.IntStream;
 /// A fault of a process, a network, a clock or a disk, which [FaultInjector] injects and heals.
 public enum NodeFault {
     KILLED("killed with -9, and restarted", Needs.NOTHING),
+    RESTARTED("stopped with SIGTERM, and restarted", Needs.NOTHING),
     PAUSED("paused (SIGSTOP), and resumed", Needs.NOTHING),
     CUT_OFF("cut off from all other nodes", Needs.NETWORK),
     CUT_FROM_ONE("cut off from the next node only", Needs.NETWORK),
