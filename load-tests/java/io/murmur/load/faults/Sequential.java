@@ -21,7 +21,7 @@ import picocli.CommandLine.Option;
 /// The scenario that compares leaderless commands with Redis while replicas are outdated.
 @Command(
         name = "sequential",
-        header = "Compares random commands on active keys with a real Redis, under faults (6 minutes).",
+        header = "Compares random commands on active keys with a real Redis, under faults (10 minutes).",
         description = """
 
             One client sends random commands of all types through random nodes, and to redis-server 7.4. Each fault

@@ -19,6 +19,11 @@ final class RandomCommands {
 
     private static final int KEYS_PER_SLOT = 4;
     private static final int ELEMENTS_MAX = 160;
+
+    /// Strings appear twice, because they include the counters.
+    private static final List<Kind> USUAL_KINDS =
+            Stream.concat(Stream.of(Kind.STRING), Stream.of(Kind.values())).toList();
+
     private static final List<String> CONDITIONS = List.of("NX", "XX", "GT", "LT");
     private static final List<String> READS = List.of(
             "TYPE",
@@ -70,12 +75,12 @@ final class RandomCommands {
     /// Returns a command for a key of this kind, or for a missing key if `kind` is null.
     Command next(int key, @Nullable Kind kind) {
         int dice = random.nextInt(100);
-        if (dice < (kind == null ? 5 : 30)) {
+        if (dice < (kind == null ? 5 : 40)) {
             return fill(oneOf(Kind.FOR_ALL), key);
         }
-        // Strings are chosen twice as often, because they include the counters.
-        Kind any = random.nextInt(Kind.values().length + 1) == 0 ? Kind.STRING : oneOf(List.of(Kind.values()));
-        String template = oneOf((kind == null || dice >= 92 ? any : kind).writes());
+        // A missing key mostly returns with the same kind, so an outdated replica takes it for the earlier key.
+        Kind usual = kind != null ? kind : USUAL_KINDS.get(key % USUAL_KINDS.size());
+        String template = oneOf((dice >= 90 ? oneOf(USUAL_KINDS) : usual).writes());
         // A HyperLogLog is always dense in Murmur, and so has another length.
         return fill(kind == Kind.HYPERLOGLOG && template.startsWith("APPEND") ? kind.read() : template, key);
     }

@@ -4,7 +4,7 @@ import io.murmur.resp.Reply;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Turns replies into texts that are equal unless the replies differ in a way that `redis-differences.md` does not
+/// Turns replies into texts that are equal unless the replies differ in a way that the manual does not
 /// list. The listed differences are the order of members and fields, the bytes of a HyperLogLog, and the wording of its
 /// `WRONGTYPE`.
 final class ReplyTexts {
