@@ -691,6 +691,12 @@ public enum Safeguard {
     AWAIT_WHOLE_WRITES,
     /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
     FETCH_DELETED_SUMS,
+    /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.
+    HOLD_MOVED_SUMS,
+    /// A writer does not continue a count that a delete has cut. Protects: later increments count.
+    NEW_COUNT_AFTER_DELETE,
+    /// The hidden rows of a copy cause no purge of its target. Protects: the target is whole, old or new.
+    PURGE_SPARES_COPY,
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
     /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.

@@ -476,6 +476,11 @@ final class ClusterTracker implements ClusterView {
     }
 
     @Override
+    public boolean hasStagedCopies() {
+        return cluster.order().features().has(Feature.STAGED_COPIES);
+    }
+
+    @Override
     public boolean hasContentWrites() {
         return cluster.order().features().has(Feature.CONTENT_WRITES);
     }

@@ -14,6 +14,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -97,12 +99,58 @@ final class LargeCollectionPathTest {
             nodes.run(new RestoreCommand(Map.of(), false), 1, "--from " + backups)
                     .assertIs(0, "Restored");
             assertEquals(content, ask(nodes, 1, "active:", READS));
+            renamesConserveCounts(nodes);
             renameTakesWholeWriteAtLaggingReplica(nodes, 2);
             if (Tier.isFull()) {
                 renameTakesWholeWriteAtLaggingReplica(nodes, 3);
             }
             assertEquals(List.of(), nodes.stops);
         }
+    }
+
+    /// One client counts while another renames the key. In the full tier, the key has several pages.
+    private static void renamesConserveCounts(OperatedNodes nodes) throws Exception {
+        var isDone = new AtomicBoolean();
+        var counting = new FutureTask<>(() -> {
+            long counted = 0;
+            try (RawClient client = nodes.connect(2)) {
+                for (; !isDone.get(); counted++) {
+                    client.send(RawClient.command(List.of("HINCRBY", "active:c", "n" + counted % 3, "1")));
+                    Long.parseLong(client.read());
+                }
+            }
+            return counted;
+        });
+        int size = Tier.choose(PER_COMMAND, ELEMENTS);
+        Thread counter = Thread.ofVirtual().unstarted(counting);
+        try {
+            for (int round = 0; round < 2; round++) {
+                for (int from = 0; from < size; from += PER_COMMAND) {
+                    ask(nodes, 1, "active:", "HSET @c" + words(" f# 0", from));
+                }
+                if (round == 0) {
+                    counter.start();
+                }
+                await(
+                        "the client counts",
+                        () -> nodes.ask(1, "HEXISTS", "active:c", "n2").equals("1"));
+                assertEquals(
+                        List.of("OK", "" + (size + 3)),
+                        ask(nodes, 1, "active:", "RENAME @c @c#\nHLEN @c#".replace("#", "" + round)));
+            }
+        } finally {
+            isDone.set(true);
+        }
+        long left = counting.get();
+        for (String key : List.of("active:c", "active:c0", "active:c1")) {
+            for (int field = 0; field < 3; field++) {
+                left -= Long.parseLong(
+                        nodes.ask(3, "HEXISTS", key, "n" + field).equals("1")
+                                ? nodes.ask(3, "HGET", key, "n" + field).replace("\"", "")
+                                : "0");
+            }
+        }
+        assertEquals(0, left);
     }
 
     /// The write has too many elements to reach other replicas in one piece.

@@ -7,13 +7,14 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Field;
-import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Content.Head;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.sortedset.Ranking;
+import io.murmur.leaderless.rows.EarlierCounts;
+import io.murmur.leaderless.rows.ReadOnlyTree;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
@@ -24,9 +25,12 @@ import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.ElementSum;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -47,6 +51,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     /// The name under which a [Program] asks for a page. Clients cannot send it.
     private static final String COMMAND = "KV.CONTENT";
 
+    private static final int MOVED_INDEX = 3;
     private static final int PAGE_ELEMENTS = 1_000;
     private static final long PAGE_BYTES = 1 << 20;
 
@@ -57,13 +62,33 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     ///
     /// @param wholeElementsMax the size up to which the first page is the whole collection
     public static Value programFor(long cursor, int wholeElementsMax) {
-        return new Program(
-                        List.of(Request.of(COMMAND, Long.toString(cursor), Integer.toString(wholeElementsMax))),
-                        false,
-                        Client.unrestricted(0, false, 0),
-                        List.of(),
-                        Program.Origin.PLAIN)
-                .encode();
+        return programFor(cursor, wholeElementsMax, null);
+    }
+
+    /// Returns the program that reads a page, possibly of a collection that will be deleted after the last page.
+    ///
+    /// @param moved the history that will be deleted, which is that of the first page. Empty for that page, and
+    ///     null if the collection is only copied
+    public static Value programFor(long cursor, int wholeElementsMax, @Nullable CausalPast moved) {
+        List<Value> words = new ArrayList<>(List.of(
+                Value.of(COMMAND), Value.of(Long.toString(cursor)), Value.of(Integer.toString(wholeElementsMax))));
+        if (moved != null) {
+            words.add(Value.ofOwned(writePast(moved, new BytesWriter(64)).toByteArray()));
+        }
+        return Program.ofInternal(words).encode();
+    }
+
+    static BytesWriter writePast(CausalPast past, BytesWriter out) {
+        past.context().writeTo(out);
+        out.u8(past.totals().isEmpty() ? 0 : 1);
+        if (!past.totals().isEmpty()) {
+            past.totals().writeTo(out);
+        }
+        return out;
+    }
+
+    static CausalPast readPast(BytesReader in) {
+        return CausalPast.validated(VersionVector.readFrom(in), in.u8() == 0 ? Totals.EMPTY : Totals.readFrom(in));
     }
 
     static boolean isRequestedBy(Program program) {
@@ -71,7 +96,13 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
     }
 
     /// Reads the page that `request` names from a large collection.
-    static ContentPage read(Request request, Workspace workspace, Key key, KeyType type, CommandRunner.Keys keys) {
+    static ContentPage read(
+            Request request,
+            Workspace workspace,
+            Key key,
+            KeyType type,
+            CommandRunner.Keys keys,
+            Safeguards safeguards) {
         StoredObject head = Objects.requireNonNull(keys.objectOf(key));
         CausalPast past = keys.pastOf(key);
         Item item = workspace.find(key);
@@ -81,8 +112,21 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         Elements elements = Elements.of(workspace, key, ((Head) item.content()).type());
         long cursor = request.number(1);
         long from = HashedNames.rankOfHash(elements, cursor);
+        EarlierCounts moved = null;
+        if (request.size() > MOVED_INDEX && safeguards.has(Safeguard.HOLD_MOVED_SUMS)) {
+            var tree = (ReadOnlyTree) Objects.requireNonNull(keys.treeOf(key));
+            if (cursor == 0) {
+                tree.collection().holdSums(past.context());
+            }
+            moved = new EarlierCounts(
+                    key,
+                    tree.collection(),
+                    tree.source(),
+                    cursor == 0 ? past : readPast(new BytesReader(request.bytesAt(MOVED_INDEX))));
+        }
         var page = new Collector(
                 type,
+                moved,
                 workspace.untrackedMillis(),
                 cursor == 0 && elements.size() - from <= request.number(2) && head.bytesWithRows() <= WHOLE_BYTES_MAX);
         elements.visit(from, elements.size(), false, (_, element) -> page.add(element));
@@ -113,6 +157,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
 
     private static final class Collector {
         private final KeyType type;
+        private final @Nullable EarlierCounts moved;
         private final long wallMillis;
         private final boolean isWhole;
         private final SequencedMap<Value, Value> values = new TreeMap<>();
@@ -121,8 +166,9 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         private long lastHash;
         private long next;
 
-        Collector(KeyType type, long wallMillis, boolean isWhole) {
+        Collector(KeyType type, @Nullable EarlierCounts moved, long wallMillis, boolean isWhole) {
             this.type = type;
+            this.moved = moved;
             this.wallMillis = wallMillis;
             this.isWhole = isWhole;
         }
@@ -136,19 +182,21 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
             lastHash = hash;
             Value name = Value.ofOwned(HashedNames.memberOf(element));
             Field field = type == KeyType.HASH ? Field.decode(element.value()) : null;
-            if (field == null) {
-                values.put(
-                        name,
-                        type == KeyType.SET
-                                ? Value.EMPTY
-                                : ElementSum.scoreOf(Ranking.decode(element).score()));
-            } else if (field.expiresAt() <= wallMillis) {
+            if (field != null && field.expiresAt() <= wallMillis) {
                 return true;
-            } else {
-                values.put(name, field.value());
-                if (field.expires()) {
-                    expiresAt.put(name, field.expiresAt());
-                }
+            }
+            Value current = field != null
+                    ? field.value()
+                    : type == KeyType.SET
+                            ? Value.EMPTY
+                            : ElementSum.scoreOf(Ranking.decode(element).score());
+            Value value = moved == null ? current : moved.valueOf(name, current, wallMillis);
+            if (value == null) {
+                return true;
+            }
+            values.put(name, value);
+            if (field != null && field.expires()) {
+                expiresAt.put(name, field.expiresAt());
             }
             bytes += name.length() + element.value().length;
             return true;
@@ -157,11 +205,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
 
     Reply toReply() {
         BytesWriter out = new BytesWriter(256).varint(next).i64(identity).u8(lacksRows ? 1 : 0);
-        past.context().writeTo(out);
-        out.u8(past.totals().isEmpty() ? 0 : 1);
-        if (!past.totals().isEmpty()) {
-            past.totals().writeTo(out);
-        }
+        writePast(past, out);
         if (content != null) {
             new WriteContent(content.content(), content.expiry()).writeTo(out);
         }
@@ -174,8 +218,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         long next = in.varint();
         long identity = in.i64();
         boolean lacksRows = in.u8() == 1;
-        CausalPast past =
-                CausalPast.validated(VersionVector.readFrom(in), in.u8() == 0 ? Totals.EMPTY : Totals.readFrom(in));
+        CausalPast past = readPast(in);
         WriteContent write = in.isAtEnd() ? null : WriteContent.read(in.skip(1));
         return new ContentPage(
                 write == null ? null : new KeyContent(write.content(), write.end()), past, next, identity, lacksRows);

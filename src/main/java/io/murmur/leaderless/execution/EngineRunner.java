@@ -151,7 +151,8 @@ public final class EngineRunner implements CommandRunner {
         private ContentPage readPage(Key key, Workspace workspace) {
             StoredObject head = objectOf(key);
             KeyType type = Objects.requireNonNull(head.typeAt(keys.namespace().conflict(), now.wallMillis()));
-            return ContentPage.read(program.commands().getFirst(), workspace, key, type, keys);
+            return ContentPage.read(
+                    program.commands().getFirst(), workspace, key, type, keys, dependencies.safeguards());
         }
 
         private Workspace newWorkspace(EffectLog effects) {
@@ -170,6 +171,10 @@ public final class EngineRunner implements CommandRunner {
         }
 
         ProgramResult run() {
+            ContentWrite write = ContentWrite.of(program);
+            if (write != null) {
+                return new ProgramResult(List.of(), write.applyTo(keys, now.wallMillis()));
+            }
             if (program.watched().stream().anyMatch(key -> key.hasChanged(objectOf(key.key()), now.wallMillis()))) {
                 return new ProgramResult(List.of(), Replies.NULL_ARRAY);
             }

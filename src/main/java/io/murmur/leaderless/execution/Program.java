@@ -34,6 +34,12 @@ public record Program(
         watched = List.copyOf(watched);
     }
 
+    /// Returns a program with one command that only nodes send.
+    static Program ofInternal(List<Value> words) {
+        Request command = Request.ofBytes(words.stream().map(Value::bytes).toArray(byte[][]::new));
+        return new Program(List.of(command), false, Client.unrestricted(0, false, 0), List.of(), Origin.PLAIN);
+    }
+
     public Value encode() {
         BytesWriter out = new BytesWriter(64).u8(isTransaction ? 1 : 0).varint(commands.size());
         for (Request command : commands) {

@@ -15,11 +15,13 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.CopiedPage;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -211,7 +213,7 @@ final class ExecuteStep {
                             : null;
             return local == null || local.type() == null
                     ? null
-                    : new ReadOnlyTree(local, () -> refusal = Refusal.ROTTEN);
+                    : new ReadOnlyTree(local, write.collectionOf(key), () -> refusal = Refusal.ROTTEN);
         }
 
         @Override
@@ -246,6 +248,12 @@ final class ExecuteStep {
         public boolean apply(Key key, Mutation mutation) {
             refusal = refusal == null ? write.apply(key, mutation, null) : refusal;
             return refusal == null;
+        }
+
+        @Override
+        public @Nullable Dot copy(Key key, CopiedPage page) {
+            refusal = write.refusalToCopy(key);
+            return refusal == null ? write.copy(key, page) : null;
         }
 
         @Override

@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -65,6 +66,10 @@ final class LargeCollection implements LocalCollection.Source {
 
     private final Set<Key> writtenRows = new LinkedHashSet<>();
     private final List<Dot> applied = new ArrayList<>();
+
+    /// The rows that have got a held sum. They are announced at the end, when no command is using the next dots.
+    private final Set<Key> rowsWithNewSums = new LinkedHashSet<>();
+
     private @Nullable VersionVector headBefore;
     private @Nullable StoredObject followedHead;
     private @Nullable StoredObject wholeHead;
@@ -117,12 +122,16 @@ final class LargeCollection implements LocalCollection.Source {
     @Override
     public void sweep(Key key) {
         StoredObject before = objectOf(key);
+        StoredObject withSums = local.withHeldSums(objectOf(owner), before);
+        if (!withSums.equals(before)) {
+            rowsWithNewSums.add(key);
+        }
         var row = new RowChange(
                 partition,
                 key,
                 before,
                 ElementRows.withoutDeleted(
-                        objectOf(owner), before, context.rules().safeguards()));
+                        objectOf(owner), withSums, context.rules().safeguards()));
         if (!row.after().equals(before)) {
             draft.recordChange(row, List.of(), 0, List.of(), namespace.synced());
             draft.notifyIfPurgeable(row);
@@ -223,7 +232,9 @@ final class LargeCollection implements LocalCollection.Source {
         if (!isComplete || !mayCreateEvents()) {
             return false;
         }
-        if (local.count() == 0 && !mayHaveHiddenValues(head)) {
+        // The hidden rows of a copy must not keep an empty key in existence.
+        if (local.count() == 0
+                && (!mayHaveHiddenValues(head) || !RowStage.allIn(head).isEmpty())) {
             createEvent(owner, (event, terms) -> HeadMarks.endRows(head, type, event, terms));
         } else {
             var note = new RowNote(
@@ -312,6 +323,7 @@ final class LargeCollection implements LocalCollection.Source {
             }
             prepareTree();
         }
+        rowsWithNewSums.forEach(this::announce);
         List<LocalRow> changes = local.save(!isCorrect);
         if (!changes.isEmpty()) {
             draft.record(new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced(), changes));

@@ -4,6 +4,8 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
@@ -89,8 +91,23 @@ final class LargeCollections {
         }
     }
 
+    /// Returns whether a head or a row must not be purged yet, although it shows no value.
+    boolean mustStay(int partition, Key key, StoredObject object) {
+        boolean isStaged = key.isElementRow()
+                // The lifetime of a hidden field also covers the value that readers still see.
+                ? object.hasFieldLifetimes() && isStaged(objectOf(partition, key.owner()), object)
+                : RowStage.isRunningIn(object, context.now().wallMillis());
+        return (isStaged && context.rules().safeguards().has(Safeguard.PURGE_SPARES_COPY))
+                || hasDeletedRows(partition, key, object);
+    }
+
+    private static boolean isStaged(StoredObject head, StoredObject row) {
+        List<Sibling> stages = RowStage.allIn(head);
+        return row.siblings().stream().anyMatch(event -> RowStage.hides(stages, event));
+    }
+
     /// Returns whether a deleted key still has rows that only its head hides.
-    boolean hasDeletedRows(int partition, Key key, StoredObject head) {
+    private boolean hasDeletedRows(int partition, Key key, StoredObject head) {
         return !key.isElementRow()
                 && !head.hasRows()
                 && context.rules().safeguards().has(Safeguard.PURGE_ROWS_BEFORE_HEAD)

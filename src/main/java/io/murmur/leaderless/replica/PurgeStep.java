@@ -66,7 +66,7 @@ final class PurgeStep {
         StoredObject current = draft.objectOf(request.key(), loaded);
         boolean agrees = hasDigest(current, request.digest())
                 && mayPurge(current, replica, now)
-                && !collections.hasDeletedRows(request.routing().partition(), request.key(), current);
+                && !collections.mustStay(request.routing().partition(), request.key(), current);
         if (agrees && needsSync(request.key())) {
             forceSync(replica);
         }
@@ -96,7 +96,7 @@ final class PurgeStep {
                 // An object that has not expired here yet may have expired by the clock of the scan.
                 votes.add(hasDigest(current, key.digest()) ? KeyVote.NOT_YET : KeyVote.OBSOLETE);
             } else if (!hasDigest(current, key.digest())
-                    || collections.hasDeletedRows(request.routing().partition(), key.key(), current)) {
+                    || collections.mustStay(request.routing().partition(), key.key(), current)) {
                 votes.add(KeyVote.NOT_YET);
             } else if (mayPurge(current, replica, now)) {
                 votes.add(KeyVote.AGREES);
@@ -273,14 +273,14 @@ final class PurgeStep {
 
     /// An expiry time that a count has inherited from its field is part of that count, and so is not separate.
     private static boolean hasSeparateExpiry(StoredObject object) {
-        return object.isAlive()
+        return object.hasRows() || (object.isAlive()
                 && (object.hasFieldLifetimes()
-                        || object.hasRows()
+                        
                         || object.siblings().stream()
                                 .anyMatch(sibling -> sibling.isExpiry()
                                         || (sibling.isValue()
                                                 && sibling.element() == null
-                                                && sibling.expiry() == null)));
+                                                && sibling.expiry() == null))));
     }
 
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the

@@ -7,10 +7,12 @@ import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.rows.StagedCopy;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.CopiedPage;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -143,6 +145,25 @@ final class WriteDraft implements RowEdit.Draft {
         return refusal;
     }
 
+    /// Returns why this replica may not write a page of a copy, or null if it may.
+    @Nullable
+    Refusal refusalToCopy(Key key) {
+        ClusterState cluster = context.batch().cluster();
+        return replica.mayHaveHandedOff(key, before(key), cluster) || replica.mayHaveHandedOffRows(before(key), cluster)
+                ? Refusal.NOT_AN_OWNER
+                : context.batch().refusalToCreate();
+    }
+
+    /// See [StagedCopy#apply].
+    @Nullable
+    Dot copy(Key key, CopiedPage page) {
+        hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
+        if (page.start() == null && current(key).hasRows()) {
+            collectionOf(key).local().holdSums(page.replaced().context());
+        }
+        return new StagedCopy(this, key, page, termsOf(Attempt.GENERAL, page.replaced())).apply();
+    }
+
     private void removeElementsBehindMissingRows(Key key) {
         StoredObject head = current(key);
         CausalPast past = pastOf(key, true);
@@ -262,6 +283,11 @@ final class WriteDraft implements RowEdit.Draft {
     }
 
     @Override
+    public StoredObject withHeldSums(Key owner, StoredObject row) {
+        return row.isKnown() ? collectionOf(owner).local().withHeldSums(current(owner), row) : row;
+    }
+
+    @Override
     public long lastCounter() {
         return lastCounter;
     }
@@ -312,7 +338,7 @@ final class WriteDraft implements RowEdit.Draft {
         List<ExecutedKey> keys = new ArrayList<>(objectsBefore.size());
         objectsBefore.forEach((key, before) -> {
             keys.add(new ExecutedKey(key, current(key), record(key, draft), before.context()));
-            if (before.hasRows()) {
+            if (before.hasRows() || current(key).hasRows()) {
                 large.add(key);
             }
         });

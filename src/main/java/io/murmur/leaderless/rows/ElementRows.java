@@ -100,21 +100,24 @@ public final class ElementRows {
         return false;
     }
 
-    /// Returns whether a count began before a delete and went on beside it, and the row lacks its deleted sum. A pull
-    /// does not bring that sum, because the replica that has it has stored it without an event.
-    public static boolean lacksDeletedSum(StoredObject head, StoredObject row) {
-        for (Sibling count : row.siblings()) {
-            if (count.part() instanceof RunningTotal total) {
-                long deleted = RowSpan.deletedUpTo(head, count.dot().actor());
-                if (total.since() <= deleted
-                        && deleted < count.dot().counter()
-                        && row.superseded().entries().stream().noneMatch(sum -> count.includes(sum.dot()))
-                        && row.superseded().ofElements().entries().stream()
-                                .noneMatch(sum -> count.includes(sum.event()))) {
-                    return true;
-                }
-            }
+    /// Returns whether an event is a count that began before a delete, and went on beside it.
+    static boolean isCut(StoredObject head, Sibling event) {
+        if (!(event.part() instanceof RunningTotal count)) {
+            return false;
         }
-        return false;
+        long deleted = RowSpan.deletedUpTo(head, event.dot().actor());
+        return count.since() <= deleted && deleted < event.dot().counter();
+    }
+
+    /// Returns whether a row has a [cut][#isCut] count, but lacks its deleted sum. A pull may not bring that sum,
+    /// because the replica that has it has stored it without an event.
+    public static boolean lacksDeletedSum(StoredObject head, StoredObject row) {
+        return row.siblings().stream().anyMatch(count -> lacksDeletedSum(head, row, count));
+    }
+
+    static boolean lacksDeletedSum(StoredObject head, StoredObject row, Sibling count) {
+        return isCut(head, count)
+                && row.superseded().entries().stream().noneMatch(sum -> count.includes(sum.dot()))
+                && row.superseded().ofElements().entries().stream().noneMatch(sum -> count.includes(sum.event()));
     }
 }

@@ -9,6 +9,8 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.CountedElement;
+import io.murmur.leaderless.value.type.counter.Amount;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param inHead the head, reduced to this element and the expiry events
 /// @param row the element's row, after the [RowFilter]
-record ElementState(Element element, StoredObject inHead, StoredObject row) {
+record ElementState(Element element, StoredObject inHead, StoredObject row, StoredObject head) {
 
     /// Returns the states of some elements, in the order of `names`.
     static List<ElementState> of(
@@ -44,7 +46,7 @@ record ElementState(Element element, StoredObject inHead, StoredObject row) {
         }
         List<ElementState> states = new ArrayList<>(names.size());
         inHead.forEach((name, events) ->
-                states.add(new ElementState(new Element(type, name), reduce(head, events), rows.apply(name))));
+                states.add(new ElementState(new Element(type, name), reduce(head, events), rows.apply(name), head)));
         return states;
     }
 
@@ -67,10 +69,13 @@ record ElementState(Element element, StoredObject inHead, StoredObject row) {
         return CollectionView.find(forReaders(), element, wallMillis);
     }
 
-    /// Returns both objects. The sums that a delete has left in the row become superseded totals of the element.
+    /// Returns both objects. The sums that a delete has left in the row become superseded totals of the element. A
+    /// count that lacks its deleted sum adds nothing, because any part of it may be deleted.
     List<StoredObject> forReaders() {
         Totals totals = row.superseded();
-        if (totals.entries().isEmpty()) {
+        List<Sibling> events = new ArrayList<>(row.siblings());
+        events.replaceAll(event -> ElementRows.lacksDeletedSum(head, row, event) ? withoutAmount(event) : event);
+        if (totals.entries().isEmpty() && events.equals(row.siblings())) {
             return List.of(inHead, row);
         }
         List<ElementTotals.Entry> deleted = totals.entries().stream()
@@ -80,8 +85,20 @@ record ElementState(Element element, StoredObject inHead, StoredObject row) {
                 inHead,
                 StoredObject.of(
                         row.context(),
-                        row.siblings(),
+                        events,
                         new Totals(List.of(), totals.ofElements().withLiveIncrements(deleted))));
+    }
+
+    private static Sibling withoutAmount(Sibling count) {
+        return withSum(count, new Totals.Entry(count.dot(), 0));
+    }
+
+    /// Returns a count with another sum, for readers.
+    static Sibling withSum(Sibling event, Totals.Entry sum) {
+        var count = (CountedElement) Objects.requireNonNull(event.part());
+        var amount = new Amount(sum.total(), count.since(), count.sinceMillis(), sum.fraction());
+        return event.with(
+                null, event.expiry(), new CountedElement(count.element(), amount, count.inheritedFieldExpiry()));
     }
 
     boolean isInHead(long wallMillis) {

@@ -10,6 +10,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
@@ -64,6 +65,26 @@ public final class HeadMarks {
                 terms);
     }
 
+    /// Replaces the writer's span after it has added the hidden rows of a copy. The key keeps its existence, its type
+    /// and its expiry time.
+    ///
+    /// @param added the span to use if the writer has none that continues
+    static StoredObject coverStagedRows(StoredObject head, RowSpan added, NewEvents event, Terms terms) {
+        List<Sibling> own = head.rowSpans().stream().filter(span -> span.isWrittenBy(terms.self())).toList();
+        Sibling last = own.isEmpty() ? null : own.getLast();
+        Sibling span = last != null && head.keyExpiryTimeOf(last) > terms.wallMillis()
+                ? new Sibling(event.first(), last.hybridTime(), terms.operation(), null, last.expiry(), last.part())
+                : markOf(head, added, null, event, terms);
+        boolean keepsLast = own.size() == 1 && head.keyExpiryTimeOf(own.getFirst()) <= terms.wallMillis();
+        return terms.merge().applyElementChange(head, sibling -> !keepsLast && sibling.equals(last), List.of(span));
+    }
+
+    /// Replaces a [RowStage] and the writer's spans with one span, which shows the rows of the copy.
+    static StoredObject showStagedRows(StoredObject head, Sibling stage, RowSpan span, NewEvents event, Terms terms) {
+        return write(head, span, event, terms, sibling -> sibling.equals(stage) || sibling.isDelete()
+                || (sibling.part() instanceof RowSpan && sibling.isWrittenBy(terms.self())));
+    }
+
     /// Returns whether a writer may have two spans, which earlier releases would misread.
     static boolean keepsExpiredRows(Terms terms) {
         return terms.derivesExpiry() && terms.isEnabled(Safeguard.KEEP_EXPIRED_VALUES);
@@ -105,6 +126,7 @@ public final class HeadMarks {
                 event,
                 terms,
                 sibling -> sibling.part() instanceof RowSpan
+|| sibling.part() instanceof RowStage
                         || (keyEnds && (pending.contains(sibling) || isAlive.test(sibling))));
     }
 

@@ -6,6 +6,7 @@ import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
@@ -16,6 +17,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -44,7 +46,8 @@ public final class LocalCollection {
         /// @throws RowStore.Damaged if the object cannot be read
         StoredObject objectOf(Key key);
 
-        /// Removes the deleted values from a row, and reports that to [#onRowChanged].
+        /// Removes the deleted values from a row, adds its [held sums][#withHeldSums], and reports that to
+        /// [#onRowChanged].
         void sweep(Key row);
     }
 
@@ -52,6 +55,7 @@ public final class LocalCollection {
     private final LocalRows rows;
     private final EventIndex index;
     private final ElementTree tree;
+    private final HeldSums heldSums;
     private final Set<Value> changedNames = new LinkedHashSet<>();
     private final byte[] savedSummary;
     private final boolean wasPending;
@@ -83,6 +87,7 @@ public final class LocalCollection {
         this.rows = new LocalRows(store, partition, owner);
         this.index = new EventIndex(rows, owner);
         this.tree = new ElementTree(rows, owner);
+        this.heldSums = new HeldSums(rows);
         byte[] saved = Value.EMPTY.bytes();
         try {
             BytesReader in = rows.getChecked(rows.beginKey(LocalRows.SUMMARY).toByteArray());
@@ -120,6 +125,7 @@ public final class LocalCollection {
     public void onRowChanged(Key row, StoredObject before, StoredObject after, List<Dot> staleDots) {
         staleDots.forEach(index::remove);
         index.update(row, before, after);
+        heldSums.onRowChanged(before, after);
         newest = newest.merge(after.context());
         Value name = ElementRows.nameIn(after);
         name = name == null ? ElementRows.nameIn(before) : name;
@@ -140,6 +146,14 @@ public final class LocalCollection {
         changedNames.addAll(before.superseded()
                 .ofElements()
                 .namesThatDifferIn(after.superseded().ofElements()));
+        for (Sibling stage : changed) {
+            if (stage.part() instanceof RowStage
+                    && RowStage.allIn(after).stream()
+                            .map(RowStage::startOf)
+                            .noneMatch(RowStage.startOf(stage)::equals)) {
+                invalidateTree();
+            }
+        }
         for (Sibling span : before.rowSpans()) {
             ActorId writer = span.dot().actor();
             if (swept == null && RowSpan.deletedUpTo(before, writer) != RowSpan.deletedUpTo(after, writer)) {
@@ -160,6 +174,20 @@ public final class LocalCollection {
             totals = sum == null ? totals : totals.with(sum);
         }
         return totals.equals(row.superseded()) ? row : StoredObject.of(row.context(), row.siblings(), totals);
+    }
+
+    /// Keeps the sums of the counts that `read` covers, for a delete with that context.
+    public void holdSums(VersionVector read) {
+        heldSums.hold(read);
+    }
+
+    /// Returns a row with the sums that were [held][#holdSums] for a delete in `head`.
+    public StoredObject withHeldSums(StoredObject head, StoredObject row) {
+        return heldSums.addDeleted(head, row);
+    }
+
+    HeldSums heldSums() {
+        return heldSums;
     }
 
     /// Checks all rows again, because it is not known how the head has changed.
@@ -226,14 +254,21 @@ public final class LocalCollection {
         KeyType type = filter.type();
         if (type != null && !changedNames.isEmpty()) {
             StoredObject head = source.objectOf(owner);
-            List<ElementState> states = ElementState.of(
-                    type, changedNames, head, name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
+            List<ElementState> states = statesOf(changedNames, source);
             tree.update(type, states, wallMillis);
             states.forEach(state -> tree.markLackingSum(state.name(), ElementRows.lacksDeletedSum(head, state.row())));
         }
         changedNames.clear();
         addedBytes = 0;
         changedRows = 0;
+    }
+
+    List<ElementState> statesOf(Collection<Value> names, Source source) {
+        return ElementState.of(
+                Objects.requireNonNull(filter.type()),
+                names,
+                source.objectOf(owner),
+                name -> filter.apply(source.objectOf(ElementRows.keyOf(owner, name))));
     }
 
     /// Continues the rebuild for at most `rowsMax` rows, and returns how many it has used. [#updateTree] must
@@ -276,7 +311,12 @@ public final class LocalCollection {
         for (int i = 0; i < end.size(); i++) {
             position = position.raisedTo(end.actorAt(i), filter.hiddenUpTo(end.actorAt(i)));
         }
-        Step step = visit(position, end, rowsMax + changedRows, source, (_, row) -> markChanged(row.siblings()));
+        Step step = visit(position, end, rowsMax + changedRows, source, (key, row) -> {
+            if (!withHeldSums(source.objectOf(owner), row).equals(row)) {
+                source.sweep(key);
+            }
+            markChanged(row.siblings());
+        });
         rebuilt = step.next();
         return Math.max(0, step.rows() - changedRows);
     }
@@ -415,6 +455,7 @@ public final class LocalCollection {
         writePosition(rebuiltInHead, out);
         writePosition(swept, out);
         tree.writeTo(out);
+        heldSums.writeTo(out);
         return out;
     }
 
@@ -435,6 +476,7 @@ public final class LocalCollection {
         rebuiltInHead = readPosition(in);
         swept = readPosition(in);
         tree.readFrom(in);
+        heldSums.readFrom(in);
     }
 
     private static @Nullable VersionVector readPosition(BytesReader in) {

@@ -10,7 +10,8 @@ import org.jspecify.annotations.Nullable;
 /// Shows the tree of a collection to a command: the root under the collection's key, and the pages below it.
 ///
 /// @param onDamage called before the command is aborted because of a damaged page
-public record ReadOnlyTree(LocalCollection collection, Runnable onDamage) implements CommandRunner.Tree, StoredKeys {
+public record ReadOnlyTree(LocalCollection collection, LocalCollection.Source source, Runnable onDamage)
+        implements CommandRunner.Tree, StoredKeys {
     @Override
     public @Nullable Item find(Key key) {
         try {

@@ -4,11 +4,14 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.Totals;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
@@ -28,10 +31,12 @@ import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.value.type.counter.CounterView;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.SortedMap;
@@ -52,6 +57,9 @@ public final class RowEdit {
 
         /// Changes the head or a row with `count` new events.
         void change(Key key, int count, Function<NewEvents, StoredObject> change);
+
+        /// See [LocalCollection#withHeldSums].
+        StoredObject withHeldSums(Key owner, StoredObject row);
 
         long lastCounter();
 
@@ -204,16 +212,42 @@ public final class RowEdit {
             }
         }
         if (!inHead.isEmpty()) {
-            applyTo(owner, head(), select(change, states, inHead, head()));
+            applyTo(owner, head(), select(change, states, inHead, head()), List.of());
         }
         long firstCounter = draft.lastCounter() + 1;
         for (int i : inRows) {
-            StoredObject row = states.get(i).row();
-            applyTo(rowKeyOf(states.get(i)), row, select(change, states, List.of(i), row));
+            Key key = rowKeyOf(states.get(i));
+            List<Sibling> spared = sparedIn(key, states.get(i).row(), isIncrement);
+            StoredObject row = without(spared, states.get(i).row());
+            applyTo(key, row, select(change, states, List.of(i), row), spared);
         }
         if (!inRows.isEmpty()) {
             mark(change, firstCounter, end);
         }
+    }
+
+    /// Returns the events of a row that a change must leave alone: the hidden values of a copy, and for an increment
+    /// the counts that a delete has cut. Such a count may never get its deleted sum, so a new one begins.
+    private List<Sibling> sparedIn(Key key, StoredObject shown, boolean isIncrement) {
+        List<Sibling> spared = new ArrayList<>(0);
+        for (Sibling event : draft.current(key).siblings()) {
+            if (shown.holds(event.dot())
+                    ? isIncrement
+                            && ElementRows.isCut(head(), event)
+                            && terms.isEnabled(Safeguard.NEW_COUNT_AFTER_DELETE)
+                    : RowStage.hides(RowStage.allIn(head()), event)) {
+                spared.add(event);
+            }
+        }
+        return spared;
+    }
+
+    private static StoredObject without(List<Sibling> spared, StoredObject row) {
+        return spared.isEmpty()
+                ? row
+                : row.withSiblings(row.siblings().stream()
+                        .filter(event -> !spared.contains(event))
+                        .toList());
     }
 
     private void mark(ElementRule change, long firstCounter, long end) {
@@ -235,9 +269,31 @@ public final class RowEdit {
                 event -> HeadMarks.renewSpan(head, new RowSpan(type, firstCounter, bytes), expiry, event, terms));
     }
 
-    private void applyTo(Key key, StoredObject object, Mutation part) {
+    /// @param spared events that were left out of `object`, and stay as they are
+    private void applyTo(Key key, StoredObject object, Mutation part, List<Sibling> spared) {
         Terms ofObject = draft.termsOf(Attempt.GENERAL, CausalPast.of(object.context()));
-        draft.change(key, part.events(), events -> part.applyTo(object, events, ofObject));
+        draft.change(
+                key,
+                part.events(),
+                events -> withSpared(part.applyTo(object, events, ofObject), object, spared));
+    }
+
+    private static StoredObject withSpared(StoredObject after, StoredObject before, List<Sibling> spared) {
+        if (spared.isEmpty()) {
+            return after;
+        }
+        List<Sibling> events = new ArrayList<>(after.siblings());
+        events.addAll(spared);
+        events.sort(Comparator.comparing(Sibling::dot));
+        // The change has dropped the totals of the spared counts, because it has taken those for ended.
+        List<ElementTotals.Entry> kept = before.superseded().ofElements().entries().stream()
+                .filter(sum -> spared.stream().anyMatch(count -> count.includes(sum.event())))
+                .toList();
+        Totals totals = after.superseded();
+        return StoredObject.of(
+                after.context(),
+                events,
+                new Totals(totals.entries(), totals.ofElements().withLiveIncrements(kept)));
     }
 
     /// Returns the part of a change that applies to the elements with these indexes, which are in `object`.
@@ -286,7 +342,7 @@ public final class RowEdit {
                 head,
                 name -> filter.apply(ElementRows.withoutDeleted(
                         head,
-                        draft.current(ElementRows.keyOf(owner, name)),
+                        draft.withHeldSums(owner, draft.current(ElementRows.keyOf(owner, name))),
                         terms.rules().safeguards())));
     }
 

@@ -7,6 +7,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
@@ -23,8 +24,10 @@ import org.jspecify.annotations.Nullable;
 /// @param type the type of the key, or null if readers see no rows
 /// @param cutoffMillis events from before this time have expired
 /// @param expiredInHead a hash of the head's own elements that have expired with the key
-record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis, long expiredInHead) {
-    static final RowFilter NONE = new RowFilter(null, List.of(), 0, 0);
+/// @param stages the [RowStage]s of the head. They are not stored, and [#showsSameAs] ignores them
+record RowFilter(
+        @Nullable KeyType type, List<Writer> writers, long cutoffMillis, long expiredInHead, List<Sibling> stages) {
+    static final RowFilter NONE = new RowFilter(null, List.of(), 0, 0, List.of());
 
     /// A writer that has a span.
     ///
@@ -61,7 +64,8 @@ record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis
                 type == KeyType.STRING || type == KeyType.LIST ? null : type,
                 writers,
                 cutoffMillis,
-                hashOfExpired(head, wallMillis));
+                hashOfExpired(head, wallMillis),
+                RowStage.allIn(head));
     }
 
     private static long hashOfExpired(StoredObject head, long wallMillis) {
@@ -93,7 +97,8 @@ record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis
     private boolean hides(Sibling sibling) {
         return sibling.elementName() != null
                 && (sibling.dot().counter() <= hiddenUpTo(sibling.dot().actor())
-                        || sibling.sinceMillis() < cutoffMillis);
+                        || sibling.sinceMillis() < cutoffMillis
+                        || RowStage.hides(stages, sibling));
     }
 
     /// Returns whether this filter shows the same events as `earlier`. A new writer has no rows yet.
@@ -120,6 +125,6 @@ record RowFilter(@Nullable KeyType type, List<Writer> writers, long cutoffMillis
         for (int left = in.count(VersionVector.ACTORS_MAX); left > 0; left--) {
             writers.add(new Writer(ActorId.readFrom(in), in.varint()));
         }
-        return new RowFilter(type == 0 ? null : Element.typeOf(type), writers, in.i64(), in.i64());
+        return new RowFilter(type == 0 ? null : Element.typeOf(type), writers, in.i64(), in.i64(), List.of());
     }
 }

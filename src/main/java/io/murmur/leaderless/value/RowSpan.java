@@ -17,11 +17,18 @@ import io.murmur.machine.Value;
 ///
 /// @param since the writer's events in rows are deleted below this counter
 /// @param bytes the size of the whole collection as the writer knew it
-public record RowSpan(KeyType type, long since, long bytes) implements Part {
+/// @param isValue false while the writer has only the hidden rows of a [RowStage], which do not make the key exist
+public record RowSpan(KeyType type, long since, long bytes, boolean isValue) implements Part {
     public static final int KIND = 12;
+
+    private static final int FLAG_NO_VALUE = 4;
 
     /// The element under which superseded spans are recorded. No member of a set has totals of its own.
     static final Element RECORDED_AS = new Element(KeyType.SET, Value.EMPTY);
+
+    public RowSpan(KeyType type, long since, long bytes) {
+        this(type, since, bytes, true);
+    }
 
     /// Returns the counter up to which a writer's events in the rows of `head` are deleted.
     public static long deletedUpTo(StoredObject head, ActorId writer) {
@@ -59,7 +66,7 @@ public record RowSpan(KeyType type, long since, long bytes) implements Part {
     public void writeTo(Sibling sibling, BytesWriter out) {
         Expiry expiry = sibling.expiry();
         out.u8(KIND)
-                .u8(Element.codeOf(type))
+                .u8(Element.codeOf(type) | (isValue ? 0 : FLAG_NO_VALUE))
                 .varint(since)
                 .varint(bytes)
                 .i64(expiry == null ? Expiry.NEVER : expiry.atMillis());
@@ -67,7 +74,9 @@ public record RowSpan(KeyType type, long since, long bytes) implements Part {
 
     /// Reads the bytes that follow [#KIND], and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
-        var span = new RowSpan(Element.typeOf(in.u8()), in.varint(), in.varint());
+        int flags = in.u8();
+        var span = new RowSpan(
+                Element.typeOf(flags & ~FLAG_NO_VALUE), in.varint(), in.varint(), (flags & FLAG_NO_VALUE) == 0);
         long expiresAt = in.i64();
         if (span.since <= 0 || span.since > event.dot().counter() || span.bytes < 0) {
             throw new MalformedBytes("the span of rows " + event.dot() + " is not valid");

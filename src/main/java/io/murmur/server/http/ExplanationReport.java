@@ -14,6 +14,7 @@ import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.Part;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -287,7 +288,9 @@ final class ExplanationReport {
     }
 
     private String describeWrite(Sibling sibling) {
-        if (sibling.part() instanceof RowSpan || sibling.part() instanceof RowNote) {
+        if (sibling.part() instanceof RowStage || (sibling.part() instanceof RowSpan && !sibling.isValue())) {
+            return "hidden rows of a copy that has not finished";
+        } else if (sibling.part() instanceof RowSpan || sibling.part() instanceof RowNote) {
             return sibling.isValue() ? "this node's latest addition to the rows" : "latest removal from the rows";
         } else if (report.key().isElementRow() && !sibling.isValue()) {
             return "removal of element " + Preview.of(report.key().elementId());

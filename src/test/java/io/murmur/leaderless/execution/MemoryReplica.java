@@ -12,6 +12,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.CopiedPage;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
@@ -202,6 +203,11 @@ public final class MemoryReplica {
                 changed.put(key, mutation.applyTo(current, newEvents(mutation.events(), wallMillis), terms));
             }
             return refusal == null;
+        }
+
+        @Override
+        public @Nullable Dot copy(Key key, CopiedPage page) {
+            throw new AssertionError("a collection without rows has only one page");
         }
 
         @Override

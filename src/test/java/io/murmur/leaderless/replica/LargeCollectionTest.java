@@ -13,7 +13,6 @@ import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.Expiry;
-import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -186,7 +185,7 @@ class LargeCollectionTest {
         second.run("DEL k");
         first.run("HINCRBY k n 1");
         heal();
-        assertBoth(Reply.bulk(isOn ? "1" : "11"), "HGET k n");
+        assertBoth(Reply.bulk(isOn ? "1" : "0"), "HGET k n");
     }
 
     @Test
@@ -289,15 +288,8 @@ class LargeCollectionTest {
         start(Safeguard.PURGE_ROWS_BEFORE_HEAD, isOn);
         first.run("SADD k " + words("m#", 0, 100));
         first.run("DEL k");
-        for (int round = 0; round < 2; round++) {
-            long digest = ObjectDigest.contentOf(first.object(0, KEY));
-            if (first.handle(new ReplicaRequest.PurgeVote(RowLane.ROUTING, KEY, digest))
-                            instanceof ReplicaReply.PurgeVoted vote
-                    && vote.agrees()) {
-                first.handle(new ReplicaRequest.Purge(RowLane.ROUTING, KEY, digest));
-            }
-            first.maintain();
-        }
+        first.purge(KEY);
+        first.purge(KEY);
         assertEquals(isOn, first.objects.isEmpty());
     }
 
@@ -414,6 +406,6 @@ class LargeCollectionTest {
             first.mergeFrom(second, row);
         }
         assertInstanceOf(ReplicaReply.Executed.class, first.handle(read));
-        assertEquals(Reply.bulk(isOn ? "1" : "11"), first.run("HGET k n"));
+        assertEquals(Reply.bulk(isOn ? "1" : "0"), first.run("HGET k n"));
     }
 }

@@ -8,6 +8,7 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.execution.ContentPage;
+import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.leaderless.execution.ProgramResult;
 import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.execution.TestRunners;
@@ -23,9 +24,13 @@ import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.ActorId;
@@ -87,17 +92,8 @@ public final class RowLane implements RowStore {
     /// Executes a command or a transaction at the given time.
     public Reply run(long millis, List<Request> commands) {
         wallMillis = millis;
-        var request = new ReplicaRequest.Execute(
-                ROUTING,
-                TestRunners.keysOf(commands),
-                TestRunners.programOf(commands).encode(),
-                new OperationId(cluster.self().bits() << Byte.SIZE, ++sequence),
-                false);
-        ReplicaReply reply = handle(request);
-        for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
-            reply = handle(request);
-        }
-        var executed = assertInstanceOf(ReplicaReply.Executed.class, reply, commands + " -> " + reply.getClass());
+        var executed = execute(
+                TestRunners.keysOf(commands), TestRunners.programOf(commands).encode(), nextId());
         ExecutedKey.Rows rows = executed.keys().getFirst().rows();
         lastDelta = rows == null ? null : rows.written();
         return ProgramResult.decode(executed.result()).reply();
@@ -108,10 +104,48 @@ public final class RowLane implements RowStore {
     }
 
     ContentPage readContent(Key key) {
-        var query = new ReplicaRequest.Execute(
-                ROUTING, List.of(key), ContentPage.programFor(0, 0), OperationId.NONE, false);
-        var executed = assertInstanceOf(ReplicaReply.Executed.class, handle(query));
-        return ContentPage.of((Reply.Bulk) QueryResult.decode(executed.result()).reply());
+        return ContentPage.of((Reply.Bulk) readPage(key, 0, null));
+    }
+
+    Reply readPage(Key key, long cursor, @Nullable CausalPast moved) {
+        Value program = ContentPage.programFor(cursor, 0, moved);
+        return QueryResult.decode(
+                        execute(List.of(key), program, OperationId.NONE).result())
+                .reply();
+    }
+
+    Reply write(Key key, ContentWrite write) {
+        return ProgramResult.decode(
+                        execute(List.of(key), write.toProgram(), nextId()).result())
+                .reply();
+    }
+
+    /// Deletes what an earlier read has seen, as `RENAME` does.
+    void delete(Key key, CausalPast past) {
+        handle(new ReplicaRequest.CreateEvent(ROUTING, key, new Mutation.Delete(), past, nextId(), Attempt.FIRST));
+    }
+
+    /// Purges an object if this replica votes for that.
+    void purge(Key key) {
+        long digest = ObjectDigest.contentOf(object(0, key));
+        if (handle(new ReplicaRequest.PurgeVote(ROUTING, key, digest)) instanceof ReplicaReply.PurgeVoted vote
+                && vote.agrees()) {
+            handle(new ReplicaRequest.Purge(ROUTING, key, digest));
+        }
+        maintain();
+    }
+
+    private OperationId nextId() {
+        return new OperationId(cluster.self().bits() << Byte.SIZE, ++sequence);
+    }
+
+    private ReplicaReply.Executed execute(List<Key> keys, Value program, OperationId operation) {
+        var request = new ReplicaRequest.Execute(ROUTING, keys, program, operation, false);
+        ReplicaReply reply = handle(request);
+        for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
+            reply = handle(request);
+        }
+        return assertInstanceOf(ReplicaReply.Executed.class, reply);
     }
 
     void advance(long millis) {

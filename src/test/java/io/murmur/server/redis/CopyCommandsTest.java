@@ -171,7 +171,16 @@ class CopyCommandsTest {
     }
 
     @Test
-    void restoredCollectionHasExpiryEvenIfLastStepFails() {
+    void copiedCollectionGetsItsExpiryInTheSameWrite() {
+        fail(Failure.OVERLOADED, _ -> true);
+
+        assertTrue(jedis.copy("hash", "set", true));
+        assertEquals(held("hash"), held("set"));
+    }
+
+    @Test
+    void restoredCollectionHasExpiryEvenIfLastStepFailsDuringAnUpgrade() {
+        fixture.leaderlessCommands(false);
         fail(Failure.OVERLOADED, put -> put.mutation() instanceof Mutation.Expire);
         for (String key : List.of("set", "hash", "sorted")) {
             assertFails(
@@ -327,7 +336,11 @@ class CopyCommandsTest {
     void failedCommandsLeaveTheirTarget() {
         List<Object> before = held("hash");
         byte[] dump = jedis.dump("set");
-        fail(Failure.OVERLOADED, put -> !put.mutation().isRemoval());
+        store.fail(
+                Failure.OVERLOADED,
+                operation -> operation.isWrite()
+                        && !(operation instanceof ClientOperation.Put put
+                                && put.mutation().isRemoval()));
         assertFails("OVERLOADED", () -> jedis.rename("set", "hash"));
         assertFails("OVERLOADED", () -> jedis.copy("set", "hash", true));
         assertFails("OVERLOADED", () -> jedis.restore("hash", 0, dump, new RestoreParams().replace()));

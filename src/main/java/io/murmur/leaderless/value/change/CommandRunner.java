@@ -3,6 +3,7 @@ package io.murmur.leaderless.value.change;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Value;
@@ -60,6 +61,12 @@ public interface CommandRunner {
         ///
         /// @return false if the replica refuses the change, and so the whole execution
         boolean apply(Key key, Mutation mutation);
+
+        /// Writes a page of a copy to a declared key.
+        ///
+        /// @return the first event of the copy, or null if the copy cannot continue or the replica refuses it
+        @Nullable
+        Dot copy(Key key, CopiedPage page);
 
         /// Drops all changes.
         void discardChanges();

@@ -8,6 +8,7 @@ import io.murmur.leaderless.value.ObjectCodec;
 import io.murmur.leaderless.value.OmittedElements;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
@@ -41,6 +42,7 @@ public final class DataTypes {
             case ConditionalScore.KIND -> ConditionalScore.read(event, in);
             case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
             case RowSpan.KIND -> RowSpan.read(event, in);
+            case RowStage.KIND -> RowStage.read(event, in);
             case RowNote.KIND -> RowNote.read(event, in);
             case OmittedElements.KIND -> OmittedElements.read(event, in);
             case FieldLifetime.KIND -> FieldLifetime.read(event, in);

@@ -44,6 +44,9 @@ public interface ClusterView {
     /// Returns whether all members can replace a leaderless key with a collection in one write.
     boolean hasContentWrites();
 
+    /// Returns whether all members can hide a copy of a leaderless collection until its last page.
+    boolean hasStagedCopies();
+
     /// Returns whether all members can execute commands, transactions and scripts as the first replica of a
     /// leaderless key. Once true, it stays true.
     boolean hasLeaderlessCommands();

@@ -62,6 +62,9 @@ final class PendingCommand implements Call {
     private static final List<String> WRAPPER_COMMANDS =
             List.of("EXEC", "EVAL", "EVALSHA", "FCALL", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
+    /// Commands whose programs publish no keyspace events themselves.
+    private static final Set<String> COPY_COMMANDS = Set.of("COPY", "RENAME", "MOVE", "RESTORE", "RESTORE-ASKING");
+
     private final Connection connection;
     private final Request request;
     private final long arrivedNanos;
@@ -338,9 +341,10 @@ final class PendingCommand implements Call {
 
     @Override
     public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
-        if (operation instanceof ClientOperation.Put put) {
-            firstWrittenKey = firstWrittenKey == null ? put.key() : firstWrittenKey;
-            lastWrittenKey = put.key();
+        if (operation instanceof ClientOperation.OfKey write
+                && (write instanceof ClientOperation.Put || (write.isWrite() && isOneOf(COPY_COMMANDS)))) {
+            firstWrittenKey = firstWrittenKey == null ? write.key() : firstWrittenKey;
+            lastWrittenKey = write.key();
         }
         connection.admit(this, operation, onDone);
     }

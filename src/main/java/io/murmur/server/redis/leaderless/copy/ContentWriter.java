@@ -3,7 +3,10 @@ package io.murmur.server.redis.leaderless.copy;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.execution.ProgramResult;
+import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.ReplicaLimits;
@@ -14,6 +17,7 @@ import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
@@ -26,10 +30,11 @@ import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/// Writes a [KeyContent] to a leaderless key, replacing the key's current value.
+/// Replaces the value of a leaderless key with a [KeyContent], in one write or with the last of several pages. If a
+/// write fails, it replies with an error.
 ///
-/// One write replaces the value. A collection that expires needs a second write for its expiry event. While some
-/// members run an earlier release, the current value is deleted before the elements are written.
+/// While some members run an earlier release, a collection that expires needs a second write. Before 0.6, its old value
+/// is also deleted first.
 ///
 /// See "Copying keys" in `src/docs/internals/types.md`.
 final class ContentWriter {
@@ -46,55 +51,97 @@ final class ContentWriter {
     private final Call call;
     private final DataDependencies dependencies;
     private final Key key;
-    private final Runnable onDone;
+    private final Reply ifExists;
     private final Deque<Mutation> steps = new ArrayDeque<>();
-    private final @Nullable CausalPast past;
+
+    /// The history of the key when it was found absent, or null to overwrite any value.
+    private @Nullable CausalPast past;
+
+    private Value progress = Value.EMPTY;
 
     /// The reply if the next step fails, or null if nothing was written yet.
     private @Nullable Reply unfinishedReply;
 
-    /// The key to write and its new content.
-    ///
-    /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
-    ///     value
-    record Target(Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {}
-
-    private ContentWriter(Call call, DataDependencies dependencies, Target target, Runnable onDone) {
+    /// @param ifExists the reply if the key exists, but may not be replaced
+    ContentWriter(Call call, DataDependencies dependencies, Key key, Reply ifExists) {
         this.call = call;
         this.dependencies = dependencies;
-        this.key = target.key();
-        this.past = target.pastWhenAbsent();
-        this.onDone = onDone;
+        this.key = key;
+        this.ifExists = ifExists;
     }
 
-    /// Writes the content and then runs `onDone`. If a write fails, replies with an error instead.
-    static void write(Call call, DataDependencies dependencies, Target target, Runnable onDone) {
-        ContentWriter writer = new ContentWriter(call, dependencies, target, onDone);
-        KeyContent keyContent = target.keyContent();
+    /// Runs `onAllowed` unless the key exists and may not be replaced. A value that is written concurrently then
+    /// survives.
+    void checkTarget(boolean replaces, Runnable onAllowed) {
+        if (replaces) {
+            onAllowed.run();
+            return;
+        }
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (outcome instanceof Outcome.Read(var object) && dependencies.typeOf(key, object) == null) {
+                past = object.past();
+                onAllowed.run();
+            } else {
+                call.answer(outcome instanceof Outcome.Read ? ifExists : FailureReplies.of(outcome));
+            }
+        });
+    }
+
+    /// Writes a page. Until the last one, a failure has no effect that readers could see.
+    void writePage(@Nullable KeyContent page, boolean isLast, Runnable onDone) {
+        boolean _ = call.renewTimeout();
+        Value program = new ContentWrite(page, progress, isLast, past != null).toProgram();
+        call.submit(
+                new ClientOperation.Execute(
+                        List.of(key), program, dependencies.operationIds().next()),
+                outcome -> {
+                    Reply reply = outcome instanceof Outcome.Executed executed
+                            ? ProgramResult.decode(executed.result()).reply()
+                            : FailureReplies.of(
+                                    !isLast && outcome.equals(new Outcome.Failed(Failure.UNKNOWN))
+                                            ? new Outcome.Failed(Failure.TRY_AGAIN)
+                                            : outcome);
+                    if (reply instanceof Reply.Failure || reply.equals(Replies.ZERO)) {
+                        call.answer(reply instanceof Reply.Failure ? reply : ifExists);
+                    } else {
+                        progress = reply instanceof Reply.Bulk next ? Value.ofOwned(next.bytes()) : Value.EMPTY;
+                        onDone.run();
+                    }
+                });
+    }
+
+    /// Writes the whole content.
+    void write(KeyContent keyContent, Runnable onDone) {
+        boolean needsExpiryEvent =
+                !(keyContent.content() instanceof Content.Text) && keyContent.expiry() != Lifetime.PLAIN;
+        if (needsExpiryEvent && dependencies.expiryOptions().cluster().hasStagedCopies()) {
+            writePage(keyContent, true, onDone);
+            return;
+        }
         switch (keyContent.content()) {
-            case Content.Text(var value) -> writer.steps.add(new Mutation.Set(value, keyContent.expiry()));
+            case Content.Text(var value) -> steps.add(new Mutation.Set(value, keyContent.expiry()));
             case Content.ExpiringHash _, Content.Items _
             when !dependencies.expiryOptions().cluster().hasLeaderlessCommands() -> {
                 call.answer(EngineCommands.UPGRADE_REQUIRED);
                 return;
             }
             case Content.ExpiringHash _, Content.Items _ ->
-                writer.steps.add(new WriteContent(keyContent.content(), keyContent.expiry()));
+                steps.add(new WriteContent(keyContent.content(), keyContent.expiry()));
             case Content.Elements elements
             when dependencies.expiryOptions().cluster().hasContentWrites() ->
-                writer.steps.add(new WriteContent(elements, keyContent.expiry()));
+                steps.add(new WriteContent(elements, keyContent.expiry()));
             case Content.Elements(var type, var elements) -> {
                 if (elements.size() > ReplicaLimits.DEFAULT.elementsMax()) {
                     call.answer(FailureReplies.of(Failure.TOO_MANY_ELEMENTS));
                     return;
                 }
-                if (target.pastWhenAbsent() == null) {
-                    writer.steps.add(new Mutation.Delete());
+                if (past == null) {
+                    steps.add(new Mutation.Delete());
                 }
 
                 boolean elementsCarryExpiry = keyContent.expiry() != Lifetime.PLAIN
                         && dependencies.expiryOptions().cluster().hasExpiringElements();
-                writer.steps.add(new PutElements(
+                steps.add(new PutElements(
                         type, entriesOf(type, elements), elementsCarryExpiry ? keyContent.expiry() : Lifetime.KEPT));
             }
             // Leaderless keys cannot hold these kinds of content, so there is nothing to write.
@@ -102,10 +149,10 @@ final class ContentWriter {
         }
         // The elements carry the expiry time themselves, in case the node fails before this step. The step is still
         // needed, because only an expiry event applies to the whole key.
-        if (!(keyContent.content() instanceof Content.Text) && keyContent.expiry() != Lifetime.PLAIN) {
-            writer.steps.add(new Mutation.Expire(keyContent.expiry()));
+        if (needsExpiryEvent) {
+            steps.add(new Mutation.Expire(keyContent.expiry()));
         }
-        writer.submitNextStep();
+        submitNextStep(onDone);
     }
 
     private static List<PutElements.Entry> entriesOf(KeyType type, Map<Value, Value> elements) {
@@ -114,7 +161,7 @@ final class ContentWriter {
         return entries;
     }
 
-    private void submitNextStep() {
+    private void submitNextStep(Runnable onDone) {
         Mutation step = steps.poll();
         if (step == null) {
             onDone.run();
@@ -127,13 +174,13 @@ final class ContentWriter {
         boolean replacesValue = step instanceof Mutation.Set || step instanceof WriteContent;
         call.submit(
                 dependencies.newWrite(key, step, replacesValue ? past : null),
-                outcome -> onStepFinished(step, outcome));
+                outcome -> onStepFinished(step, outcome, onDone));
     }
 
-    private void onStepFinished(Mutation step, Outcome outcome) {
+    private void onStepFinished(Mutation step, Outcome outcome, Runnable onDone) {
         if (outcome instanceof Outcome.Written) {
             unfinishedReply = step instanceof WriteContent ? EXPIRY_UNKNOWN : PARTLY_WRITTEN;
-            submitNextStep();
+            submitNextStep(onDone);
         } else {
             call.answer(unfinishedReply != null ? unfinishedReply : FailureReplies.of(outcome));
         }

@@ -1,26 +1,14 @@
 package io.murmur.server.redis.leaderless.copy;
 
-import io.murmur.leaderless.execution.ContentPage;
-import io.murmur.leaderless.execution.KeyContent;
-import io.murmur.leaderless.operation.message.ClientOperation;
-import io.murmur.leaderless.operation.message.Outcome;
-import io.murmur.leaderless.value.CausalPast;
-import io.murmur.leaderless.value.StoredObject;
-import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandError;
-import io.murmur.resp.Replies;
-import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.FailureReplies;
-import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
-import java.util.function.Consumer;
 
 /// Implements `COPY`, `RENAME` and `MOVE` for leaderless (`active` and `passive`) keys, and registers all commands of
 /// this package.
@@ -28,11 +16,6 @@ import java.util.function.Consumer;
 /// These commands are not atomic, because each key is changed by a separate operation. The new key is written before
 /// the old key is deleted, so that an interrupted command never loses data.
 public final class CopyCommands {
-
-    private static final Reply ONE = Reply.number(1);
-    private static final Reply NO_SUCH_KEY = Reply.error("no such key");
-    private static final Reply OLD_KEY_MAY_REMAIN = new Reply.Failure(
-            "UNKNOWN", "the new key was written, but the old key may still exist; delete the old key, or retry");
 
     private final DataDependencies dependencies;
     private final Arguments arguments;
@@ -65,37 +48,13 @@ public final class CopyCommands {
         if (sourceKey.equals(targetKey)) {
             throw new CommandError("source and destination objects are the same");
         }
-        readContent(call, sourceKey, source -> {
-            KeyContent content = source.content();
-            if (content == null) {
-                call.answer(Replies.ZERO);
-            } else if (options.replaces()) {
-                ContentWriter.write(
+        new KeyCopy(
                         call,
                         dependencies,
-                        new ContentWriter.Target(targetKey, content, null),
-                        new RemainingPages(call, dependencies, sourceKey, source, targetKey, () -> call.answer(ONE)));
-            } else {
-                copyIfAbsent(
-                        call,
-                        targetKey,
-                        content,
-                        new RemainingPages(call, dependencies, sourceKey, source, targetKey, () -> call.answer(ONE)));
-            }
-        });
-    }
-
-    /// Writes the content to the key `targetKey` and runs `onDone`. Replies with 0 instead if that key exists.
-    private void copyIfAbsent(Call call, Key targetKey, KeyContent content, Runnable onDone) {
-        read(call, targetKey, existing -> {
-            if (dependencies.typeOf(targetKey, existing) != null) {
-                call.answer(Replies.ZERO);
-            } else {
-                // The write supersedes only what this read saw, so a value that is written concurrently survives.
-                ContentWriter.write(
-                        call, dependencies, new ContentWriter.Target(targetKey, content, existing.past()), onDone);
-            }
-        });
+                        options.replaces() ? KeyCopy.Kind.COPY_REPLACE : KeyCopy.Kind.COPY,
+                        sourceKey,
+                        targetKey)
+                .start();
     }
 
     private record CopyOptions(int database, boolean replaces) {}
@@ -126,8 +85,6 @@ public final class CopyCommands {
         return database;
     }
 
-    /// Copies the key to another database, like [#copy] without `REPLACE`. Then deletes the values that were read
-    /// from the old key. A concurrent write to the old key survives.
     private void move(Call call) {
         if (cluster.mode() == ServerMode.CLUSTER) {
             throw new CommandError("MOVE is not allowed in cluster mode");
@@ -136,73 +93,11 @@ public final class CopyCommands {
         if (database == call.session().database()) {
             throw new CommandError("source and destination objects are the same");
         }
-        Key sourceKey = arguments.key(call, 1);
-        Key targetKey = arguments.key(call, 1, database);
-        readContent(call, sourceKey, source -> {
-            KeyContent content = source.content();
-            if (content == null) {
-                call.answer(Replies.ZERO);
-            } else {
-                copyIfAbsent(
-                        call,
-                        targetKey,
-                        content,
-                        new RemainingPages(
-                                call,
-                                dependencies,
-                                sourceKey,
-                                source,
-                                targetKey,
-                                () -> delete(call, sourceKey, source.past(), ONE)));
-            }
-        });
+        new KeyCopy(call, dependencies, KeyCopy.Kind.MOVE, arguments.key(call, 1), arguments.key(call, 1, database))
+                .start();
     }
 
-    /// Overwrites the new key, and then deletes the values that were read from the old key. A concurrent write to the
-    /// old key survives.
     private void rename(Call call) {
-        Key sourceKey = arguments.key(call, 1);
-        Key targetKey = arguments.key(call, 2);
-        readContent(call, sourceKey, source -> {
-            KeyContent content = source.content();
-            if (content == null) {
-                call.answer(NO_SUCH_KEY);
-            } else if (sourceKey.equals(targetKey)) {
-                call.answer(Replies.OK);
-            } else {
-                ContentWriter.write(
-                        call,
-                        dependencies,
-                        new ContentWriter.Target(targetKey, content, null),
-                        new RemainingPages(
-                                call,
-                                dependencies,
-                                sourceKey,
-                                source,
-                                targetKey,
-                                () -> delete(call, sourceKey, source.past(), Replies.OK)));
-            }
-        });
-    }
-
-    private void delete(Call call, Key key, CausalPast pastAsRead, Reply successReply) {
-        boolean _ = call.renewTimeout();
-        call.submit(
-                dependencies.newWrite(key, new Mutation.Delete(), pastAsRead),
-                outcome -> call.answer(outcome instanceof Outcome.Written ? successReply : OLD_KEY_MAY_REMAIN));
-    }
-
-    private static void read(Call call, Key key, Consumer<StoredObject> onDone) {
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (outcome instanceof Outcome.Read(var object)) {
-                onDone.accept(object);
-            } else {
-                call.answer(FailureReplies.of(outcome));
-            }
-        });
-    }
-
-    private void readContent(Call call, Key key, Consumer<ContentPage> onDone) {
-        ContentReader.ofPages(call, dependencies, 0).read(key, 0, (page, _) -> onDone.accept(page), call::answer);
+        new KeyCopy(call, dependencies, KeyCopy.Kind.RENAME, arguments.key(call, 1), arguments.key(call, 2)).start();
     }
 }

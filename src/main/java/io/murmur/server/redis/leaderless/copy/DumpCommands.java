@@ -7,7 +7,6 @@ import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keys.RestoreOptions;
 import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.KeyContent;
-import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ListNames;
@@ -16,7 +15,6 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
-import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -27,7 +25,6 @@ import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.List;
 import java.util.stream.IntStream;
-import org.jspecify.annotations.Nullable;
 
 /// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
 /// Redis.
@@ -70,24 +67,9 @@ final class DumpCommands {
         }
         RestoreOptions options =
                 isMerge(call.request()) ? new RestoreOptions(true, true, false) : RestoreOptions.parse(call.request());
-        if (options.replaces()) {
-            restore(call, key, options, null);
-            return;
-        }
+        var writer = new ContentWriter(call, dependencies, key, KEY_EXISTS);
         // As in Redis, an existing key is reported before a wrong time or payload.
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (!(outcome instanceof Outcome.Read(var object))) {
-                call.answer(FailureReplies.of(outcome));
-            } else if (dependencies.typeOf(key, object) != null) {
-                call.answer(KEY_EXISTS);
-            } else {
-                try {
-                    restore(call, key, options, object.past());
-                } catch (CommandError invalid) {
-                    call.answer(invalid.reply());
-                }
-            }
-        });
+        writer.checkTarget(options.replaces(), () -> restore(call, key, options, writer));
     }
 
     private boolean isMergeOfItems(Request request) {
@@ -116,7 +98,7 @@ final class DumpCommands {
                 && dependencies.expiryOptions().cluster().hasContentWrites();
     }
 
-    private void restore(Call call, Key key, RestoreOptions options, @Nullable CausalPast pastWhenAbsent) {
+    private void restore(Call call, Key key, RestoreOptions options, ContentWriter writer) {
         long expiry =
                 options.expiryOf(call.request(), dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
         Content content = DumpReader.read(call.request().bytesAt(3), limits);
@@ -134,7 +116,7 @@ final class DumpCommands {
         } else if (isMerge(call.request())) {
             merge(call, key, content, expiry);
         } else {
-            write(call, key, new KeyContent(content, expiry), pastWhenAbsent);
+            write(call, key, new KeyContent(content, expiry), options.replaces(), writer);
         }
     }
 
@@ -152,20 +134,13 @@ final class DumpCommands {
     }
 
     /// Writes the restored content. If it has already expired, the key is deleted or stays absent, as in Redis.
-    ///
-    /// @param pastWhenAbsent the causal history of the key when it was read and found absent; null to overwrite any
-    ///     value
-    private void write(Call call, Key key, KeyContent keyContent, @Nullable CausalPast pastWhenAbsent) {
+    private void write(Call call, Key key, KeyContent keyContent, boolean replaces, ContentWriter writer) {
         boolean hasExpired = hasNoFieldLeft(keyContent.content())
                 || (keyContent.expiry() != Lifetime.PLAIN
                         && keyContent.expiry() <= dependencies.expiryOptions().now());
         if (!hasExpired) {
-            ContentWriter.write(
-                    call,
-                    dependencies,
-                    new ContentWriter.Target(key, keyContent, pastWhenAbsent),
-                    () -> call.answer(Replies.OK));
-        } else if (pastWhenAbsent != null) {
+            writer.write(keyContent, () -> call.answer(Replies.OK));
+        } else if (!replaces) {
             // The key is already absent, so there is nothing to delete.
             call.answer(Replies.OK);
         } else {

@@ -7,6 +7,7 @@ import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
@@ -15,12 +16,19 @@ import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the content of leaderless keys, of which large collections come in [ContentPage]s.
 ///
 /// @param readQuorum the read quorum R, or 0 to use the namespace's R
 /// @param wholeElementsMax the size up to which a collection is read in one piece
-public record ContentReader(Call call, DataDependencies dependencies, int readQuorum, int wholeElementsMax) {
+/// @param moved see [ContentPage#programFor(long, int, CausalPast)]
+public record ContentReader(
+        Call call,
+        DataDependencies dependencies,
+        int readQuorum,
+        int wholeElementsMax,
+        @Nullable CausalPast moved) {
     /// The reply to a command that needs a whole collection, if that has several pages.
     public static final Reply TOO_LARGE = new Reply.Failure(
             "TOOLARGE",
@@ -37,12 +45,17 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
 
     /// Returns a reader for a command that cannot work page by page.
     public static ContentReader ofWholeKeys(Call call, DataDependencies dependencies) {
-        return new ContentReader(call, dependencies, 0, EffectRecorder.STORED_ELEMENTS_MAX);
+        return new ContentReader(call, dependencies, 0, EffectRecorder.STORED_ELEMENTS_MAX, null);
     }
 
     /// Returns a reader that gets any collection in one piece if it could be the merge of two single objects.
     public static ContentReader ofPages(Call call, DataDependencies dependencies, int readQuorum) {
-        return new ContentReader(call, dependencies, readQuorum, DumpedKey.COPIED_ELEMENTS_MAX);
+        return new ContentReader(call, dependencies, readQuorum, DumpedKey.COPIED_ELEMENTS_MAX, null);
+    }
+
+    /// Returns this reader for a key that will be deleted with the history of its first page.
+    public ContentReader moving(CausalPast past) {
+        return new ContentReader(call, dependencies, readQuorum, wholeElementsMax, past);
     }
 
     /// Reads one page.
@@ -64,7 +77,8 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
                 0,
                 (page, object) -> {
                     if (page.lacksRows() && readQuorum != ALL_REPLICAS) {
-                        new ContentReader(call, dependencies, readQuorum == 0 ? 2 : ALL_REPLICAS, wholeElementsMax)
+                        new ContentReader(
+                                        call, dependencies, readQuorum == 0 ? 2 : ALL_REPLICAS, wholeElementsMax, moved)
                                 .readWholeWrites(key, onPage, _ -> onFailure.accept(INCOMPLETE));
                     } else {
                         onPage.accept(page, object);
@@ -75,7 +89,8 @@ public record ContentReader(Call call, DataDependencies dependencies, int readQu
 
     private void query(Key key, long cursor, BiConsumer<ContentPage, StoredObject> onPage, Consumer<Reply> onFailure) {
         ClientOperation read = dependencies.expiryOptions().cluster().hasLeaderlessCommands()
-                ? new ClientOperation.Query(List.of(key), ContentPage.programFor(cursor, wholeElementsMax), readQuorum)
+                ? new ClientOperation.Query(
+                        List.of(key), ContentPage.programFor(cursor, wholeElementsMax, moved), readQuorum)
                 : new ClientOperation.Get(key, readQuorum);
         call.submit(read, outcome -> {
             if (outcome instanceof Outcome.Read(var object) && !dependencies.showsRows(key, object)) {

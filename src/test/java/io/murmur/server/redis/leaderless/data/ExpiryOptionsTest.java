@@ -59,6 +59,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasStagedCopies() {
+            return hasContentWrites() && hasLeaderlessCommands();
+        }
+
+        @Override
         public boolean hasContentWrites() {
             return true;
         }
