@@ -198,12 +198,19 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                 .await(new RowSync.Goal(key, Objects.requireNonNull(quorums.read()), task.seen(), null, false), this);
     }
 
+    /// Learns that a pull for which this command waits has found rows that the local replica lacks.
+    void onRowsFound() {
+        if (wholeWrites.isPulling()) {
+            wholeWrites.onRowsFound();
+        }
+    }
+
     /// Receives the end of a pull or a push.
     ///
     /// @param failure null after a success
     void onRowsSynced(RowSync sync, @Nullable Failure failure, Outputs<Outcome> out) {
         if (phase != Phase.READING && sync.goal().pushed() == null) {
-            wholeWrites.onPulled(sync.hasTransferred());
+            wholeWrites.onPulled();
             return;
         }
         inFlight--;

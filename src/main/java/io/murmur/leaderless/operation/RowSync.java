@@ -74,6 +74,7 @@ final class RowSync implements RequestMachine {
     private long retryNanos;
     private long pageDeadlineNanos;
     private long catchUpDeadlineNanos;
+    private boolean hasFoundRows;
     private boolean isLate;
     private boolean isDone;
 
@@ -103,10 +104,6 @@ final class RowSync implements RequestMachine {
             ReplicaReply.RowsHeld held = versions.get(node);
             return node.equals(target.self()) || (held != null && held.version().includes(version));
         });
-    }
-
-    boolean hasTransferred() {
-        return lastStep > 0;
     }
 
     boolean isTransferringPages() {
@@ -224,10 +221,17 @@ final class RowSync implements RequestMachine {
     }
 
     private void sendPage(RowTransfer running, ReplicaRequest request, Now now, Outputs<Outcome> out) {
+        reportFoundRows();
         pageDeadlineNanos = now.nanosAfterMillis(syncs.resendMillis()
                         * (running.hasManyPages() ? PAGE_TIMEOUT_FACTOR : Math.min(PAGE_TIMEOUT_FACTOR, 1 + lastStep))
                 + target.allowanceMillis());
         send(running.awaited(), request, out);
+    }
+
+    private void reportFoundRows() {
+        if (transfer != null && hasFoundRows) {
+            syncs.onRowsFound(goal.key());
+        }
     }
 
     private void endTransfer(RowTransfer running, boolean hasSucceeded) {
@@ -281,6 +285,7 @@ final class RowSync implements RequestMachine {
                         ? new RowTransfer(target, goal.key(), peer, target.self(), own, lastStep)
                         : new RowTransfer(target, goal.key(), target.self(), peer, held.version(), lastStep);
                 transfer = started;
+                hasFoundRows = isPull() && own.awaitsRowsOf(held.version());
                 sendPage(started, started.begin(), now, out);
                 return true;
             }
@@ -294,6 +299,7 @@ final class RowSync implements RequestMachine {
             versions.remove(transfer.peer());
             endTransfer(transfer, false);
         }
+        reportFoundRows();
         if (isPull() && isTransferringPages() && now.hasReached(catchUpDeadlineNanos)) {
             syncs.onFarBehind(this);
         }

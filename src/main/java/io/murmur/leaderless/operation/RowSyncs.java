@@ -150,6 +150,12 @@ final class RowSyncs {
         due.add(sync.goal().key());
     }
 
+    /// Tells all commands that wait for a collection that the rest of a write is on its way.
+    void onRowsFound(Key key) {
+        ofKey(key).running.forEach(sync -> sync.waiting().forEach(ExecuteMachine::onRowsFound));
+        ofKey(key).queued.forEach(queued -> queued.command().onRowsFound());
+    }
+
     /// Ends the wait of all commands that need a pull, because the local replica takes long to catch up.
     void onFarBehind(RowSync pull) {
         List<Queued> queued = ofKey(pull.goal().key()).queued;

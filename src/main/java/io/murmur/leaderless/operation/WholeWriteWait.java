@@ -2,47 +2,42 @@ package io.murmur.leaderless.operation;
 
 import io.murmur.machine.Now;
 
-/// Limits how long a program waits for the rest of a write that has reached the local replica in part. The rest may be
-/// on a node that has failed.
+/// Decides whether a program waits for the rest of a write that has reached the local replica in part.
 ///
-/// Each round pulls from all reachable replicas. Another round may follow one that has brought rows, because a part of
-/// the next write can arrive meanwhile.
+/// Each round pulls from all reachable replicas. The program waits as long as one of them has missing rows, up to its
+/// timeout. It does not wait for a silent replica, because the rest may be on a node that has failed.
 final class WholeWriteWait {
-
-    private static final int ROUNDS_MAX = 3;
-
-    private int rounds;
     private int runningPulls;
-    private boolean hasProgressed;
+    private boolean needsRound = true;
     private long deadlineNanos;
 
     /// Returns whether the program must still wait if it finds a part of a write.
     boolean continues(Now now) {
-        return rounds == 0
-                || (!now.hasReached(deadlineNanos) && (isPulling() || (hasProgressed && rounds < ROUNDS_MAX)));
+        return needsRound || (isPulling() && !now.hasReached(deadlineNanos));
     }
 
     /// Returns whether the caller must start the pulls of another round.
     boolean beginRound(int pulls, int remainingMillis, Now now) {
-        if (!continues(now)) {
+        if (!needsRound) {
             return false;
         }
-        if (rounds == 0) {
-            deadlineNanos = now.nanosAfterMillis(Math.min(RowSync.CATCH_UP_MILLIS_MAX, remainingMillis / 2));
-        }
-        rounds++;
+        deadlineNanos = now.nanosAfterMillis(Math.min(RowSync.CATCH_UP_MILLIS_MAX, remainingMillis / 2));
         runningPulls = pulls;
-        hasProgressed = false;
+        needsRound = false;
         return true;
     }
 
     void end() {
-        rounds = ROUNDS_MAX;
+        needsRound = false;
     }
 
-    void onPulled(boolean hasTransferred) {
+    /// Records that a pull has found a replica with missing rows.
+    void onRowsFound() {
+        needsRound = true;
+    }
+
+    void onPulled() {
         runningPulls--;
-        hasProgressed |= hasTransferred;
     }
 
     boolean isPulling() {

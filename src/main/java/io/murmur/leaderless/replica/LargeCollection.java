@@ -195,11 +195,10 @@ final class LargeCollection implements LocalCollection.Source {
         return !local.isRebuilding();
     }
 
-    /// Returns whether a write may have arrived only in part, and one transfer can bring the rest.
+    /// Returns whether a write may have arrived only in part.
     @SuppressWarnings("ReferenceEquality") // Most reads of a batch find the same head.
     boolean awaitsRows() {
-        if (local.count() > context.rows().wholeElements()
-                || !context.rules().safeguards().has(Safeguard.AWAIT_WHOLE_WRITES)) {
+        if (!context.rules().safeguards().has(Safeguard.AWAIT_WHOLE_WRITES)) {
             return false;
         }
         StoredObject head = objectOf(owner);

@@ -16,6 +16,11 @@ public record RowVersion(VersionVector head, VersionVector complete, VersionVect
         return head.dominates(other.head) && complete.dominates(other.newest);
     }
 
+    /// Returns whether the other replica has rows of which this one knows only from its head.
+    public boolean awaitsRowsOf(RowVersion other) {
+        return !complete.dominates(head.intersect(other.complete).intersect(other.newest));
+    }
+
     public void writeTo(BytesWriter out) {
         head.writeTo(out);
         complete.writeTo(out);

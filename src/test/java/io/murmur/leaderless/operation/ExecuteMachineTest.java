@@ -157,6 +157,26 @@ class ExecuteMachineTest {
     }
 
     @Test
+    void waitsForRestOfAWriteAsLongAsAReplicaSendsIt() {
+        submit(PASSIVE);
+        answerProgram(ReplicaReply.NeedsRows::new);
+        VersionVector written = VersionVector.of(dot(B, 9));
+        var part = new RowVersion(written, VersionVector.of(dot(B, 1)), written);
+        var whole = new RowVersion(written, written, written);
+        for (NodeId replica : replicas) {
+            answer(
+                    ReplicaRequest.ReadRows.class,
+                    replica,
+                    correlation ->
+                            new ReplicaReply.RowsHeld(correlation, 0, replica.equals(B) ? whole : part, false, null));
+        }
+
+        tick(RowSync.CATCH_UP_MILLIS_MAX + 1);
+
+        assertTrue(take(ReplicaRequest.Execute.class, A).needsWholeWrites());
+    }
+
+    @Test
     void readsRowWithoutItsDeletedSumFromTheQuorumOnce() {
         beginExecuting();
         Key row = ElementRows.keyOf(KEY, Value.of("n"));

@@ -6,38 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Now;
 import org.junit.jupiter.api.Test;
 
-final class WholeWriteWaitTest {
-
-    private static final int TIMEOUT_MILLIS = 5_000;
-
+class WholeWriteWaitTest {
     private final WholeWriteWait wait = new WholeWriteWait();
 
     private static Now at(long millis) {
-        return new Now(millis * 1_000_000, millis);
+        return new Now(millis * 1_000_000, 0);
     }
 
     @Test
-    void pullsThreeTimesWhileRowsArrive() {
-        for (int round = 0; round < 3; round++) {
-            assertTrue(wait.beginRound(2, TIMEOUT_MILLIS, at(round)));
-            wait.onPulled(true);
-            assertTrue(wait.continues(at(round)), "one pull is still running");
-            wait.onPulled(false);
+    void continuesAsLongAsRoundsFindRows() {
+        for (int round = 0; round < 10; round++) {
+            assertTrue(wait.beginRound(2, 5_000, at(round * 400)));
+            wait.onRowsFound();
+            wait.onPulled();
+            assertTrue(wait.isPulling());
+            wait.onPulled();
         }
+        assertTrue(wait.beginRound(1, 1_000, at(4_000)));
+        wait.onPulled();
 
-        assertFalse(wait.beginRound(2, TIMEOUT_MILLIS, at(3)));
+        assertFalse(wait.continues(at(4_000)));
+        assertFalse(wait.beginRound(1, 1_000, at(4_000)));
     }
 
     @Test
-    void endsAfterARoundThatBringsNothing() {
-        assertTrue(wait.beginRound(1, TIMEOUT_MILLIS, at(0)));
-        wait.onPulled(false);
-
-        assertFalse(wait.continues(at(1)));
-    }
-
-    @Test
-    void leavesACommandHalfOfItsTime() {
+    void leavesHalfOfAShortTimeoutForTheProgram() {
         assertTrue(wait.beginRound(1, 100, at(0)));
 
         assertTrue(wait.continues(at(49)));

@@ -367,7 +367,7 @@ class LargeCollectionTest {
     @ParameterizedTest
     @CsvSource({"SADD k c d, c, true", "SREM k a b, a, true", "SADD k c d, c, false"})
     void programWaitsForRestOfAWrite(String write, String arrived, boolean isOn) {
-        start(new RowLimits(1, 16, 100), isOn ? Safeguards.ALL : Safeguards.without(Safeguard.AWAIT_WHOLE_WRITES));
+        start(Safeguard.AWAIT_WHOLE_WRITES, isOn);
         share("SADD k a b z");
         first.run(write);
         second.mergeFrom(first, KEY);
