@@ -76,6 +76,18 @@ public record Program(
         return new Program(commands, isTransaction, client, watched, origin);
     }
 
+    /// Returns the number of names and arguments in an encoded program.
+    public static long countWords(Value encoded) {
+        BytesReader in = new BytesReader(encoded.bytes()).skip(1);
+        long words = 0;
+        for (long commands = in.varint(); commands > 0; commands--) {
+            for (long left = in.varint(); left > 0; left--, words++) {
+                in.skip(in.count(in.remaining()));
+            }
+        }
+        return words;
+    }
+
     private static Request readCommand(BytesReader in) {
         List<byte[]> arguments = readList(in, BytesReader::bytes);
         if (arguments.isEmpty()) {

@@ -468,7 +468,10 @@ final class Connection implements Subscriber.Outlet {
     /// while it was queued.
     private void start(PendingOperation operation) {
         budgetShare.beginOperation();
-        long remainingMillis = (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000;
+        long remainingMillis = Math.min(
+                ExtraTime.TIMEOUT_MILLIS_MAX,
+                (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000
+                        + operation.command().extraMillisFor(operation.operation()));
         if (phase == Phase.CLOSED || remainingMillis <= 0) {
             operation.onOutcome(new Outcome.Failed(Failure.TRY_AGAIN), null);
         } else {
