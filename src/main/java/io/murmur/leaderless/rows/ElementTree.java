@@ -217,9 +217,24 @@ final class ElementTree implements StoredKeys {
         }
     }
 
-    /// Starts an empty generation. Its number follows the time, in case the previous number was lost.
-    void clear(long wallMillis) {
-        generation = Math.max(generation + 1, wallMillis);
+    long generation() {
+        return generation;
+    }
+
+    /// Continues with the pages of a later generation.
+    void replaceWith(ElementTree later) {
+        clear(later.generation);
+        root = later.root;
+        bytes = later.bytes;
+        count = later.count;
+        nextChange = later.nextChange;
+    }
+
+    /// Starts an empty generation.
+    ///
+    /// @param numberMin should follow the time, in case the previous number was lost
+    void clear(long numberMin) {
+        generation = Math.max(generation + 1, numberMin);
         firstOldPage = hasOldPages() ? firstOldPage : startOf(0).toByteArray();
         root = null;
         mayLackSums = false;

@@ -100,14 +100,15 @@ final class HeldSums {
                 .toByteArray();
     }
 
-    /// Appends to a summary, which ends before this part if nothing is held.
+    boolean isUnused() {
+        return held.isEmpty();
+    }
+
     void writeTo(BytesWriter out) {
-        if (!held.isEmpty()) {
-            held.writeTo(out);
-        }
+        held.writeTo(out);
     }
 
     void readFrom(BytesReader in) {
-        held = in.isAtEnd() ? VersionVector.EMPTY : VersionVector.readFrom(in);
+        held = VersionVector.readFrom(in);
     }
 }

@@ -55,6 +55,7 @@ public final class LocalCollection {
     private final LocalRows rows;
     private final EventIndex index;
     private final ElementTree tree;
+    private final StagedTree staged;
     private final HeldSums heldSums;
     private final Set<Value> changedNames = new LinkedHashSet<>();
     private final byte[] savedSummary;
@@ -87,6 +88,7 @@ public final class LocalCollection {
         this.rows = new LocalRows(store, partition, owner);
         this.index = new EventIndex(rows, owner);
         this.tree = new ElementTree(rows, owner);
+        this.staged = new StagedTree(rows, owner);
         this.heldSums = new HeldSums(rows);
         byte[] saved = Value.EMPTY.bytes();
         try {
@@ -131,6 +133,7 @@ public final class LocalCollection {
         name = name == null ? ElementRows.nameIn(before) : name;
         if (name != null) {
             changedNames.add(name);
+            staged.onRowChanged(name);
         } else if (!staleDots.isEmpty()) {
             invalidateTree();
         }
@@ -147,11 +150,10 @@ public final class LocalCollection {
                 .ofElements()
                 .namesThatDifferIn(after.superseded().ofElements()));
         for (Sibling stage : changed) {
-            if (stage.part() instanceof RowStage
-                    && RowStage.allIn(after).stream()
-                            .map(RowStage::startOf)
-                            .noneMatch(RowStage.startOf(stage)::equals)) {
-                invalidateTree();
+            if (stage.part() instanceof RowStage && !hasCopyOf(stage, after)) {
+                isTreeInvalid = true;
+            } else if (stage.part() instanceof RowStage && !hasCopyOf(stage, before)) {
+                staged.begin(stage, changedNames);
             }
         }
         for (Sibling span : before.rowSpans()) {
@@ -160,6 +162,10 @@ public final class LocalCollection {
                 swept = VersionVector.EMPTY;
             }
         }
+    }
+
+    private static boolean hasCopyOf(Sibling stage, StoredObject head) {
+        return RowStage.allIn(head).stream().map(RowStage::startOf).anyMatch(RowStage.startOf(stage)::equals);
     }
 
     /// Returns a row that replaces a damaged one, with the deleted sums that its counts continue.
@@ -208,6 +214,7 @@ public final class LocalCollection {
 
     public void invalidateTree() {
         isTreeInvalid = true;
+        staged.drop();
     }
 
     /// Records that the rows are [complete][RowVersion#complete] up to `reached`.
@@ -234,10 +241,10 @@ public final class LocalCollection {
         newest = hasLostSummary ? newest.merge(head.context()) : newest;
         RowFilter next = RowFilter.of(head, rule, wallMillis);
 
-        if (!next.showsSameAs(filter) || isTreeInvalid) {
-            tree.clear(wallMillis);
+        if (!next.showsSameAs(filter) || isTreeInvalid || (!head.hasRows() && staged.isAheadOf(tree))) {
             // The rebuild finds these elements again. They can be all elements of a large head.
             changedNames.clear();
+            changedNames.addAll(Objects.requireNonNullElse(staged.restart(tree, next, wallMillis), List.of()));
             isTreeInvalid = false;
             rebuilt = next.type() == null ? null : VersionVector.EMPTY;
             rebuiltInHead = rebuilt;
@@ -251,6 +258,7 @@ public final class LocalCollection {
 
     /// Writes the changed elements to the tree.
     public void updateTree(Source source, long wallMillis) {
+        staged.update(tree, source, wallMillis);
         KeyType type = filter.type();
         if (type != null && !changedNames.isEmpty()) {
             StoredObject head = source.objectOf(owner);
@@ -311,6 +319,10 @@ public final class LocalCollection {
         for (int i = 0; i < end.size(); i++) {
             position = position.raisedTo(end.actorAt(i), filter.hiddenUpTo(end.actorAt(i)));
         }
+        Dot skipped = staged.nextSkipped(tree);
+        if (skipped != null) {
+            end = end.loweredTo(skipped.actor(), skipped.counter() - 1);
+        }
         Step step = visit(position, end, rowsMax + changedRows, source, (key, row) -> {
             if (!withHeldSums(source.objectOf(owner), row).equals(row)) {
                 source.sweep(key);
@@ -318,7 +330,12 @@ public final class LocalCollection {
             markChanged(row.siblings());
         });
         rebuilt = step.next();
-        return Math.max(0, step.rows() - changedRows);
+        int used = Math.max(0, step.rows() - changedRows);
+        if (rebuilt != null || skipped == null) {
+            return used;
+        }
+        rebuilt = position.merge(end).with(staged.skip());
+        return used + 1 + (rowsMax > used + 1 ? rebuildRows(source, rowsMax - used - 1) : 0);
     }
 
     /// Continues to free deleted values and old pages for at most `rowsMax` rows, and returns how many it has used.
@@ -455,7 +472,11 @@ public final class LocalCollection {
         writePosition(rebuiltInHead, out);
         writePosition(swept, out);
         tree.writeTo(out);
-        heldSums.writeTo(out);
+        // The summaries of 0.6 end here.
+        if (!heldSums.isUnused() || !staged.isUnused(tree)) {
+            heldSums.writeTo(out);
+            staged.writeTo(out);
+        }
         return out;
     }
 
@@ -476,7 +497,10 @@ public final class LocalCollection {
         rebuiltInHead = readPosition(in);
         swept = readPosition(in);
         tree.readFrom(in);
-        heldSums.readFrom(in);
+        if (!in.isAtEnd()) {
+            heldSums.readFrom(in);
+            staged.readFrom(in);
+        }
     }
 
     private static @Nullable VersionVector readPosition(BytesReader in) {

@@ -135,6 +135,16 @@ public final class VersionVector {
     }
 
     /// Writes the canonical binary form. Equal vectors have equal bytes.
+    /// Returns this vector without the events of `actor` after `counter`.
+    public VersionVector loweredTo(ActorId actor, long counter) {
+        VersionVector lowered = EMPTY;
+        for (int i = 0; i < size(); i++) {
+            lowered = lowered.raisedTo(
+                    actorAt(i), actorAt(i).equals(actor) ? Math.min(counter, counterAt(i)) : counterAt(i));
+        }
+        return lowered;
+    }
+
     public void writeTo(BytesWriter out) {
         out.varint(actors.length);
         for (int i = 0; i < actors.length; i++) {

@@ -2,12 +2,15 @@ package io.murmur.leaderless.replica;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.rows.DerivedRows;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.CausalPast;
@@ -251,6 +254,65 @@ class LargeCopyTest {
         assertRetry(publish(pageOf("c"), progress));
         assertBoth(Reply.number(exists), "EXISTS k");
         assertEquals(exists == 1, first.object(0, KEY).isAlive());
+    }
+
+    @Test
+    void theCopyIsReadableWithoutARebuild() {
+        first.run("HSET k x 1 y 1 z 1");
+        Value progress = Value.EMPTY;
+        for (int page = 0; page < 5; page++) {
+            progress = stage(
+                    pageOf(IntStream.range(100 * page, 100 * page + 100)
+                            .mapToObj(i -> "f" + i)
+                            .toArray(String[]::new)),
+                    progress);
+            first.run("HINCRBY k f" + 100 * page + " 1");
+            heal();
+        }
+        second.reads = 0;
+
+        publish(pageOf("last"), progress);
+
+        assertBoth(Reply.number(501), "HLEN k");
+        assertTrue(second.reads < 100, second.reads + " objects read");
+        assertBoth(Reply.array(Reply.bulk("6"), Reply.bulk("5"), Replies.NULL), "HMGET k f300 f301 x");
+    }
+
+    /// Copies are begun, continued and abandoned between other writes. The replicas exchange rows in any order.
+    @Test
+    void treesMatchTheirRowsAfterRandomCopies() {
+        var random = new Random(1);
+        List<String> writes =
+                List.of("HSET k # 1", "HINCRBY k # 1", "HDEL k #", "HSET k # 2", "HINCRBY k # 2", "DEL k");
+        Value progress = Value.EMPTY;
+        int copies = 0;
+        for (int step = 0; step < 1_500; step++) {
+            RowLane lane = random.nextBoolean() ? first : second;
+            String name = "f" + random.nextInt(12);
+            int action = random.nextInt(12);
+            if (action < 5) {
+                boolean isLast = progress.length() > 0 && action == 0;
+                Reply reply =
+                        first.write(KEY, new ContentWrite(pageOf("p" + step % 50, name), progress, isLast, false));
+                progress = reply instanceof Reply.Bulk next && random.nextInt(15) > 0
+                        ? Value.ofOwned(next.bytes())
+                        : Value.EMPTY;
+                copies += reply.equals(Replies.OK) ? 1 : 0;
+            } else if (action < 8) {
+                lane.run(writes.get(random.nextInt(writes.size())).replace("#", name));
+            } else if (action < 10) {
+                lane.pull(lane == first ? second : first, KEY);
+            } else if (action < 11) {
+                second.mergeFrom(first, random.nextBoolean() ? KEY : ElementRows.keyOf(KEY, Value.of(name)));
+            } else {
+                heal();
+                assertEquals(first.run("HGETALL k"), second.run("HGETALL k"));
+                List<Key> rows =
+                        lane.objects.keySet().stream().filter(Key::isElementRow).toList();
+                assertEquals(List.of(), DerivedRows.flawsOf(lane, KEY, rows, ConflictRule.SIBLINGS, TestLane.WALL));
+            }
+        }
+        assertTrue(copies > 30, copies + " copies");
     }
 
     @Test
