@@ -273,14 +273,14 @@ final class PurgeStep {
 
     /// An expiry time that a count has inherited from its field is part of that count, and so is not separate.
     private static boolean hasSeparateExpiry(StoredObject object) {
-        return object.hasRows() || (object.isAlive()
-                && (object.hasFieldLifetimes()
-                        
-                        || object.siblings().stream()
-                                .anyMatch(sibling -> sibling.isExpiry()
-                                        || (sibling.isValue()
-                                                && sibling.element() == null
-                                                && sibling.expiry() == null))));
+        return object.hasRows()
+                || (object.isAlive()
+                        && (object.hasFieldLifetimes()
+                                || object.siblings().stream()
+                                        .anyMatch(sibling -> sibling.isExpiry()
+                                                || (sibling.isValue()
+                                                        && sibling.element() == null
+                                                        && sibling.expiry() == null))));
     }
 
     /// Replaces the expired value and its expiry event with a delete. The delete gets the latest timestamp of the

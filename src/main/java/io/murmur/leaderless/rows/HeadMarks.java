@@ -70,7 +70,9 @@ public final class HeadMarks {
     ///
     /// @param added the span to use if the writer has none that continues
     static StoredObject coverStagedRows(StoredObject head, RowSpan added, NewEvents event, Terms terms) {
-        List<Sibling> own = head.rowSpans().stream().filter(span -> span.isWrittenBy(terms.self())).toList();
+        List<Sibling> own = head.rowSpans().stream()
+                .filter(span -> span.isWrittenBy(terms.self()))
+                .toList();
         Sibling last = own.isEmpty() ? null : own.getLast();
         Sibling span = last != null && head.keyExpiryTimeOf(last) > terms.wallMillis()
                 ? new Sibling(event.first(), last.hybridTime(), terms.operation(), null, last.expiry(), last.part())
@@ -81,8 +83,14 @@ public final class HeadMarks {
 
     /// Replaces a [RowStage] and the writer's spans with one span, which shows the rows of the copy.
     static StoredObject showStagedRows(StoredObject head, Sibling stage, RowSpan span, NewEvents event, Terms terms) {
-        return write(head, span, event, terms, sibling -> sibling.equals(stage) || sibling.isDelete()
-                || (sibling.part() instanceof RowSpan && sibling.isWrittenBy(terms.self())));
+        return write(
+                head,
+                span,
+                event,
+                terms,
+                sibling -> sibling.equals(stage)
+                        || sibling.isDelete()
+                        || (sibling.part() instanceof RowSpan && sibling.isWrittenBy(terms.self())));
     }
 
     /// Returns whether a writer may have two spans, which earlier releases would misread.
@@ -126,7 +134,7 @@ public final class HeadMarks {
                 event,
                 terms,
                 sibling -> sibling.part() instanceof RowSpan
-|| sibling.part() instanceof RowStage
+                        || sibling.part() instanceof RowStage
                         || (keyEnds && (pending.contains(sibling) || isAlive.test(sibling))));
     }
 

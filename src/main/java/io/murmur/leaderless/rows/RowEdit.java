@@ -272,10 +272,7 @@ public final class RowEdit {
     /// @param spared events that were left out of `object`, and stay as they are
     private void applyTo(Key key, StoredObject object, Mutation part, List<Sibling> spared) {
         Terms ofObject = draft.termsOf(Attempt.GENERAL, CausalPast.of(object.context()));
-        draft.change(
-                key,
-                part.events(),
-                events -> withSpared(part.applyTo(object, events, ofObject), object, spared));
+        draft.change(key, part.events(), events -> withSpared(part.applyTo(object, events, ofObject), object, spared));
     }
 
     private static StoredObject withSpared(StoredObject after, StoredObject before, List<Sibling> spared) {
