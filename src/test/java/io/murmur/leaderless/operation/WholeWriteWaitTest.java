@@ -16,7 +16,7 @@ class WholeWriteWaitTest {
     @Test
     void continuesAsLongAsRoundsFindRows() {
         for (int round = 0; round < 10; round++) {
-            assertTrue(wait.beginRound(2, 5_000, at(round * 400)));
+            assertTrue(wait.beginRound(2, 5_000, at(round * 400L)));
             wait.onRowsFound();
             wait.onPulled();
             assertTrue(wait.isPulling());
