@@ -188,6 +188,21 @@ class KeyspaceTest {
         }
     }
 
+    /// Under last-writer-wins, a delete hides an earlier value that its context does not cover.
+    @Test
+    void flushDeletesHiddenValues() throws IOException {
+        try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory());
+                RawClient client = single(fixture, 0)) {
+            String context = client.ask("KV.SET", "last:key", "seen").replace("\"", "");
+            assertEquals("OK", client.ask("SET", "last:key", "unseen"));
+            client.ask("KV.DEL", "last:key", "CONTEXT", context);
+            assertEquals("0", client.ask("EXISTS", "last:key"));
+            assertEquals("1", client.ask("DBSIZE"));
+            assertEquals("OK", client.ask("FLUSHDB"));
+            assertEquals("0", client.ask("DBSIZE"));
+        }
+    }
+
     /// A flush must not delete a write that it has not read. Here a write arrives after the flush has read the key
     /// and before it deletes the key.
     @Test
