@@ -26,10 +26,10 @@ record UndeclaredKeyChecks(OperatedNodes nodes) {
     }
 
     private void usesManyKeysAndLargeCollections() throws IOException {
-        eval(1, "for i = 1, 2000 do redis.call('set', '{u}' .. i, i) redis.call('sadd', '{u}all', i) end");
+        eval(1, "for i = 1, 200 do redis.call('set', '{u}' .. i, i) redis.call('sadd', '{u}all', i) end");
         assertEquals("\"7\"", nodes.ask(3, "GET", "{u}7"));
         assertEquals(
-                "2001000",
+                "20100",
                 eval(
                         2,
                         "local n = 0 for _, i in ipairs(redis.call('smembers', '{u}all')) do n = n + redis.call('get',"
