@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.DropExpired;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -493,7 +494,7 @@ public final class History {
                     : first.applied().isEmpty()
                             ? lastTriesNanos.get(operation)
                             : firstRoundsNanos.get(first.applied().getFirst());
-            if (first != null && executed.result().bytes()[0] != 0) {
+            if (first != null && WriteResult.withdrawalIn(executed.result()) != null) {
                 history.withdrawn(operation);
             }
             for (ExecutedKey key : executed.keys()) {

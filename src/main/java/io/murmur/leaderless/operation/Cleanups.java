@@ -9,7 +9,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
-import org.jspecify.annotations.Nullable;
 
 /// The keys of one coordinator that live on with expired values, and wait for their [DropExpired].
 ///
@@ -34,11 +33,12 @@ final class Cleanups {
         return dueNanos.isEmpty();
     }
 
-    /// Removes the next key that is due, and returns its write. Returns null if there is none.
-    ClientOperation.@Nullable Put next(Now now) {
-        if (dueNanos.isEmpty() || !now.hasReached(dueNanos.firstEntry().getValue())) {
-            return null;
-        }
+    boolean isDue(Now now) {
+        return !dueNanos.isEmpty() && now.hasReached(dueNanos.firstEntry().getValue());
+    }
+
+    /// Removes the next key that is due, and returns its write.
+    ClientOperation.Put next(Now now) {
         return new ClientOperation.Put(
                 dueNanos.pollFirstEntry().getKey(),
                 new DropExpired(now.wallMillis() - GRACE_MILLIS),

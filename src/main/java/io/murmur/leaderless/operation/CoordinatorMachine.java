@@ -188,7 +188,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Removes expired values on the general route. Its read must find every acknowledged renewal.
     private void startCleanups(Now now) {
-        while (!cleanups.isFull() && keyRequests.cleanups().next(now) instanceof ClientOperation.Put put) {
+        while (!cleanups.isFull() && keyRequests.cleanups().isDue(now)) {
+            ClientOperation.Put put = keyRequests.cleanups().next(now);
             Target target = targets.of(put, cleanups.nextCorrelation());
             var quorums = ExecutionQuorums.ofCleanup(target, levelOf(put, target), settings.safeguards());
             if (targets.mayCoordinate(target) && target.fallbacks().isEmpty() && quorums.areReachable(targets)) {
@@ -677,7 +678,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             program.proceed(now, out);
         }
         removeIfDone(
-                parent.ticket() instanceof Ticket ticket && ticket.isInternal() ? cleanups : requests,
+                Objects.requireNonNull(parent.ticket()).isInternal() ? cleanups : requests,
                 parent.correlation(),
                 parent);
         startSuccessor(parent, now);

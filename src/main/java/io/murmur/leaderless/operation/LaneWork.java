@@ -1,6 +1,5 @@
 package io.murmur.leaderless.operation;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -13,6 +12,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.InvariantViolation;
@@ -60,12 +60,12 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
     /// @param context the events that the operation has seen or created
     Outcome toOutcome(ReplicaReply.Executed executed, VersionVector context) {
         if (operation instanceof ClientOperation.Put put) {
-            BytesReader result = new BytesReader(executed.result().bytes());
-            int refusal = result.u8();
-            return refusal > 0
-                    ? new Outcome.Failed(Failure.fromCreateRefusal(Refusal.values()[refusal - 1]))
+            Refusal withdrawal = WriteResult.withdrawalIn(executed.result());
+            WriteResult result = WriteResult.decode(executed.result());
+            return withdrawal != null
+                    ? new Outcome.Failed(Failure.fromCreateRefusal(withdrawal))
                     : new Outcome.Written(
-                            pastForClient(put, executed.keys().getFirst().object()), result.u8() == 1, result.i64());
+                            pastForClient(put, executed.keys().getFirst().object()), result.existed(), result.number());
         }
         return executed.result().length() == 0 && !operation.isWrite()
                 ? new Outcome.Read(executed.keys().getFirst().object())

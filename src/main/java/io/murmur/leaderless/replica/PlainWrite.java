@@ -1,6 +1,5 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.bytes.BytesWriter;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.value.CausalPast;
@@ -103,12 +102,7 @@ final class PlainWrite {
         return refusal;
     }
 
-    /// Returns the result in the form that [ReplicaRequest.ExecuteWrite] describes.
     Value result() {
-        return Value.ofOwned(new BytesWriter(2 + Long.BYTES)
-                .u8(withdrawal == null ? 0 : 1 + withdrawal.ordinal())
-                .u8(result.existed() ? 1 : 0)
-                .i64(result.number())
-                .toByteArray());
+        return result.encode(withdrawal);
     }
 }

@@ -70,7 +70,8 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return sum.part() instanceof RunningTotal count
                 && count.total() == superseded.total
                 && Decimals.add(count.fraction(), BigDecimal.ZERO)
-                        .equals(Decimals.add(superseded.fraction, BigDecimal.ZERO));
+                                .compareTo(Decimals.add(superseded.fraction, BigDecimal.ZERO))
+                        == 0;
     }
 
     private @Nullable Entry supersededPartOf(Sibling sum) {

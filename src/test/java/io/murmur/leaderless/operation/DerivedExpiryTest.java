@@ -60,6 +60,7 @@ class DerivedExpiryTest {
         a renewal keeps what both keep | a SADD k x y | a PEXPIREAT k @500;b PEXPIREAT k @50;heal;wait 100;b PEXPIREAT k @900 | {x y} @900 |
         a hidden string ends with the set | a SET k old;b SADD k x y | a SREM k x y | none | END_KEY_WITH_LAST_ELEMENT
         and with the hash | a SET k old;b HSET k f 1 g 1 | a HDEL k f;a HDEL k g | none | END_KEY_WITH_LAST_ELEMENT
+        removing the newest element uncovers nothing | '' | a SADD k x;wait 5;b SET k old;wait 5;a SADD k y;heal;a SREM k y | {x} | END_KEY_WITH_LAST_ELEMENT
         expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
         a new key has no old time | a SADD k x y;a PEXPIREAT k @500 | a SREM k x;b SREM k y;heal;a SADD k z | {z} | NEW_KEY_DROPS_DEADLINE
         """)

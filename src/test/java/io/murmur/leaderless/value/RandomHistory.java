@@ -119,7 +119,7 @@ public final class RandomHistory {
         Reached current = replicas.get(replica);
         ActorId actor = actors.get(replica);
         Dot dot = new Dot(actor, counters.merge(actor, 1L, Long::sum));
-        long atMillis = 1 + random.nextInt(9);
+        long atMillis = 1L + random.nextInt(9);
         Expiry.View view =
                 random.nextBoolean() ? null : new Expiry.View(random.nextInt(9), atMillis + random.nextInt(3));
         Expiry expiry = new Expiry(atMillis, random.nextInt(9), current.object().context(), view);

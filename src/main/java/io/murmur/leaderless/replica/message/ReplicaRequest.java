@@ -84,8 +84,7 @@ public sealed interface ReplicaRequest extends Message {
     }
 
     /// Like [CreateEvent], on the general route. Only a coordinator on the same node sends this request. The reply is a
-    /// [ReplicaReply.Executed]. Its result has a byte that is 0, or 1 plus the ordinal of the [Refusal] for which
-    /// the first round was withdrawn. The two fields of a `WriteResult` follow.
+    /// [ReplicaReply.Executed], whose result is an encoded `WriteResult`.
     ///
     /// @param firstRound null unless the fast route has created events
     record ExecuteWrite(

@@ -110,11 +110,12 @@ public record WriteContent(Content content, long end) implements Mutation {
             return new Mutation.Set(text(), end).applyTo(current, events, terms);
         }
         StoredObject deleted = new Mutation.Delete().applyTo(current, events, terms);
+        long hybridTime = events.notBefore(terms.wallMillis()).hybridTime();
         Expiry expiry = end == Lifetime.PLAIN ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
         List<Sibling> written = new ArrayList<>(entries.size());
         entries.forEach((name, value) -> written.add(new Sibling(
                 events.dots().get(1 + written.size()),
-                events.hybridTime(),
+                hybridTime,
                 terms.operation(),
                 type == KeyType.SET ? null : value,
                 expiry,

@@ -59,19 +59,27 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         return sibling.isValue() && current.expiryTimeOf(sibling) > terms.wallMillis();
     }
 
-    /// Selects what must not outlast the last element: the pending deadlines, and the hidden values of other types.
-    /// A change of lifetimes removes those values at once, because no write happens when the last field expires.
+    /// Selects what a removal must take along: the pending deadlines with the last element, and the hidden values of
+    /// other types before they would show. A change of lifetimes takes those values too, because no write happens
+    /// when a field expires.
     private Predicate<Sibling> endsWithKey(Predicate<Sibling> replaced) {
-        boolean empties = change instanceof RemoveElements
-                && current.siblings().stream()
-                        .noneMatch(sibling ->
-                                isElementOf(change.type(), sibling) && !replaced.test(sibling) && isAlive(sibling));
-        if (!(empties || change instanceof ExpireFields) || !terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)) {
+        if (!(change instanceof RemoveElements || change instanceof ExpireFields)
+                || !terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)) {
             return _ -> false;
         }
-        List<Sibling> pending = empties ? current.deadlines().pending(terms.wallMillis()) : List.of();
-        return sibling -> isInPast(sibling)
-                && (pending.contains(sibling) || (!isElementOf(change.type(), sibling) && isAlive(sibling)));
+        Sibling newest = null;
+        for (Sibling sibling : current.siblings()) {
+            if (isElementOf(change.type(), sibling) && !replaced.test(sibling) && isAlive(sibling)) {
+                newest = newest == null ? sibling : Sibling.lastWriter(newest, sibling);
+            }
+        }
+        Sibling left = change instanceof RemoveElements ? newest : null;
+        List<Sibling> pending = newest == null ? current.deadlines().pending(terms.wallMillis()) : List.of();
+        Predicate<Sibling> isHidden = sibling -> !isElementOf(change.type(), sibling) && isAlive(sibling);
+        boolean uncovers = left == null
+                || current.siblings().stream()
+                        .anyMatch(isHidden.and(hidden -> Sibling.compareByWriteOrder(hidden, left) > 0));
+        return sibling -> isInPast(sibling) && (pending.contains(sibling) || (uncovers && isHidden.test(sibling)));
     }
 
     /// Selects the lifetimes that the change replaces, and those whose field has no value any more. It also selects the
