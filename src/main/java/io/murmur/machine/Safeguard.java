@@ -50,7 +50,7 @@ public enum Safeguard {
     EXPIRE_SPARES_EXPIRED,
     /// A delete or an expiry event keeps the last deadline that has passed. Protects: expired values do not come back.
     KEEP_PASSED_DEADLINE,
-    /// An addition that creates a key drops the deadlines of its earlier life. Protects: a new key does not expire.
+    /// An addition drops the deadlines of an earlier life of its key. Protects: a new key does not expire.
     NEW_KEY_DROPS_DEADLINE,
     /// The deadlines and hidden values of a collection end with its last element. Protects: G11.
     END_KEY_WITH_LAST_ELEMENT,

@@ -12,6 +12,7 @@ import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.change.Addition;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
@@ -42,6 +43,7 @@ import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Applies one write to a large collection. Each element is changed where it is, by the rules of whole objects: in the
@@ -151,8 +153,8 @@ public final class RowEdit {
         return ElementSum.encodedNumber(increment.type(), visible == null ? null : visible.value());
     }
 
-    /// Deletes the rows of a collection that has ended with its last field, before the key is created again. Rows that
-    /// have expired with the key stay, like other expired values.
+    /// Deletes the rows of a hash that has ended with its last field, before the key is created with another type.
+    /// Other expired rows stay, like all expired values.
     public void endIfExpired(Mutation write) {
         StoredObject head = head();
         if (head.hasRows()
@@ -160,7 +162,9 @@ public final class RowEdit {
                 && !write.isRemoval()
                 && (!HeadMarks.keepsExpiredRows(terms)
                         || head.rowSpans().stream()
-                                .anyMatch(span -> head.keyExpiryTimeOf(span) > terms.wallMillis()))) {
+                                .anyMatch(span -> head.keyExpiryTimeOf(span) > terms.wallMillis()
+                                        && !(write instanceof ElementRule rule
+                                                && rule.type() == Addition.typeOf(span))))) {
             KeyType type =
                     Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
             draft.change(owner, 1, event -> HeadMarks.endRows(head, type, event, terms));
@@ -218,6 +222,11 @@ public final class RowEdit {
         for (int i : inRows) {
             Key key = rowKeyOf(states.get(i));
             List<Sibling> spared = sparedIn(key, states.get(i).row(), isIncrement);
+            if (!(change instanceof PutElements)) {
+                expiredIn(key, states.get(i).row())
+                        .filter(event -> !spared.contains(event))
+                        .forEach(spared::add);
+            }
             StoredObject row = without(spared, states.get(i).row());
             applyTo(key, row, select(change, states, List.of(i), row), spared);
         }
@@ -240,6 +249,17 @@ public final class RowEdit {
             }
         }
         return spared;
+    }
+
+    /// Returns the values of a row that have expired with the key. They stay, as they do in a small collection.
+    private Stream<Sibling> expiredIn(Key key, StoredObject shown) {
+        return draft.current(key).siblings().stream()
+                .filter(event -> event.isValue()
+                        && !shown.holds(event.dot())
+                        && event.dot().counter()
+                                > RowSpan.deletedUpTo(head(), event.dot().actor()))
+                .sorted(Sibling::compareByWriteOrder)
+                .limit(HeadMarks.keepsExpiredRows(terms) ? Addition.EXPIRED_LIVES_MAX : 0);
     }
 
     private static StoredObject without(List<Sibling> spared, StoredObject row) {

@@ -227,6 +227,11 @@ public final class Deadlines {
         return events;
     }
 
+    /// Returns whether an expiry event reaches a value, provided that the value has not expired before.
+    public static boolean reaches(Sibling event, Sibling value) {
+        return reaches(deadlineOf(event), subjectOf(value));
+    }
+
     /// Returns the expiry events that have neither passed nor been replaced.
     public List<Sibling> pending(long wallMillis) {
         List<Sibling> events = new ArrayList<>(0);

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.Deadlines;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
@@ -97,14 +98,15 @@ public final class Addition {
     ///
     /// - the markers of earlier removals;
     /// - plain values that have lost under last-writer-wins, which would show again if the winner were removed;
-    /// - pending deadlines if the key does not exist, because they belong to its earlier life;
+    /// - pending deadlines that reach no live value, because they belong to an earlier life of the key;
     /// - expired values beyond the limits.
     static Predicate<Sibling> obsoleteIn(StoredObject current, Terms terms) {
-        boolean endsDeadlines = !current.expiries().isEmpty()
-                && !terms.shows(current)
-                && terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE);
-        List<Sibling> pending = endsDeadlines ? current.deadlines().pending(terms.wallMillis()) : List.of();
         Predicate<Sibling> isLost = current.lostToLastWriter(terms.conflict());
+        List<Sibling> pending = current.expiries().isEmpty() || !terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE)
+                ? List.of()
+                : current.deadlines().pending(terms.wallMillis()).stream()
+                        .filter(event -> !reachesLiveValue(event, current, isLost, terms))
+                        .toList();
         long keptUpTo = lastKeptExpiryTime(current, terms);
         return sibling -> sibling.isRemoval()
                 || isLost.test(sibling)
@@ -113,6 +115,19 @@ public final class Addition {
                         && isDroppable(sibling)
                         && current.expiryTimeOf(sibling) > keptUpTo
                         && current.expiryTimeOf(sibling) <= terms.wallMillis());
+    }
+
+    private static boolean reachesLiveValue(
+            Sibling event, StoredObject current, Predicate<Sibling> isLost, Terms terms) {
+        for (Sibling value : current.siblings()) {
+            if (value.isValue()
+                    && !isLost.test(value)
+                    && Deadlines.reaches(event, value)
+                    && current.expiryTimeOf(value) > terms.wallMillis()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /// The spans of a large collection have a limit of their own. Under last-writer-wins, an expired plain value may
