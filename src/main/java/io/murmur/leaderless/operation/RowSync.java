@@ -36,6 +36,7 @@ import org.jspecify.annotations.Nullable;
 final class RowSync implements RequestMachine {
     private static final int PHASE_VERSIONS = 0;
     private static final long LARGE_BYTES = 256 << 10;
+    private static final long MILLIS_PER_THOUSAND_ROWS = 400;
 
     /// A page may wait for a slow disk or a thin link, and a new transfer would begin at the start.
     private static final long PAGE_TIMEOUT_FACTOR = 8;
@@ -117,7 +118,7 @@ final class RowSync implements RequestMachine {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         retryNanos = now.nanosAfterMillis(
-                (isPull() ? syncs.hedgeMillis() : syncs.resendMillis()) + target.allowanceMillis());
+                (isPull() ? syncs.hedgeMillis() : syncs.resendMillis()) + mergeMillis() + target.allowanceMillis());
         catchUpDeadlineNanos = now.nanosAfterMillis(CATCH_UP_MILLIS_MAX);
         if (goal.isStoredLocally()) {
             synced.add(target.self());
@@ -312,8 +313,8 @@ final class RowSync implements RequestMachine {
         if (now.hasReached(retryNanos)) {
             // Each resend of many rows costs a replica much work, so the pauses grow.
             retryMillis = Math.min(PAGE_TIMEOUT_FACTOR * syncs.resendMillis(), retryMillis + syncs.resendMillis());
-            retryNanos =
-                    now.nanosAfterMillis((isLarge() ? retryMillis : syncs.resendMillis()) + target.allowanceMillis());
+            retryNanos = now.nanosAfterMillis(
+                    (isLarge() ? retryMillis : syncs.resendMillis()) + mergeMillis() + target.allowanceMillis());
             isLate = true;
             failed.forEach(versions::remove);
             failed.clear();
@@ -323,6 +324,13 @@ final class RowSync implements RequestMachine {
                     .forEach(node -> ask(node, out));
         }
         proceed(now, out);
+    }
+
+    /// Returns how long a slow replica may need for the written rows. An earlier resend would only add to its work.
+    private long mergeMillis() {
+        ExecutedKey.Rows pushed = goal.pushed();
+        RowDelta written = pushed == null ? null : pushed.written();
+        return written == null ? 0 : written.rows().size() / 1_000 * MILLIS_PER_THOUSAND_ROWS;
     }
 
     private boolean isLarge() {

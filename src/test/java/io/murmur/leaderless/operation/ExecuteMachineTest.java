@@ -23,6 +23,7 @@ import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -40,9 +41,12 @@ import io.murmur.machine.Value;
 import io.murmur.machine.trace.ServiceTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.LongFunction;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /// Plays the messages of a program to the coordinator on node A. A, B and C are the replicas, and R = W = 2.
@@ -254,6 +258,21 @@ class ExecuteMachineTest {
 
     private ReplicaRequest.Execute lastProgram() {
         return (ReplicaRequest.Execute) pending.getLast().message();
+    }
+
+    @Test
+    void givesReplicasTimeForManyRowsBeforeItSendsThemAgain() {
+        Map<Key, StoredObject> rows = new TreeMap<>();
+        IntStream.range(0, 1_000).forEach(i -> rows.put(ElementRows.keyOf(KEY, Value.of("m" + i)), NEW));
+        var version = new RowVersion(NEW.context(), NEW.context(), NEW.context());
+        var written = new ExecutedKey.Rows(version, new RowDelta(NEW, rows), VersionVector.EMPTY);
+        beginExecuting();
+        executed(new ExecutedKey(KEY, NEW, List.of(dot(A, 1)), VersionVector.EMPTY, written));
+
+        tick(400);
+        assertEquals(List.of(B, C), receivers(ReplicaRequest.MergeRows.class));
+        tick(500);
+        assertEquals(List.of(B, C, B, C), receivers(ReplicaRequest.MergeRows.class));
     }
 
     @Test
