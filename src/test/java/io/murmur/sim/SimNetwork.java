@@ -1,6 +1,7 @@
 package io.murmur.sim;
 
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
@@ -12,6 +13,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.IntPredicate;
+import java.util.function.IntUnaryOperator;
 
 /// Simulates the network between nodes. Its faults are a delay per link, loss, duplication, reordering, very late
 /// messages, and network partitions in one or both directions.
@@ -35,6 +37,7 @@ final class SimNetwork {
     private final long[][] delayNanos;
     private boolean hasFaults = true;
     private int hidingNode = -1;
+    private boolean dropsRepair;
 
     SimNetwork(World world, Options options, Conditions conditions, Receiver receiver) {
         this.conditions = conditions;
@@ -60,6 +63,7 @@ final class SimNetwork {
     void send(int from, int to, Envelope envelope, int waitsMillis) {
         if (linkDown[from][to]
                 || (hasFaults && chance(options.lossPercent()))
+                || (dropsRepair && envelope.message() instanceof SyncMessage)
                 || hidesSkippedCounters(from, envelope.message())) {
             return;
         }
@@ -124,6 +128,17 @@ final class SimNetwork {
     void separate(IntPredicate isInside) {
         forEachLink((from, to) -> linkDown[from][to] |= isInside.test(from) != isInside.test(to));
         noteLinks();
+    }
+
+    /// Takes down exactly the links between nodes on different sides.
+    void split(IntUnaryOperator sideOfNode) {
+        forEachLink((from, to) -> linkDown[from][to] = sideOfNode.applyAsInt(from) != sideOfNode.applyAsInt(to));
+        noteLinks();
+    }
+
+    /// Sets whether all messages of anti-entropy are lost, so that replicas stay outdated.
+    void dropRepair(boolean drops) {
+        dropsRepair = drops;
     }
 
     private interface Link {

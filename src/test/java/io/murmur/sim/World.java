@@ -2,6 +2,7 @@ package io.murmur.sim;
 
 import java.util.Arrays;
 import java.util.SplittableRandom;
+import java.util.function.BooleanSupplier;
 
 /// Simulates time with a queue of scheduled actions. Actions with the same time run in the order of scheduling, so a
 /// run depends only on its seed. Everything that happens is added to a trace hash.
@@ -62,6 +63,13 @@ public final class World {
             queue.removeFirst().run();
         }
         now = Math.max(now, nanos);
+    }
+
+    /// Runs scheduled actions until `isDone` holds, but not beyond `nanos`.
+    public void runUntil(long nanos, BooleanSupplier isDone) {
+        while (!isDone.getAsBoolean() && now < nanos) {
+            runUntil(queue.isEmpty() ? nanos : Math.min(nanos, queue.firstNanos()));
+        }
     }
 
     /// Folds an event of the run into the trace hash.

@@ -1,0 +1,71 @@
+package io.murmur.sim.spec;
+
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.function.Function;
+
+/// Enumerates the results of a function that may decide either way at each [Corner].
+final class Choices {
+    /// The cases in which the guarantees allow two results.
+    enum Corner {
+        /// An unbroken series of renewals counts as running from the first one, because anything else needs unbounded
+        /// state. So it may extend an unseen addition that has expired since then.
+        SERIES_OF_RENEWALS,
+
+        /// An addition had expired at the replica of an `EXPIRE`, but a concurrent renewal kept it alive.
+        EXPIRED_ONLY_THERE,
+
+        /// A `SET` has seen a time that had passed, or a delete has seen such a time of a `SET`.
+        REMOVED_PASSED_TIME,
+
+        /// A removal names an element that had expired at its replica.
+        REMOVED_EXPIRED_ELEMENT,
+
+        /// A removal of elements is newer than a concurrent write of another type.
+        TYPE_OF_REMOVAL,
+
+        /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
+        ROWS_OF_WRITER
+    }
+
+    private final List<Boolean> decisions = new ArrayList<>();
+    private final Set<Corner> met;
+    private int next;
+
+    private Choices(Set<Corner> met) {
+        this.met = met;
+    }
+
+    /// Returns all results, beginning with the one in which no corner deviates from the general rules.
+    ///
+    /// @param met receives the corners that were met
+    static <T> List<T> all(Set<Corner> met, Function<Choices, T> function) {
+        var choices = new Choices(met);
+        Set<T> results = new LinkedHashSet<>();
+        do {
+            results.add(function.apply(choices));
+        } while (choices.advance());
+        return List.copyOf(results);
+    }
+
+    /// Returns whether the result deviates from the general rules at this corner.
+    boolean deviates(Corner corner) {
+        met.add(corner);
+        if (next == decisions.size()) {
+            decisions.add(false);
+        }
+        return decisions.get(next++);
+    }
+
+    private boolean advance() {
+        next = 0;
+        int last = decisions.lastIndexOf(false);
+        if (last >= 0) {
+            decisions.subList(last, decisions.size()).clear();
+            decisions.add(true);
+        }
+        return last >= 0;
+    }
+}

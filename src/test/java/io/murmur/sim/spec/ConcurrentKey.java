@@ -1,0 +1,96 @@
+package io.murmur.sim.spec;
+
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// The specification of one key with `conflict = siblings`. It takes the commands, with what each had seen and when it
+/// ran, and gives what a reader must see at a given time.
+///
+/// A command gets the reply that one Redis would give for what its [Replica] shows, and then has its [Effects]. Where
+/// the guarantees allow two results ([Choices.Corner]), both are followed until a reply excludes one.
+final class ConcurrentKey {
+    private final boolean hasRows;
+    private final Set<Choices.Corner> corners = EnumSet.noneOf(Choices.Corner.class);
+
+    /// The possible histories. Each has one event for each command.
+    private List<List<Event>> histories = List.of(List.of());
+
+    private record Result(List<Event> history, String reply) {}
+
+    /// @param hasRows whether a collection may be large
+    ConcurrentKey(boolean hasRows) {
+        this.hasRows = hasRows;
+    }
+
+    /// Returns the corners that the history has met.
+    Set<Choices.Corner> corners() {
+        return corners;
+    }
+
+    /// Adds the next command, and checks its reply.
+    @Nullable
+    Mismatch write(Step step, String reply) {
+        List<Result> results = histories.stream()
+                .flatMap(history -> Choices.all(corners, choices -> execute(history, step, choices)).stream())
+                .toList();
+        histories = results.stream()
+                .filter(result -> result.reply().equals(reply))
+                .map(Result::history)
+                .distinct()
+                .toList();
+        return histories.isEmpty()
+                ? new Mismatch(
+                        Mismatch.WRONG_REPLY + step.verb(),
+                        anyOf(results.stream().map(Result::reply)))
+                : null;
+    }
+
+    private Result execute(List<Event> history, Step step, Choices choices) {
+        Replica replica = replicaOf(history, step.seen(), step.millis(), choices);
+        String reply = OneRedis.showing(replica.view())
+                .run(List.of(step.command()), step.millis())
+                .replies()
+                .getFirst();
+        var effects = new Effects(step, replica, hasRows, choices);
+        List<Event> longer = new ArrayList<>(history);
+        longer.add(OneRedis.isError(reply) ? effects.nothing() : effects.event());
+        return new Result(longer, reply);
+    }
+
+    /// Checks what a reader sees.
+    ///
+    /// @param seen a bit for the index of each command that its replica has
+    @Nullable
+    Mismatch read(long seen, long millis, View actual) {
+        List<List<Event>> possible = histories;
+        histories = possible.stream()
+                .filter(history -> viewsOf(history, seen, millis).contains(actual))
+                .toList();
+        if (!histories.isEmpty()) {
+            return null;
+        }
+        List<View> allowed = possible.stream()
+                .flatMap(history -> viewsOf(history, seen, millis).stream())
+                .toList();
+        return new Mismatch(actual.differenceFrom(allowed.getFirst()), anyOf(allowed.stream()));
+    }
+
+    private List<View> viewsOf(List<Event> history, long seen, long millis) {
+        return Choices.all(
+                corners, choices -> replicaOf(history, seen, millis, choices).view());
+    }
+
+    private static Replica replicaOf(List<Event> history, long seen, long millis, Choices choices) {
+        return new Replica(
+                history.stream().filter(event -> event.step().isIn(seen)).toList(), millis, choices);
+    }
+
+    private static String anyOf(Stream<?> results) {
+        return results.map(Object::toString).distinct().collect(Collectors.joining(" or "));
+    }
+}

@@ -1,0 +1,47 @@
+package io.murmur.sim.spec;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/// What a command has done, given the data that its replica had.
+///
+/// @param removed the data that it replaces or deletes
+/// @param clearing which of the deadlines that it has seen it removes
+/// @param shown the data that had not expired at its replica, including hidden ones
+/// @param expired the other data that its replica had
+record Event(
+        Step step,
+        List<Datum> added,
+        List<Datum> removed,
+        Clearing clearing,
+        @Nullable Deadline deadline,
+        List<Datum> shown,
+        List<Datum> expired) {
+
+    enum Clearing {
+        NONE,
+
+        /// An addition to a key that does not exist drops the pending deadlines.
+        PENDING,
+
+        /// A delete also may drop the passed time of a `SET`. It keeps an `EXPIRE` that has passed.
+        DELETE,
+
+        /// A `SET` also may drop any passed time.
+        SET
+    }
+
+    /// An `EXPIRE`, a `PERSIST`, the time of a `SET`, or an `HEXPIRE`.
+    ///
+    /// @param atMillis the expiry time. It is [View#NEVER] for `PERSIST`, and for a `SET` without a time
+    /// @param seriesMillis the time of the first command in its unbroken series of renewals
+    record Deadline(Step step, long atMillis, long seriesMillis) {
+        boolean isOfSet() {
+            return step.verb().type().equals("string");
+        }
+
+        boolean isOfFields() {
+            return step.verb().type().equals("hash");
+        }
+    }
+}

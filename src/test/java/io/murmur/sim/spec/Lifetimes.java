@@ -1,0 +1,132 @@
+package io.murmur.sim.spec;
+
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+
+/// G14: derives when each datum expires, by following a reader's events in the order of time.
+///
+/// - Additions (elements, increments, `PFADD`, pushes) copy no time.
+/// - An `EXPIRE` applies to the data that its replica showed, whatever happened elsewhere.
+/// - It also applies to unseen additions that were alive when it ran, and to those that were made afterwards, before it
+///   passed or was replaced. It never applies to an unseen `SET` value.
+/// - The time of a `SET` applies in the same way, but only to increments of the key and to `PFADD`s.
+/// - A deadline replaces those that it has seen. Among concurrent ones that apply to a datum, the latest time wins.
+/// - A `SET` or delete removes the pending deadlines that it has seen. Unseen additions then stay without them.
+/// - The time of a field applies only to the values that its replica showed.
+final class Lifetimes {
+    private final Choices choices;
+
+    /// The deadlines that apply to each unit.
+    private final Map<Datum.Unit, List<Event.Deadline>> ofKey = new LinkedHashMap<>();
+
+    private final Map<Datum.Unit, List<Event.Deadline>> ofField = new LinkedHashMap<>();
+
+    /// The deadlines of the key that nothing has replaced or removed.
+    private final List<Event.Deadline> current = new ArrayList<>();
+
+    /// @param data the data whose times are needed
+    Lifetimes(List<Event> events, List<Datum> data, Choices choices) {
+        this.choices = choices;
+        for (Event event : events) {
+            long millis = event.step().millis();
+            Map<Datum.Unit, Long> before = new LinkedHashMap<>();
+            ofKey.forEach((unit, deadlines) -> before.put(unit, latestOf(deadlines)));
+            if (event.clearing() != Event.Clearing.NONE) {
+                current.removeIf(deadline -> event.step().hasSeen(deadline.step()));
+                ofKey.values().forEach(deadlines -> deadlines.removeIf(deadline -> clears(event, deadline)));
+            }
+            data.stream()
+                    .map(Datum::unit)
+                    .filter(unit -> unit.origin().equals(event.step()))
+                    .forEach(unit -> add(unit, millis));
+            Event.Deadline deadline = event.deadline();
+            if (deadline != null && deadline.isOfFields()) {
+                ofField.forEach((unit, deadlines) -> {
+                    if (has(event.shown(), unit)
+                            && event.step().command().names().contains(unit.name())) {
+                        replace(deadlines, deadline);
+                    }
+                });
+            } else if (deadline != null) {
+                replace(current, deadline);
+                ofKey.forEach((unit, deadlines) -> {
+                    if (applies(event, deadline, unit, before.getOrDefault(unit, View.NEVER))) {
+                        replace(deadlines, deadline);
+                    }
+                });
+            }
+        }
+    }
+
+    private void add(Datum.Unit unit, long millis) {
+        ofField.put(unit, new ArrayList<>());
+        ofKey.put(
+                unit,
+                current.stream()
+                        .filter(deadline -> deadline.atMillis() > millis && reachesUnseen(deadline, unit))
+                        .collect(Collectors.toCollection(ArrayList::new)));
+    }
+
+    private boolean clears(Event event, Event.Deadline deadline) {
+        if (!event.step().hasSeen(deadline.step())) {
+            return false;
+        }
+        boolean mayDropPassed = event.clearing() == Event.Clearing.SET
+                || (event.clearing() == Event.Clearing.DELETE && deadline.isOfSet());
+        return deadline.atMillis() > event.step().millis()
+                || (mayDropPassed && choices.deviates(Choices.Corner.REMOVED_PASSED_TIME));
+    }
+
+    /// @param expiresAt the time that the unit had before the event
+    private boolean applies(Event event, Event.Deadline deadline, Datum.Unit unit, long expiresAt) {
+        boolean isAlive = expiresAt > event.step().millis();
+        if (unit.origin().equals(event.step()) || (!deadline.isOfSet() && has(event.shown(), unit))) {
+            return true;
+        } else if (!reachesUnseen(deadline, unit)) {
+            return false;
+        } else if (!deadline.isOfSet() && has(event.expired(), unit)) {
+            return isAlive && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
+        }
+        return isAlive || (expiresAt > deadline.seriesMillis() && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+    }
+
+    private static boolean reachesUnseen(Event.Deadline deadline, Datum.Unit unit) {
+        Verb verb = unit.origin().verb();
+        return verb == Verb.INCRBY
+                || verb == Verb.PFADD
+                || !(deadline.isOfSet() || verb.type().equals("string"));
+    }
+
+    private static boolean has(List<Datum> data, Datum.Unit unit) {
+        return data.stream().anyMatch(datum -> datum.unit().equals(unit));
+    }
+
+    private static void replace(List<Event.Deadline> deadlines, Event.Deadline next) {
+        deadlines.removeIf(deadline -> next.step().hasSeen(deadline.step()));
+        deadlines.add(next);
+    }
+
+    private static long latestOf(List<Event.Deadline> deadlines) {
+        return deadlines.stream().mapToLong(Event.Deadline::atMillis).max().orElse(View.NEVER);
+    }
+
+    long keyTimeOf(Datum datum) {
+        return latestOf(ofKey.getOrDefault(datum.unit(), List.of()));
+    }
+
+    long fieldTimeOf(Datum datum) {
+        return latestOf(ofField.getOrDefault(datum.unit(), List.of()));
+    }
+
+    /// Returns since when the series runs that a new `EXPIRE` continues.
+    long seriesMillisAt(long millis) {
+        return current.stream()
+                .filter(deadline -> deadline.atMillis() > millis)
+                .mapToLong(Event.Deadline::seriesMillis)
+                .min()
+                .orElse(millis);
+    }
+}

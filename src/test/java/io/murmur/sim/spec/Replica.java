@@ -1,0 +1,145 @@
+package io.murmur.sim.spec;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/// What a replica with some events has at one time, and what it shows. This is the table of concurrent commands in
+/// `src/docs/develop/data-types.md`.
+///
+/// - A datum exists until a command that has seen it removes it. It is shown until it expires ([Lifetimes]).
+/// - The newest write decides the type. Data of other types are hidden.
+/// - Of concurrent values of a string or an element, the newest is shown, plus all increments.
+/// - Concurrent scores are folded in the order of time. `GT` keeps the higher one, and `LT` the lower one.
+/// - `TTL` is the latest time of all data that have not expired, including hidden ones.
+final class Replica {
+    private final List<Datum> data = new ArrayList<>();
+    private final List<Datum> shown = new ArrayList<>();
+    private final Lifetimes lifetimes;
+    private final View view;
+
+    /// @param events the events, in the order of time
+    Replica(List<Event> events, long millis, Choices choices) {
+        for (Event event : events) {
+            data.removeAll(event.removed());
+            data.addAll(event.added());
+        }
+        lifetimes = new Lifetimes(events, data, choices);
+        long expiresAt = 0;
+        for (Datum datum : data) {
+            long keyTime = keyTimeOf(datum, events, millis, choices);
+            if (Math.min(keyTime, lifetimes.fieldTimeOf(datum)) > millis) {
+                shown.add(datum);
+                expiresAt = datum.isRows() ? expiresAt : Math.max(expiresAt, keyTime);
+            }
+        }
+        List<Datum> values = shown.stream().filter(datum -> !datum.isRows()).toList();
+        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values, events, choices), expiresAt);
+    }
+
+    /// Returns all data that nothing has removed, including expired ones.
+    List<Datum> data() {
+        return data;
+    }
+
+    /// Returns the data that have not expired, including hidden ones.
+    List<Datum> shown() {
+        return shown;
+    }
+
+    Lifetimes lifetimes() {
+        return lifetimes;
+    }
+
+    View view() {
+        return view;
+    }
+
+    private long keyTimeOf(Datum datum, List<Event> events, long millis, Choices choices) {
+        long own = lifetimes.keyTimeOf(datum);
+        Datum rows = datum.isRows() ? null : rowsOf(datum, events);
+        long ofRows = rows == null ? own : lifetimes.keyTimeOf(rows);
+        boolean differs = ofRows != own && Math.max(own, ofRows) > millis;
+        return differs && choices.deviates(Choices.Corner.ROWS_OF_WRITER) ? ofRows : own;
+    }
+
+    /// Returns the datum that stands for the latest addition of the writer at which `datum` was still shown.
+    private @Nullable Datum rowsOf(Datum datum, List<Event> events) {
+        return events.reversed().stream()
+                .filter(event -> event.step().replica() == datum.step().replica())
+                .filter(event -> event.shown().contains(datum) || event.added().contains(datum))
+                .flatMap(event -> event.added().stream())
+                .filter(rows -> rows.isRows() && rows.type().equals(datum.type()) && data.contains(rows))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /// A removal of some elements is a write of their type too, so it does not uncover the data that were hidden.
+    private static String typeOf(List<Datum> values, List<Event> events, Choices choices) {
+        Datum newest = values.getLast();
+        for (Event event : events.reversed()) {
+            Step step = event.step();
+            String type = step.verb().type();
+            if (step.index() > newest.step().index()
+                    && !event.removed().isEmpty()
+                    && !type.equals(newest.type())
+                    && values.stream().anyMatch(datum -> datum.type().equals(type))
+                    && ((step.hasSeen(newest.step()) && event.clearing() == Event.Clearing.NONE)
+                            || choices.deviates(Choices.Corner.TYPE_OF_REMOVAL))) {
+                return type;
+            }
+        }
+        return newest.type();
+    }
+
+    private View viewOf(List<Datum> values, String type, long expiresAt) {
+        SortedMap<String, String> entries = new TreeMap<>();
+        SortedMap<String, Long> fieldsExpireAt = new TreeMap<>();
+        values.stream()
+                .filter(datum -> datum.type().equals(type))
+                .collect(Collectors.groupingBy(Datum::name))
+                .forEach((name, versions) -> {
+                    entries.put(name, valueOf(type, versions));
+                    fieldsExpireAt.put(name, lifetimes.fieldTimeOf(versions.getLast()));
+                });
+        fieldsExpireAt.values().removeIf(time -> time == View.NEVER);
+        return new View(type, entries, expiresAt, fieldsExpireAt);
+    }
+
+    private static String valueOf(String type, List<Datum> versions) {
+        if (type.equals("list")) {
+            return inListOrder(versions).stream()
+                    .map(item -> Long.toString(item.number()))
+                    .collect(Collectors.joining(" "));
+        } else if (type.equals("set") || type.equals(View.HYPERLOGLOG)) {
+            return "";
+        }
+        Datum base = null;
+        long sum = 0;
+        for (Datum version : versions) {
+            Verb verb = version.step().verb();
+            if (version.isIncrement()) {
+                sum += version.number();
+            } else if (base == null
+                    || !(verb == Verb.ZADD_GT && version.number() < base.number())
+                            && !(verb == Verb.ZADD_LT && version.number() > base.number())) {
+                base = version;
+            }
+        }
+        return base != null && base.step().verb() == Verb.SET_TEXT
+                ? "text" + base.number()
+                : Long.toString(sum + (base == null ? 0 : base.number()));
+    }
+
+    /// Sorts the elements of a list. Concurrent pushes are in the order of time.
+    static List<Datum> inListOrder(List<Datum> items) {
+        return items.stream()
+                .sorted(Comparator.comparingInt(item -> (item.step().verb() == Verb.LPUSH ? -1 : 1)
+                        * item.step().index()))
+                .toList();
+    }
+}
