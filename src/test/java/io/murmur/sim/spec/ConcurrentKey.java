@@ -67,17 +67,22 @@ final class ConcurrentKey {
     /// @param seen a bit for the index of each command that its replica has
     @Nullable
     Mismatch read(long seen, long millis, View actual) {
-        List<List<Event>> possible = histories;
-        histories = possible.stream()
+        List<List<Event>> fitting = histories.stream()
                 .filter(history -> viewsOf(history, seen, millis).contains(actual))
                 .toList();
-        if (!histories.isEmpty()) {
+        if (!fitting.isEmpty()) {
+            histories = fitting;
             return null;
         }
-        List<View> allowed = possible.stream()
+        List<View> allowed = viewsAt(seen, millis);
+        return new Mismatch(actual.differenceFrom(allowed.getFirst()), anyOf(allowed.stream()));
+    }
+
+    /// Returns the views that a reader may get.
+    List<View> viewsAt(long seen, long millis) {
+        return histories.stream()
                 .flatMap(history -> viewsOf(history, seen, millis).stream())
                 .toList();
-        return new Mismatch(actual.differenceFrom(allowed.getFirst()), anyOf(allowed.stream()));
     }
 
     private List<View> viewsOf(List<Event> history, long seen, long millis) {
@@ -90,7 +95,7 @@ final class ConcurrentKey {
                 history.stream().filter(event -> event.step().isIn(seen)).toList(), millis, choices);
     }
 
-    private static String anyOf(Stream<?> results) {
+    static String anyOf(Stream<?> results) {
         return results.map(Object::toString).distinct().collect(Collectors.joining(" or "));
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.sim.spec;
 
+import io.murmur.sim.ScriptedCluster;
 import io.murmur.sim.Verdicts;
 import io.murmur.sim.World;
 import java.util.ArrayList;
@@ -51,6 +52,12 @@ final class Findings {
         String text = TIME.matcher(run + "\n    " + String.join("\n    ", lines))
                 .replaceAll(time -> "@" + (Long.parseLong(time.group()) - World.wallMillis(0)));
         add(kind, 1, new Example(lines.size(), text));
+    }
+
+    /// Adds what the cluster itself has recorded.
+    void addFactsOf(ScriptedCluster cluster) {
+        checked.add("moves", cluster.moves());
+        cluster.violations().forEach(violation -> violate("a node has noticed a fault", List.of(violation)));
     }
 
     void addAll(Findings other) {

@@ -21,7 +21,7 @@ import java.util.stream.Stream;
 
 /// One key on a single server, whose commands the engine executes. Immutable.
 record OneRedis(SortedMap<Key, Item> rows) {
-    static final OneRedis EMPTY = new OneRedis(Collections.emptySortedMap());
+    private static final OneRedis EMPTY = new OneRedis(Collections.emptySortedMap());
 
     /// The names that elements may have. A HyperLogLog is read by testing each of them.
     static final List<String> NAMES = List.of("a", "b", "c", "d", "e", "f");

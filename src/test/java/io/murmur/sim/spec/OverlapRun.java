@@ -14,11 +14,11 @@ import java.util.stream.IntStream;
 
 /// Checks G12 and G13 with clients whose commands overlap, while nodes fail.
 ///
-/// Some keys get any commands, and must afterwards expire when `TTL` says. The others get only increments, while one
-/// client drains them with `GETDEL`, with transactions, and as `RENAME` does.
+/// Some keys get any commands, and must afterwards expire when `TTL` says, and behave as on one Redis. The others get
+/// only increments, while one client drains them with `GETDEL`, with transactions, and as `RENAME` does.
 final class OverlapRun {
     private static final int EXPIRING_KEYS = 6;
-    private static final int COMMANDS_PER_KEY = 8;
+    private static final int COMMANDS_PER_BURST = 4;
     private static final int BURSTS = 6;
     private static final long BURST_MILLIS = 12;
     private static final int DELETE_TRIES = 5;
@@ -92,11 +92,11 @@ final class OverlapRun {
         if (cluster.converge(_ -> true)) {
             new Aftermath(cluster, writers, findings, random, (_, _, _) -> {}).check(expiring);
             counters.forEach(this::checkCounts);
+            expiring.forEach(this::continueWithoutOverlap);
         } else {
             findings.violate("the replicas do not converge", List.of());
         }
-        findings.checked().add("moves", cluster.moves());
-        cluster.violations().forEach(violation -> findings.violate("a node has noticed a fault", List.of(violation)));
+        findings.addFactsOf(cluster);
         return findings;
     }
 
@@ -135,9 +135,9 @@ final class OverlapRun {
     }
 
     private void scheduleCommands(TestedKey key) {
-        for (int left = COMMANDS_PER_KEY / 2; left > 0; left--) {
-            // The time passes only after the replicas have converged.
-            sendSoon(key, key.draw(world.wallMillis() + random.nextInt(2) * LINGERING_MILLIS), _ -> {});
+        for (int left = COMMANDS_PER_BURST; left > 0; left--) {
+            // Half of the times pass only after the replicas have converged.
+            sendSoon(key, key.draw(world.wallMillis() + random.nextInt(2) * LINGERING_MILLIS, _ -> true), _ -> {});
         }
     }
 
@@ -212,6 +212,19 @@ final class OverlapRun {
             counter.key.log(startMillis, "n" + node + " drains -> UNKNOWN");
             counter.specification.noteUnknownDrain();
             counter.isDrainOpen = true;
+        }
+    }
+
+    /// G11 holds again from the converged state.
+    private void continueWithoutOverlap(TestedKey key) {
+        View converged = key.isRetired() ? null : collector.read(anyNode(), key);
+        if (converged != null) {
+            key.log(world.wallMillis(), "has converged to " + converged);
+            var client = new SequentialClient(cluster, collector, findings, key, converged);
+            for (int left = COMMANDS_PER_BURST; left > 0; left--) {
+                client.write(anyNode());
+                client.read();
+            }
         }
     }
 

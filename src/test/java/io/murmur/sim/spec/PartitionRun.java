@@ -99,7 +99,7 @@ final class PartitionRun {
         subjects.values()
                 .forEach(subject ->
                         subject.specification.corners().forEach(corner -> findings.count("corner." + corner)));
-        cluster.violations().forEach(violation -> findings.violate("a node has noticed a fault", List.of(violation)));
+        findings.addFactsOf(cluster);
         return findings;
     }
 
@@ -155,7 +155,7 @@ final class PartitionRun {
 
     private void write(Subject subject, int node) {
         long startMillis = nextClearMoment();
-        Command command = subject.key.draw(startMillis);
+        Command command = subject.key.draw(startMillis, _ -> true);
         Connection.Route route = Connection.routeOf(command, random.nextInt(4) != 0);
         Connection.Answer answer = client.write(node, subject.key, List.of(command), route);
         subject.key.log(startMillis, "n" + node + " " + route + " " + command + " -> " + answer);

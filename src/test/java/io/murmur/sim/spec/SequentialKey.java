@@ -10,7 +10,12 @@ import org.jspecify.annotations.Nullable;
 /// A command takes effect at some moment between its start and its end. If the key expires in between, both results
 /// are possible until a reply excludes one.
 final class SequentialKey {
-    private List<OneRedis> states = List.of(OneRedis.EMPTY);
+    private List<OneRedis> states;
+
+    /// @param first the converged state of the key
+    SequentialKey(View first) {
+        this.states = List.of(OneRedis.showing(first));
+    }
 
     /// Executes a command or a transaction.
     ///

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
+import java.util.function.Predicate;
 
 /// One key of a run. It draws the key's commands, and keeps its history for the report.
 final class TestedKey {
@@ -66,12 +67,13 @@ final class TestedKey {
         isRetired = true;
     }
 
-    /// Draws a command. The first one writes a value.
-    Command draw(long nowMillis) {
+    /// Draws one of the selected commands. The first one writes a value.
+    Command draw(long nowMillis, Predicate<Verb> isSelected) {
         Verb verb;
         do {
             verb = verbs.get(random.nextInt(verbs.size()));
-        } while ((commands == 0 && !writesValue(verb))
+        } while (!isSelected.test(verb)
+                || (commands == 0 && !writesValue(verb))
                 || (verb == Verb.PFADD && family == Family.HYPERLOGLOG && sketchAdditions == OneRedis.NAMES.size()));
         commands++;
         long lifetime = GRID_MILLIS * random.nextLong(2, LIFETIME_MILLIS_MAX / GRID_MILLIS / (1 + random.nextInt(3)));

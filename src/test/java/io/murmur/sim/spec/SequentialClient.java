@@ -1,0 +1,114 @@
+package io.murmur.sim.spec;
+
+import io.murmur.sim.ScriptedCluster;
+import java.util.List;
+import java.util.SplittableRandom;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Sends the commands of one key one after the other, and checks G11 for each.
+final class SequentialClient {
+    private final ScriptedCluster cluster;
+    private final Connection connection;
+    private final Findings findings;
+    private final SplittableRandom random;
+    private final TestedKey key;
+    private final SequentialKey specification;
+    private Verb.@Nullable Group lastWrite;
+
+    /// @param first what the key shows before the first command
+    SequentialClient(ScriptedCluster cluster, Connection connection, Findings findings, TestedKey key, View first) {
+        this.cluster = cluster;
+        this.connection = connection;
+        this.findings = findings;
+        this.random = cluster.world().stream();
+        this.key = key;
+        this.specification = new SequentialKey(first);
+    }
+
+    TestedKey key() {
+        return key;
+    }
+
+    /// Sends a command, or sometimes a transaction.
+    void write(int node) {
+        write(
+                node,
+                Stream.generate(() -> key.draw(now(), _ -> true))
+                        .limit(random.nextInt(10) == 0 ? random.nextInt(2, 4) : 1)
+                        .toList());
+    }
+
+    /// Sends a command that sets an expiry time.
+    void expire(int node) {
+        write(node, List.of(key.draw(now(), Verb::hasTime)));
+    }
+
+    private void write(int node, List<Command> commands) {
+        if (key.isRetired()) {
+            return;
+        }
+        long startMillis = now();
+        Command first = commands.getFirst();
+        Connection.Route route =
+                commands.size() > 1 ? Connection.Route.TRANSACTION : Connection.routeOf(first, random.nextInt(5) != 0);
+        int executor = connection.executorOf(node, key.key(), first, route);
+        boolean isOutdated = cluster.isAlive(executor) && cluster.isOutdated(executor, key.key());
+        Connection.Answer answer = connection.write(node, key, commands, route);
+        String remark = isOutdated ? " (n" + executor + " is outdated)" : "";
+        key.log(startMillis, "n%d %s %s -> %s at %d%s".formatted(node, route, commands, answer, now(), remark));
+        if (answer.isUnknown()) {
+            findings.count("G11.unknown");
+            key.retire();
+        } else if (answer.replies() == null) {
+            findings.count("G11.refused");
+        } else {
+            boolean mayMiscount = isOutdated && cluster.shape().isLossy() && route == Connection.Route.PLAIN;
+            Predicate<List<String>> isAllowed = expected -> expected.equals(answer.texts())
+                    || (mayMiscount && countsRemoved(first.verb(), expected.getFirst(), answer.toString()));
+            findings.check("G11", key, specification.write(commands, startMillis, now(), isAllowed));
+            if (isOutdated && lastWrite != null) {
+                findings.count(pairOf(lastWrite, first.verb().group()));
+            }
+            lastWrite = commands.getLast().verb().group();
+        }
+    }
+
+    /// Returns the name under which it is counted that a replica executed `next` after it had missed `missed`.
+    static String pairOf(Verb.Group missed, Verb.Group next) {
+        return "missed." + missed + "." + next;
+    }
+
+    /// If an acknowledgement is lost or duplicated, an outdated replica may count a removed key or element as existing.
+    private static boolean countsRemoved(Verb verb, String expected, String actual) {
+        if (OneRedis.isError(expected) || OneRedis.isError(actual)) {
+            return false;
+        }
+        return switch (verb.group()) {
+            case ADD -> Long.parseLong(actual) < Long.parseLong(expected);
+            case DELETE, EXPIRE, REMOVE -> Long.parseLong(actual) > Long.parseLong(expected);
+            case SET, SET_EXPIRING, PERSIST, INCREMENT -> false;
+        };
+    }
+
+    /// Reads the key at any node.
+    void read() {
+        if (key.isRetired()) {
+            return;
+        }
+        int node = random.nextInt(cluster.size());
+        long startMillis = now();
+        View view = connection.read(node, key);
+        if (view == null) {
+            findings.count("G11.failedReads");
+        } else {
+            key.log(startMillis, "n" + node + " reads " + view);
+            findings.check("G11", key, specification.read(startMillis, now(), view));
+        }
+    }
+
+    private long now() {
+        return cluster.world().wallMillis();
+    }
+}
