@@ -170,6 +170,9 @@ final class PartitionRun {
             if (isSpecified()) {
                 findings.check("G14", subject.key, subject.specification.write(step, answer.toString()));
             }
+            if (!subject.key.isRetired() && random.nextInt(4) == 0) {
+                read(subject, node);
+            }
         }
     }
 

@@ -27,7 +27,10 @@ final class SequentialRun {
     private final Findings findings;
     private final boolean hasSession;
     private final List<SequentialClient> clients = new ArrayList<>();
-    private int createdKeys;
+
+    /// The clients of all keys, including those that get no more commands.
+    private final List<SequentialClient> everyClient = new ArrayList<>();
+
     private boolean mayLoseDisk;
 
     private SequentialRun(long seed, Safeguards safeguards) {
@@ -53,22 +56,22 @@ final class SequentialRun {
     private Findings run() {
         cluster.moveReplicas(MOVING_MILLIS);
         for (int round = 0; round < ROUNDS; round++) {
-            clients.removeIf(client -> client.key().isRetired());
+            // Further commands would often hide a wrong expiry time before it shows.
+            clients.removeIf(client -> client.key().isRetired() || random.nextInt(3) != 0);
             while (clients.size() < KEYS) {
                 Family family = Family.values()[random.nextInt(Family.values().length)];
-                var key = new TestedKey("key" + createdKeys++, family, random);
+                var key = new TestedKey("key" + everyClient.size(), family, random);
                 clients.add(new SequentialClient(cluster, connection, findings, key, View.ABSENT));
+                everyClient.add(clients.getLast());
             }
             writeAll(2, this::anyNode);
-            clients.stream().filter(_ -> random.nextBoolean()).forEach(client -> client.expire(anyNode()));
+            clients.stream().filter(_ -> random.nextInt(3) != 0).forEach(client -> client.expire(anyNode()));
             playOutage();
         }
         cluster.endFaults();
-        clients.forEach(SequentialClient::read);
-        for (int part = 0; part < 2; part++) {
-            cluster.pass(TestedKey.LIFETIME_MILLIS_MAX / 2);
-            clients.forEach(SequentialClient::read);
-        }
+        everyClient.forEach(SequentialClient::read);
+        cluster.pass(TestedKey.LIFETIME_MILLIS_MAX);
+        everyClient.forEach(SequentialClient::read);
         findings.addFactsOf(cluster);
         return findings;
     }
@@ -89,14 +92,14 @@ final class SequentialRun {
             fail(victim, losesDisk);
         }
         cluster.pass(ScriptedCluster.DETECTION_MILLIS);
-        writeAll(2, () -> (victim + 1 + random.nextInt(cluster.size() - 1)) % cluster.size());
+        writeAll(1 + random.nextInt(2), () -> (victim + 1 + random.nextInt(cluster.size() - 1)) % cluster.size());
         cluster.pass(random.nextInt(3) == 0 ? random.nextLong(TestedKey.LIFETIME_MILLIS_MAX / 2) : 0);
 
         cluster.holdRepair(!losesDisk && random.nextInt(8) != 0);
         cluster.split(_ -> 0);
         cluster.start(victim);
         cluster.pass(ScriptedCluster.DETECTION_MILLIS / 2);
-        writeAll(2, () -> random.nextInt(5) == 0 ? anyNode() : victim);
+        writeAll(1 + random.nextInt(2), () -> random.nextInt(5) == 0 ? anyNode() : victim);
         clients.stream().filter(_ -> random.nextBoolean()).forEach(SequentialClient::read);
         // A session needs a replica that has all its writes.
         boolean staysOutdated = !hasSession && !losesDisk && random.nextBoolean();

@@ -78,7 +78,7 @@ final class TestedKey {
         commands++;
         long lifetime = GRID_MILLIS * random.nextLong(2, LIFETIME_MILLIS_MAX / GRID_MILLIS / (1 + random.nextInt(3)));
         long atMillis =
-                nowMillis - nowMillis % GRID_MILLIS + lifetime + (random.nextInt(4) == 0 ? LONG_LIFETIME_MILLIS : 0);
+                nowMillis - nowMillis % GRID_MILLIS + lifetime + (random.nextInt(3) == 0 ? LONG_LIFETIME_MILLIS : 0);
         if (verb.hasTime()) {
             times.add(atMillis);
         }
