@@ -19,7 +19,7 @@ final class ConservedCounts {
     private boolean isTotalComplete = true;
 
     static long amountOf(int increment) {
-        return 1L << DIGIT_BITS * increment;
+        return 1L << (DIGIT_BITS * increment);
     }
 
     void acknowledge(long amount) {
@@ -44,7 +44,7 @@ final class ConservedCounts {
     Mismatch check() {
         for (int increment = 0; increment <= INCREMENTS_MAX; increment++) {
             long amount = amountOf(increment);
-            long times = total >> DIGIT_BITS * increment & DIGIT_MASK;
+            long times = (total / amount) & DIGIT_MASK;
             if (times > (((acknowledged | unknown) & amount) == 0 ? 0 : 1)) {
                 return new Mismatch("increment counts too often", amount + " not " + times + " times in " + total);
             } else if (times == 0 && (acknowledged & amount) != 0 && isTotalComplete) {

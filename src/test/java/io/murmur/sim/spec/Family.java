@@ -1,6 +1,7 @@
 package io.murmur.sim.spec;
 
 import java.util.List;
+import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,10 @@ enum Family {
 
     Family(String verbs) {
         this.verbs = verbs;
+    }
+
+    static Family draw(SplittableRandom random) {
+        return List.of(values()).get(random.nextInt(values().length));
     }
 
     List<Verb> verbs() {

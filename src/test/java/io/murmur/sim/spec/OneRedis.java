@@ -72,7 +72,7 @@ record OneRedis(SortedMap<Key, Item> rows) {
     }
 
     private OneRedis execute(List<Request> requests, long millis, List<Reply> replies) {
-        var workspace = new Workspace(rows::get, millis);
+        var workspace = new Workspace(key -> rows.get(key), millis);
         requests.forEach(request -> replies.add(ENGINE.get().run(request, workspace, Client.forDatabase(0))));
         SortedMap<Key, Item> changed = new TreeMap<>(rows);
         workspace.changes().forEach((key, item) -> changed.compute(key, (_, _) -> item));

@@ -73,8 +73,7 @@ final class OverlapRun {
 
     private Findings run() {
         for (int number = 0; number < EXPIRING_KEYS; number++) {
-            expiring.add(
-                    new TestedKey("key" + number, Family.values()[random.nextInt(Family.values().length)], random));
+            expiring.add(new TestedKey("key" + number, Family.draw(random), random));
         }
         counters.add(new Counter(new TestedKey("counter", Family.COUNTER, random), Verb.INCRBY));
         counters.add(new Counter(new TestedKey("hash", Family.HASH, random), Verb.HINCRBY));

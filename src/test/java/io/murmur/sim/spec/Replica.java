@@ -121,18 +121,22 @@ final class Replica {
         Datum base = null;
         long sum = 0;
         for (Datum version : versions) {
-            Verb verb = version.step().verb();
             if (version.isIncrement()) {
                 sum += version.number();
-            } else if (base == null
-                    || !(verb == Verb.ZADD_GT && version.number() < base.number())
-                            && !(verb == Verb.ZADD_LT && version.number() > base.number())) {
+            } else if (base == null || overrides(version, base)) {
                 base = version;
             }
         }
         return base != null && base.step().verb() == Verb.SET_TEXT
                 ? "text" + base.number()
                 : Long.toString(sum + (base == null ? 0 : base.number()));
+    }
+
+    private static boolean overrides(Datum newer, Datum older) {
+        Verb verb = newer.step().verb();
+        return verb == Verb.ZADD_GT
+                ? newer.number() > older.number()
+                : verb != Verb.ZADD_LT || newer.number() < older.number();
     }
 
     /// Sorts the elements of a list. Concurrent pushes are in the order of time.

@@ -69,6 +69,7 @@ final class SequentialClient {
                     || (mayMiscount && countsRemoved(first.verb(), expected.getFirst(), answer.toString()));
             findings.check("G11", key, specification.write(commands, startMillis, now(), isAllowed));
             if (isOutdated && lastWrite != null) {
+                findings.count("G11.outdated");
                 findings.count(pairOf(lastWrite, first.verb().group()));
             }
             lastWrite = commands.getLast().verb().group();

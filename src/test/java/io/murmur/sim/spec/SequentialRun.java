@@ -59,7 +59,8 @@ final class SequentialRun {
             // Further commands would often hide a wrong expiry time before it shows.
             clients.removeIf(client -> client.key().isRetired() || random.nextInt(3) != 0);
             while (clients.size() < KEYS) {
-                Family family = Family.values()[random.nextInt(Family.values().length)];
+                // Only the families with several types reach every pair of missed and next command.
+                Family family = random.nextInt(6) == 0 ? Family.TYPES : Family.draw(random);
                 var key = new TestedKey("key" + everyClient.size(), family, random);
                 clients.add(new SequentialClient(cluster, connection, findings, key, View.ABSENT));
                 everyClient.add(clients.getLast());

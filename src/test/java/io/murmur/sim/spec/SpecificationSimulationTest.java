@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
 import io.murmur.testing.Seeds;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -21,25 +22,52 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class SpecificationSimulationTest {
     private static final int BATCH_SEEDS = 500;
+    private static final int FULL_SEEDS = 300;
+
+    /// Shorter ranges of seeds may miss a rare case.
+    private static final int SEEDS_PER_RARE_CASE = 300;
 
     @Test
     void commandsWithoutOverlapBehaveAsOnOneRedis() {
-        Map<String, Long> minimums = new TreeMap<>(Map.of("G11", 1L));
-        check(Seeds.of(40, 400), SequentialRun::run, minimums);
+        List<String> rare = new ArrayList<>(List.of("lostDisks", "moves"));
+        for (Verb.Group missed : Verb.Group.values()) {
+            Stream.of(Verb.Group.values()).forEach(next -> rare.add(SequentialClient.pairOf(missed, next)));
+        }
+        check(Seeds.of(20, FULL_SEEDS), SequentialRun::run, Map.of("G11", 25_000L, "G11.outdated", 2_000L), rare);
     }
 
     @Test
     void concurrentCommandsMergeAsSpecified() {
-        check(Seeds.of(30, 300), PartitionRun::run, Map.of("G14", 1L));
+        check(
+                Seeds.of(15, FULL_SEEDS),
+                PartitionRun::run,
+                Map.of("G12", 2_000L, "G14", 25_000L),
+                List.of("corner." + Choices.Corner.ROWS_OF_WRITER, "corner." + Choices.Corner.SERIES_OF_RENEWALS));
     }
 
     @Test
     void overlappingCommandsConserveCountsAndShowTrueTimes() {
-        check(Seeds.of(20, 200), OverlapRun::run, Map.of("G13", 1L));
+        check(
+                Seeds.of(10, FULL_SEEDS),
+                OverlapRun::run,
+                Map.of("G11", 7_000L, "G12", 1_200L, "G13", 600L, "G13.drains", 600L, "G13.renames", 600L),
+                List.of("lostDisks", "moves"));
+    }
+
+    @Test
+    void runsSeedTheSameWayTwice() {
+        assertEquals(
+                SequentialRun.run(1, Safeguards.ALL).report(),
+                SequentialRun.run(1, Safeguards.ALL).report());
     }
 
     /// @param fullMinimums the minimum counts for the seeds of the full tier
-    private static void check(Seeds seeds, BiFunction<Long, Safeguards, Findings> run, Map<String, Long> fullMinimums) {
+    /// @param rare the cases that only some seeds reach
+    private static void check(
+            Seeds seeds,
+            BiFunction<Long, Safeguards, Findings> run,
+            Map<String, Long> fullMinimums,
+            List<String> rare) {
         var all = new Findings("all seeds");
         seeds.stream()
                 .boxed()
@@ -51,6 +79,7 @@ class SpecificationSimulationTest {
         assertTrue(all.kinds().isEmpty(), all::report);
         Map<String, Long> minimums = new TreeMap<>(fullMinimums);
         minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
+        rare.forEach(name -> minimums.put(name, (long) seeds.count() / SEEDS_PER_RARE_CASE));
         assertEquals(List.of(), all.checked().tooFew(minimums), all.checked()::toString);
     }
 

@@ -86,7 +86,7 @@ final class TestedKey {
         // Sums show which increments they contain, and values are larger than most sums.
         long number = verb.group() == Verb.Group.INCREMENT
                 ? 1L << commands % 16
-                : 1_000_000L * random.nextInt(1, 10) + 100_000 * (commands % 10);
+                : 1_000_000L * random.nextInt(1, 10) + 100_000L * (commands % 10);
         return new Command(verb, drawNames(verb), number, atMillis);
     }
 
