@@ -148,7 +148,7 @@ final class Connection {
                 });
     }
 
-    /// A read determines the reply of `PERSIST`, and a write follows.
+    /// `PERSIST` writes only if a read shows an expiry time.
     private void persist(int node, Key key, Consumer<Answer> whenDone) {
         submit(node, new ClientOperation.Get(key, 0), read -> {
             if (!(read instanceof Outcome.Read(var object))) {
@@ -156,14 +156,14 @@ final class Connection {
                 return;
             }
             KeyContent content = contentOf(object);
-            Answer answer = Answer.of(Reply.number(content == null || content.expiry() == Lifetime.PLAIN ? 0 : 1));
-            submit(node, put(key, new Mutation.Expire(Lifetime.ENDLESS), null), outcome -> {
-                if (outcome.equals(new Outcome.Failed(Failure.NO_SUCH_KEY))) {
-                    whenDone.accept(content == null ? answer : Answer.REFUSED);
-                } else {
-                    whenDone.accept(outcome instanceof Outcome.Written ? answer : failureOf(outcome));
-                }
-            });
+            if (content == null || content.expiry() == Lifetime.PLAIN) {
+                whenDone.accept(Answer.of(Reply.number(0)));
+            } else {
+                submit(
+                        node,
+                        put(key, new Mutation.Expire(Lifetime.ENDLESS), null),
+                        outcome -> whenDone.accept(answerOf(Verb.PERSIST, outcome)));
+            }
         });
     }
 

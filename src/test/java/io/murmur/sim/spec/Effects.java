@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// - `SET`, `DEL` and the removal of the last element remove all data that the replica has, even expired and hidden
 ///   ones.
 /// - A write of an element replaces the data of that name, and no others.
+/// - A `PERSIST` that replies 0 does nothing.
 /// - An increment removes nothing. It continues the sum of its writer, unless the writer knows that the sum has ended.
 ///   A sum counts as made when it began, so all of it expires at a time that its writer did not know.
 ///
@@ -27,7 +28,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
             case DEL -> delete();
             case GETDEL -> view.exists() ? delete() : nothing();
             case PEXPIREAT, HPEXPIREAT -> view.exists() ? expire(command.atMillis()) : nothing();
-            case PERSIST -> view.exists() ? expire(View.NEVER) : nothing();
+            case PERSIST -> view.expiresAt() == View.NEVER ? nothing() : expire(View.NEVER);
             case INCRBY -> add(List.of(increment("")), List.of());
             case HINCRBY, ZINCRBY -> add(List.of(increment(command.names().getFirst())), List.of());
             case LPUSH, RPUSH -> add(List.of(new Datum(step, "", step)), List.of());
