@@ -172,7 +172,9 @@ public final class Deadlines {
     /// other writer has shortened a time that both knew, and only the last renewal is then known to be unseen by
     /// it.
     private static long issuedAgainst(Deadline deadline, Deadline other) {
-        boolean isShortened = other.expiry != null && other.atMillis < other.expiry.longestMillis();
+        boolean isShortened = other.expiry != null
+                && other.sinceMillis == deadline.sinceMillis
+                && other.atMillis < other.expiry.longestMillis();
         return isShortened && !deadline.replaces(other)
                 ? Math.max(deadline.sinceMillis, deadline.event.sinceMillis())
                 : deadline.sinceMillis;

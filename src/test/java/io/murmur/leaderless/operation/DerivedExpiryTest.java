@@ -66,6 +66,8 @@ class DerivedExpiryTest {
         a late count erases no renewed field | a HSET k a 1 b 5;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b HINCRBY k b 64 | {a=1 b=69} @900 | KEEP_EXPIRED_VALUES
         a late write erases no field with its own renewal | a HSET k a 1 c 1 | b HPEXPIREAT k @50 FIELDS 1 a;a HPEXPIREAT k @900 FIELDS 1 a;wait 100;b HSET k b 1 | {a=1 b=1 c=1} |
         nor if that was the last field | a HSET k a 1 c 1 | b HPEXPIREAT k @50 FIELDS 2 a c;a HPEXPIREAT k @900 FIELDS 2 a c;wait 100;b HSET k b 1 | {a=1 b=1 c=1} |
+        a new count has no old field time | a HSETEX k PXAT @300 FIELDS 1 f 1;a PEXPIREAT k @50 | wait 100;a HINCRBY k f 2;wait 300 | {f=2} | NEW_KEY_DROPS_DEADLINE
+        a separate series extends a shortened one | '' | a SADD k x;a PEXPIREAT k @600;wait 5;b SADD k y;b PEXPIREAT k @300;a PEXPIREAT k @50;wait 100;b PEXPIREAT k @900 | {x y} @900 |
         a new key has no old time | a SADD k x y;a PEXPIREAT k @500 | a SREM k x;b SREM k y;heal;a SADD k z | {z} | NEW_KEY_DROPS_DEADLINE
         """)
     void replicasAgreeOn(String name, String shared, String apart, String shown, @Nullable Safeguard needed) {

@@ -99,6 +99,13 @@ class TwoRoutesTest {
         }
     }
 
+    @Test
+    void anOutdatedReplicaDropsTheTimeOfAFieldThatHasExpiredWithItsKey() {
+        var cluster = new ThreeNodes("k", false, Safeguards.ALL);
+        cluster.run("cut a;b HSETEX k PXAT @300 FIELDS 1 f 1;b PEXPIREAT k @50;wait 100;join;a HINCRBY k f 2;wait 300");
+        assertEquals("{f=2}", cluster.shown());
+    }
+
     private static List<String> resultOf(String history, boolean isLarge, Safeguards safeguards) {
         var cluster = new ThreeNodes("k", isLarge, safeguards);
         return List.of(cluster.run(history), cluster.shown());

@@ -2,6 +2,7 @@ package io.murmur.leaderless.value.change;
 
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.RunningTotal;
@@ -205,9 +206,13 @@ public record FirstRound(
     private StoredObject correctTimes(
             Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
         Sibling sum = latestSumIn(current, terms);
-        Sibling times =
-                Objects.requireNonNull(write.applyTo(before, events, terms).find(events.first()));
-        Predicate<Sibling> obsolete = Addition.obsoleteIn(rewind(before, current, terms), terms);
+        StoredObject right = write.applyTo(before, events, terms);
+        Sibling times = Objects.requireNonNull(right.find(events.first()));
+        Predicate<Sibling> obsolete = Addition.obsoleteIn(rewind(before, current, terms), terms)
+                .or(sibling -> before.holds(sibling.dot())
+                        && !right.holds(sibling.dot())
+                        && (sibling.part() instanceof FieldLifetime
+                                || (sibling.isValue() && before.expiryTimeOf(sibling) <= wallMillis)));
         if (sum == null || !(sum.part() instanceof RunningTotal total)) {
             return terms.merge().applyElementChange(current, Sibling::isRemoval, List.of(events.asMarker(terms)));
         }

@@ -99,13 +99,22 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                     && change.type() == KeyType.HASH
                     && names.contains(lifetime.field())
                     && isInPast(sibling)
-                    && change.replaces(sibling, terms)) {
+                    && (change.replaces(sibling, terms) || outlastsField(lifetime))) {
                 replacedFields.add(lifetime.field());
             }
         }
         return sibling -> sibling.part() instanceof FieldLifetime lifetime
                 ? replacedFields.contains(lifetime.field()) || !remainingFields.contains(lifetime.field())
                 : nameIn(replacedFields, KeyType.HASH, sibling) != null && !isAlive(sibling);
+    }
+
+    /// A pending lifetime must not reach the new count of a field that has expired with its key.
+    private boolean outlastsField(FieldLifetime lifetime) {
+        return (change instanceof AddToElement || change instanceof AddFractionToElement)
+                && lifetime.atMillis() > terms.wallMillis()
+                && terms.isEnabled(Safeguard.NEW_KEY_DROPS_DEADLINE)
+                && CollectionView.find(current, new Element(KeyType.HASH, lifetime.field()), terms.wallMillis())
+                        == null;
     }
 
     /// Returns the names of a change as a set, in which every element of the collection is looked up.
