@@ -14,17 +14,25 @@ final class Choices {
         /// state. So it may extend an unseen addition that has expired since then.
         SERIES_OF_RENEWALS,
 
+        /// Two sides continue one series. One shortens it, and that time passes before the other's last
+        /// renewal. Earlier renewals are forgotten, so an unseen addition may expire although one was in time.
+        SHORTENED_SERIES,
+
+        /// A `SET` removes a pending time that alone has kept an unseen sum alive.
+        REMOVED_PENDING_TIME,
+
         /// An addition had expired at the replica of an `EXPIRE`, but a concurrent renewal kept it alive.
         EXPIRED_ONLY_THERE,
 
         /// A `SET` has seen a time that had passed, or a delete has seen such a time of a `SET`.
         REMOVED_PASSED_TIME,
 
-        /// A removal names an element that had expired at its replica.
-        REMOVED_EXPIRED_ELEMENT,
+        /// A removal or a delete finds only data that had expired at its replica.
+        REMOVED_EXPIRED_DATA,
 
-        /// A removal of elements is newer than a concurrent write of another type.
-        TYPE_OF_REMOVAL,
+        /// A collection is newer than a concurrent `SET`, and older than an increment of that value. Stored keys must
+        /// keep the type that earlier releases showed, which is that of the collection.
+        TYPE_OF_INCREMENT,
 
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
         ROWS_OF_WRITER

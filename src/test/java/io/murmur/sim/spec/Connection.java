@@ -72,7 +72,9 @@ final class Connection {
     }
 
     /// The content of a key, with the history with which `RENAME` deletes it.
-    record Copy(View view, CausalPast past) {}
+    record Copy(View view, CausalPast past, boolean isLarge) {}
+
+    private static final long LAST_CURSOR = -1;
 
     private final ScriptedCluster cluster;
     private final World world;
@@ -183,13 +185,13 @@ final class Connection {
     /// Reads a key as `RENAME` does. Returns null if the read has failed.
     @Nullable
     Copy copy(int node, Key key) {
-        Outcome outcome = query(node, key, ContentPage.programFor(0, Integer.MAX_VALUE));
+        Outcome outcome = query(node, key, ContentPage.programFor(0, Integer.MAX_VALUE, CausalPast.EMPTY));
         if (outcome instanceof Outcome.Read(var object)) {
-            return lacksRows(object) ? null : new Copy(viewOf(contentOf(object)), object.past());
+            return lacksRows(object) ? null : new Copy(viewOf(contentOf(object)), object.past(), false);
         } else if (outcome instanceof Outcome.Executed executed
                 && QueryResult.decode(executed.result()).reply() instanceof Reply.Bulk bytes) {
             ContentPage page = ContentPage.of(bytes);
-            return page.lacksRows() ? null : new Copy(viewOf(page.content()), page.past());
+            return page.lacksRows() ? null : new Copy(viewOf(page.content()), page.past(), page.identity() != 0);
         }
         return null;
     }
@@ -197,6 +199,10 @@ final class Connection {
     /// Deletes what a copy has read, as `RENAME` does. Returns whether that was acknowledged.
     boolean delete(int node, Key key, Copy copy) {
         Outcome outcome = await(whenDone -> submit(node, put(key, new Mutation.Delete(), copy.past()), whenDone));
+        if (outcome instanceof Outcome.Written && copy.isLarge()) {
+            // This read takes the sums that were copied to a quorum.
+            Outcome _ = query(node, key, ContentPage.programFor(LAST_CURSOR, Integer.MAX_VALUE));
+        }
         return outcome instanceof Outcome.Written;
     }
 

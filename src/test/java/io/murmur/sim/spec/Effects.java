@@ -2,6 +2,7 @@ package io.murmur.sim.spec;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides the [Event] of a command that succeeds at a replica.
@@ -9,8 +10,9 @@ import org.jspecify.annotations.Nullable;
 /// - `SET`, `DEL` and the removal of the last element remove all data that the replica has, even expired and hidden
 ///   ones.
 /// - A write of an element replaces the data of that name, and no others.
+/// - A removal of other elements also removes the hidden data that would show otherwise.
 /// - A `PERSIST` that replies 0 does nothing.
-/// - An increment removes nothing. It continues the sum of its writer, unless the writer knows that the sum has ended.
+/// - An increment removes nothing. It continues the sum of its writer, unless the writer knows a passed time of it.
 ///   A sum counts as made when it began, so all of it expires at a time that its writer did not know.
 ///
 /// @param hasRows whether a collection may be large
@@ -25,7 +27,10 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
             case SET_PXAT -> set(command.atMillis());
             case SET_KEEPTTL -> set(view.expiresAt());
             case SET_NX -> view.exists() ? nothing() : set(View.NEVER);
-            case DEL -> delete();
+            case DEL ->
+                view.exists() || replica.data().isEmpty() || !choices.deviates(Choices.Corner.REMOVED_EXPIRED_DATA)
+                        ? delete()
+                        : nothing();
             case GETDEL -> view.exists() ? delete() : nothing();
             case PEXPIREAT, HPEXPIREAT -> view.exists() ? expire(command.atMillis()) : nothing();
             case PERSIST -> view.expiresAt() == View.NEVER ? nothing() : expire(View.NEVER);
@@ -72,8 +77,9 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
     private Datum increment(String name) {
         Step origin = named(replica.shown(), List.of(name)).reversed().stream()
                 .filter(datum -> datum.isIncrement() && datum.step().replica() == step.replica())
-                .map(Datum::origin)
                 .findFirst()
+                .filter(sum -> !replica.lifetimes().hasPassedFor(sum, step.millis()))
+                .map(Datum::origin)
                 .orElse(step);
         return new Datum(step, name, origin);
     }
@@ -100,7 +106,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
 
     private boolean isRemoved(Datum named) {
         return replica.view().entries().containsKey(named.name())
-                || choices.deviates(Choices.Corner.REMOVED_EXPIRED_ELEMENT);
+                || choices.deviates(Choices.Corner.REMOVED_EXPIRED_DATA);
     }
 
     private Event remove(List<Datum> removed) {
@@ -108,7 +114,20 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
                 && replica.shown().stream()
                         .filter(datum -> datum.type().equals(step.verb().type()) && !datum.isRows())
                         .allMatch(removed::contains);
-        return empties ? delete() : event(List.of(), removed, Event.Clearing.NONE, null);
+        return empties ? delete() : event(List.of(), withUncovered(removed), Event.Clearing.NONE, null);
+    }
+
+    /// Adds the hidden data, if they would otherwise be newer than the elements that are left.
+    private List<Datum> withUncovered(List<Datum> removed) {
+        List<Datum> left = replica.shown().stream()
+                .filter(datum -> !removed.contains(datum) && !datum.isRows())
+                .toList();
+        String type = step.verb().type();
+        boolean uncovers = !left.isEmpty() && !Replica.typeOf(left, choices).equals(type);
+        return Stream.concat(
+                        removed.stream(),
+                        left.stream().filter(datum -> uncovers && !datum.type().equals(type)))
+                .toList();
     }
 
     private List<Datum> named(List<Datum> data, List<String> names) {

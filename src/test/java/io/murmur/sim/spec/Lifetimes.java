@@ -53,12 +53,29 @@ final class Lifetimes {
             } else if (deadline != null) {
                 replace(current, deadline);
                 ofKey.forEach((unit, deadlines) -> {
-                    if (applies(event, deadline, unit, before.getOrDefault(unit, View.NEVER))) {
+                    long expiresAt = before.getOrDefault(unit, View.NEVER);
+                    if (applies(event, deadline, unit, expiresAt)) {
                         replace(deadlines, deadline);
+                        if (expiresAt > millis && !has(event.shown(), unit) && isShortened(deadlines, deadline)) {
+                            deadlines.remove(deadline);
+                        }
                     }
                 });
             }
         }
+    }
+
+    /// Returns whether a unit loses a renewal because only concurrent times that have passed are left beside it.
+    private boolean isShortened(List<Event.Deadline> deadlines, Event.Deadline renewal) {
+        List<Event.Deadline> others =
+                deadlines.stream().filter(other -> !other.equals(renewal)).toList();
+        if (latestOf(others) > renewal.step().millis()) {
+            return false;
+        }
+        return renewal.isOfSet()
+                ? choices.deviates(Choices.Corner.REMOVED_PENDING_TIME)
+                : others.stream().anyMatch(other -> other.seriesMillis() == renewal.seriesMillis())
+                        && choices.deviates(Choices.Corner.SHORTENED_SERIES);
     }
 
     private void add(Datum.Unit unit, long millis) {
@@ -115,6 +132,12 @@ final class Lifetimes {
 
     long keyTimeOf(Datum datum) {
         return latestOf(ofKey.getOrDefault(datum.unit(), List.of()));
+    }
+
+    /// Returns whether a deadline of the datum has passed, even if a concurrent one keeps it alive.
+    boolean hasPassedFor(Datum datum, long millis) {
+        return ofKey.getOrDefault(datum.unit(), List.of()).stream()
+                .anyMatch(deadline -> !deadline.isOfSet() && deadline.atMillis() <= millis);
     }
 
     long fieldTimeOf(Datum datum) {

@@ -38,7 +38,7 @@ final class Replica {
             }
         }
         List<Datum> values = shown.stream().filter(datum -> !datum.isRows()).toList();
-        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values, events, choices), expiresAt);
+        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values, choices), expiresAt);
     }
 
     /// Returns all data that nothing has removed, including expired ones.
@@ -78,22 +78,18 @@ final class Replica {
                 .orElse(null);
     }
 
-    /// A removal of some elements is a write of their type too, so it does not uncover the data that were hidden.
-    private static String typeOf(List<Datum> values, List<Event> events, Choices choices) {
-        Datum newest = values.getLast();
-        for (Event event : events.reversed()) {
-            Step step = event.step();
-            String type = step.verb().type();
-            if (step.index() > newest.step().index()
-                    && !event.removed().isEmpty()
-                    && !type.equals(newest.type())
-                    && values.stream().anyMatch(datum -> datum.type().equals(type))
-                    && ((step.hasSeen(newest.step()) && event.clearing() == Event.Clearing.NONE)
-                            || choices.deviates(Choices.Corner.TYPE_OF_REMOVAL))) {
-                return type;
-            }
-        }
-        return newest.type();
+    /// @param values data that have not expired, in the order of time
+    static String typeOf(List<Datum> values, Choices choices) {
+        String newest = values.getLast().type();
+        List<Datum> others = values.stream()
+                .filter(datum -> datum.step().verb() != Verb.INCRBY)
+                .toList();
+        boolean hasSetValue = others.stream().anyMatch(datum -> datum.type().equals("string"));
+        return hasSetValue
+                        && !others.getLast().type().equals(newest)
+                        && choices.deviates(Choices.Corner.TYPE_OF_INCREMENT)
+                ? others.getLast().type()
+                : newest;
     }
 
     private View viewOf(List<Datum> values, String type, long expiresAt) {

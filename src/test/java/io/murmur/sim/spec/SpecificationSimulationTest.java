@@ -33,13 +33,13 @@ class SpecificationSimulationTest {
         for (Verb.Group missed : Verb.Group.values()) {
             Stream.of(Verb.Group.values()).forEach(next -> rare.add(SequentialClient.pairOf(missed, next)));
         }
-        check(Seeds.of(20, FULL_SEEDS), SequentialRun::run, Map.of("G11", 25_000L, "G11.outdated", 2_000L), rare);
+        check(Seeds.of(40, FULL_SEEDS), SequentialRun::run, Map.of("G11", 25_000L, "G11.outdated", 2_000L), rare);
     }
 
     @Test
     void concurrentCommandsMergeAsSpecified() {
         check(
-                Seeds.of(15, FULL_SEEDS),
+                Seeds.of(25, FULL_SEEDS),
                 PartitionRun::run,
                 Map.of("G12", 2_000L, "G14", 25_000L),
                 List.of("corner." + Choices.Corner.ROWS_OF_WRITER, "corner." + Choices.Corner.SERIES_OF_RENEWALS));
@@ -48,7 +48,7 @@ class SpecificationSimulationTest {
     @Test
     void overlappingCommandsConserveCountsAndShowTrueTimes() {
         check(
-                Seeds.of(10, FULL_SEEDS),
+                Seeds.of(15, FULL_SEEDS),
                 OverlapRun::run,
                 Map.of("G11", 7_000L, "G12", 1_200L, "G13", 600L, "G13.drains", 600L, "G13.renames", 600L),
                 List.of("lostDisks", "moves"));
