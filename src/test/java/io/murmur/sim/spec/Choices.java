@@ -30,10 +30,6 @@ final class Choices {
         /// A removal or a delete finds only data that had expired at its replica.
         REMOVED_EXPIRED_DATA,
 
-        /// A collection is newer than a concurrent `SET`, and older than an increment of that value. Stored keys must
-        /// keep the type that earlier releases showed, which is that of the collection.
-        TYPE_OF_INCREMENT,
-
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
         ROWS_OF_WRITER
     }

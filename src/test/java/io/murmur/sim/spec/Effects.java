@@ -101,7 +101,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
         if (hasRows && TYPES_WITH_ROWS.contains(step.verb().type())) {
             all.add(new Datum(step, Datum.ROWS, step));
         }
-        return event(all, replaced, replica.view().exists() ? Event.Clearing.NONE : Event.Clearing.PENDING, null);
+        return event(all, replaced, Event.Clearing.UNUSED, null);
     }
 
     private boolean isRemoved(Datum named) {
@@ -123,7 +123,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
                 .filter(datum -> !removed.contains(datum) && !datum.isRows())
                 .toList();
         String type = step.verb().type();
-        boolean uncovers = !left.isEmpty() && !Replica.typeOf(left, choices).equals(type);
+        boolean uncovers = !left.isEmpty() && !Replica.typeOf(left).equals(type);
         return Stream.concat(
                         removed.stream(),
                         left.stream().filter(datum -> uncovers && !datum.type().equals(type)))
@@ -140,6 +140,14 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
             List<Datum> added, List<Datum> removed, Event.Clearing clearing, Event.@Nullable Deadline deadline) {
         List<Datum> expired = new ArrayList<>(replica.data());
         expired.removeAll(replica.shown());
-        return new Event(step, added, removed, clearing, deadline, replica.shown(), expired);
+        return new Event(
+                step,
+                added,
+                removed,
+                clearing,
+                deadline,
+                replica.shown(),
+                expired,
+                replica.lifetimes().deadlinesOf(replica.shown()));
     }
 }

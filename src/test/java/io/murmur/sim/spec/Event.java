@@ -9,6 +9,7 @@ import org.jspecify.annotations.Nullable;
 /// @param clearing which of the deadlines that it has seen it removes
 /// @param shown the data that had not expired at its replica, including hidden ones
 /// @param expired the other data that its replica had
+/// @param inUse the deadlines that applied to the shown data
 record Event(
         Step step,
         List<Datum> added,
@@ -16,15 +17,20 @@ record Event(
         Clearing clearing,
         @Nullable Deadline deadline,
         List<Datum> shown,
-        List<Datum> expired) {
+        List<Datum> expired,
+        List<Deadline> inUse) {
+
+    boolean mayClear(Deadline other) {
+        return step.hasSeen(other.step()) && !(clearing == Clearing.UNUSED && inUse.contains(other));
+    }
 
     enum Clearing {
         NONE,
 
-        /// An addition to a key that does not exist drops the pending deadlines.
-        PENDING,
+        /// An addition drops the pending deadlines that apply to no data at its replica.
+        UNUSED,
 
-        /// A delete also may drop the passed time of a `SET`. It keeps an `EXPIRE` that has passed.
+        /// A delete drops all pending deadlines, and may drop the passed time of a `SET`.
         DELETE,
 
         /// A `SET` also may drop any passed time.

@@ -35,7 +35,7 @@ final class Lifetimes {
             Map<Datum.Unit, Long> before = new LinkedHashMap<>();
             ofKey.forEach((unit, deadlines) -> before.put(unit, latestOf(deadlines)));
             if (event.clearing() != Event.Clearing.NONE) {
-                current.removeIf(deadline -> event.step().hasSeen(deadline.step()));
+                current.removeIf(deadline -> event.mayClear(deadline));
                 ofKey.values().forEach(deadlines -> deadlines.removeIf(deadline -> clears(event, deadline)));
             }
             data.stream()
@@ -44,23 +44,29 @@ final class Lifetimes {
                     .forEach(unit -> add(unit, millis));
             Event.Deadline deadline = event.deadline();
             if (deadline != null && deadline.isOfFields()) {
-                ofField.forEach((unit, deadlines) -> {
-                    if (has(event.shown(), unit)
-                            && event.step().command().names().contains(unit.name())) {
-                        replace(deadlines, deadline);
-                    }
-                });
+                applyToFields(event, deadline);
             } else if (deadline != null) {
                 replace(current, deadline);
-                ofKey.forEach((unit, deadlines) -> {
-                    long expiresAt = before.getOrDefault(unit, View.NEVER);
-                    if (applies(event, deadline, unit, expiresAt)) {
-                        replace(deadlines, deadline);
-                        if (expiresAt > millis && !has(event.shown(), unit) && isShortened(deadlines, deadline)) {
-                            deadlines.remove(deadline);
-                        }
-                    }
-                });
+                ofKey.forEach((unit, deadlines) ->
+                        apply(event, deadline, unit, deadlines, before.getOrDefault(unit, View.NEVER)));
+            }
+        }
+    }
+
+    private void applyToFields(Event event, Event.Deadline deadline) {
+        ofField.forEach((unit, deadlines) -> {
+            if (has(event.shown(), unit) && event.step().command().names().contains(unit.name())) {
+                replace(deadlines, deadline);
+            }
+        });
+    }
+
+    private void apply(
+            Event event, Event.Deadline deadline, Datum.Unit unit, List<Event.Deadline> deadlines, long expiresAt) {
+        if (applies(event, deadline, unit, expiresAt)) {
+            replace(deadlines, deadline);
+            if (expiresAt > event.step().millis() && !has(event.shown(), unit) && isShortened(deadlines, deadline)) {
+                deadlines.remove(deadline);
             }
         }
     }
@@ -88,7 +94,7 @@ final class Lifetimes {
     }
 
     private boolean clears(Event event, Event.Deadline deadline) {
-        if (!event.step().hasSeen(deadline.step())) {
+        if (!event.mayClear(deadline)) {
             return false;
         }
         boolean mayDropPassed = event.clearing() == Event.Clearing.SET
@@ -138,6 +144,15 @@ final class Lifetimes {
     boolean hasPassedFor(Datum datum, long millis) {
         return ofKey.getOrDefault(datum.unit(), List.of()).stream()
                 .anyMatch(deadline -> !deadline.isOfSet() && deadline.atMillis() <= millis);
+    }
+
+    /// Returns the deadlines of the key that apply to some of the data.
+    List<Event.Deadline> deadlinesOf(List<Datum> data) {
+        return data.stream()
+                .filter(datum -> !datum.isRows())
+                .flatMap(datum -> ofKey.getOrDefault(datum.unit(), List.of()).stream())
+                .distinct()
+                .toList();
     }
 
     long fieldTimeOf(Datum datum) {

@@ -38,7 +38,7 @@ final class Replica {
             }
         }
         List<Datum> values = shown.stream().filter(datum -> !datum.isRows()).toList();
-        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values, choices), expiresAt);
+        view = values.isEmpty() ? View.ABSENT : viewOf(values, typeOf(values), expiresAt);
     }
 
     /// Returns all data that nothing has removed, including expired ones.
@@ -78,18 +78,15 @@ final class Replica {
                 .orElse(null);
     }
 
+    /// Increments of a `SET` value do not make it newer, because stored keys must keep the type of earlier releases.
+    ///
     /// @param values data that have not expired, in the order of time
-    static String typeOf(List<Datum> values, Choices choices) {
-        String newest = values.getLast().type();
+    static String typeOf(List<Datum> values) {
         List<Datum> others = values.stream()
                 .filter(datum -> datum.step().verb() != Verb.INCRBY)
                 .toList();
         boolean hasSetValue = others.stream().anyMatch(datum -> datum.type().equals("string"));
-        return hasSetValue
-                        && !others.getLast().type().equals(newest)
-                        && choices.deviates(Choices.Corner.TYPE_OF_INCREMENT)
-                ? others.getLast().type()
-                : newest;
+        return (hasSetValue ? others : values).getLast().type();
     }
 
     private View viewOf(List<Datum> values, String type, long expiresAt) {
