@@ -40,8 +40,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// In a `passive` (asynchronous) namespace, the local replica alone is enough.
 ///
-/// Every other case passes to the general route ([ExecuteMachine]): a replica knew more, or the local replica does not
-/// decide alone. It does not if the key's contents refuse the write, or if the key is a large collection.
+/// Every other case passes to the general route ([ExecuteMachine]): a replica knew more, or the local replica cannot
+/// decide alone. It cannot if the write looks invalid on its own state, if the key is a large collection, or if the
+/// change says so (`TypeChange.needsQuorum`).
 ///
 /// Two phases can come first. In a session, [CatchUp] brings the local replica up to date. If the write may be a retry,
 /// [OperationLookup] asks the replicas for an earlier attempt, whose result is then replicated instead of a new event.

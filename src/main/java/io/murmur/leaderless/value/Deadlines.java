@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// 1. An expiry event applies to the values that its replica showed.
 /// 2. A deadline also applies to an addition that its writer had not seen, if that was made before the deadline passed
-///    and had not expired when the deadline was issued. For a series of renewals, the first one counts. The time of a
+///    and had not expired when the deadline was issued. Renewals count as issued when the first one was. The time of a
 ///    plain value applies only to the sums and HyperLogLogs that readers combine with it.
 /// 3. A deadline replaces those that its writer had seen. Among the others, the latest time wins.
 ///

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The rules that all writes share which add to a key instead of replacing it: increments, elements and HyperLogLogs.
+/// The shared rules of writes that add to a key instead of replacing it: increments, elements and HyperLogLogs.
 ///
 /// An addition leaves expired values in place, because another replica may have renewed them in time. [DropExpired]
 /// removes them later.

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param local the object of the local replica before the write. Values that the write has replaced may be left out
 /// @param written the object of the local replica after the write
 /// @param reported the merge of what the other replicas have reported ([UnseenBySender])
-/// @param wallMillis the time of the write. A renewal that was in time then is still in time
+/// @param wallMillis the time of the write, at which the general route judges expiry too
 public record FirstRound(
         List<Dot> applied, StoredObject local, StoredObject written, StoredObject reported, long wallMillis) {
 
