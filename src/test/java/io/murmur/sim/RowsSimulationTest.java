@@ -2,15 +2,12 @@ package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs the programs of [ProgramSimulationTest] on collections that get rows after one to three elements. Some seeds
 /// also move replicas, lose disks, corrupt rows or evict keys.
@@ -42,19 +39,5 @@ class RowsSimulationTest {
     @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(Simulation.runWithRows(1, Safeguards.ALL), Simulation.runWithRows(1, Safeguards.ALL));
-    }
-
-    @ParameterizedTest
-    @CsvSource({
-        "RELEASE_ROWS_BEFORE_HEAD, 701492",
-        "DELETE_ELEMENTS_BEHIND_MISSING_ROWS, 731207",
-        "RESTORE_DELETED_SUMS, 905621",
-        "KEEP_EXPIRY_OF_HELD_VALUE, 2004324"
-    })
-    void needsSafeguardInARareSchedule(Safeguard safeguard, long seed) {
-        PinnedSeed.assertNeeds(
-                safeguard,
-                seed,
-                (tried, safeguards) -> Simulation.runWithRows(tried, safeguards).violations());
     }
 }

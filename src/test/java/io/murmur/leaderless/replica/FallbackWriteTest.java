@@ -258,8 +258,7 @@ class FallbackWriteTest {
 
     private void handOff(Key key) {
         replica.mergeFrom(fallback, key);
-        fallback.handle(
-                new ReplicaRequest.Release(RowLane.ROUTING, key, ObjectDigest.contentOf(fallback.object(0, key))));
+        fallback.release(key);
         assertEquals(StoredObject.ABSENT, fallback.object(0, key));
     }
 

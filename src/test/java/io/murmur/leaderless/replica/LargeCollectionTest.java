@@ -24,6 +24,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -188,6 +189,23 @@ class LargeCollectionTest {
         assertBoth(Reply.bulk(isOn ? "1" : "0"), "HGET k n");
     }
 
+    /// Only `second` knows the sum that it deletes, because `first` has replaced that sum with its next increment.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRestoredRowKeepsItsDeletedSum(boolean isOn) {
+        start(Safeguard.RESTORE_DELETED_SUMS, isOn);
+        Key row = ElementRows.keyOf(KEY, Value.of("n"));
+        first.run("HSET k a 1 b 2");
+        share("HINCRBY k n 10");
+        second.damage(row);
+        second.run("DEL k");
+        first.run("HINCRBY k n 1");
+        second.mergeFrom(first, KEY);
+        second.restoreFrom(first, row);
+        heal();
+        assertBoth(Reply.bulk(isOn ? "1" : "0"), "HGET k n");
+    }
+
     @Test
     void addsIncrementsInTheHeadAndInARow() {
         first.run("HSET k a 1 b 2");
@@ -259,6 +277,25 @@ class LargeCollectionTest {
         second.run("RENAME k other");
         heal();
         assertBoth(new Reply.Set(List.of(Reply.bulk("c"))), "SMEMBERS k");
+    }
+
+    /// The field `inHead` is written after the row of `missed`, which has not arrived and must survive the delete.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aTransactionDeletesWhatItHasReadBehindAMissingRow(boolean isOn) {
+        start(Safeguard.DELETE_ELEMENTS_BEHIND_MISSING_ROWS, isOn);
+        first.run("HSET k inHead old");
+        share("HSET k inRow old");
+        first.run("HSET k missed new");
+        first.run("HSET k inHead new");
+        second.mergeFrom(first, KEY);
+        assertEquals(
+                Reply.array(Reply.bulk("new"), Reply.number(1)),
+                second.run(TestLane.WALL, List.of(Request.of("HGET", "k", "inHead"), Request.of("DEL", "k"))));
+        heal();
+        assertBoth(
+                Reply.array(isOn ? Replies.NULL : Reply.bulk("new"), Replies.NULL, Reply.bulk("new")),
+                "HMGET k inHead inRow missed");
     }
 
     @ParameterizedTest

@@ -27,6 +27,7 @@ import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.CommandRunner;
@@ -34,6 +35,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.DataTypes;
 import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -68,10 +70,11 @@ public final class RowLane implements RowStore {
     final NavigableMap<Value, Value> local = new TreeMap<>();
     int reads;
     CommonFeatures features = CommonFeatures.ALL;
-    private final ClusterState cluster;
+    private final Map<Key, Loaded.Damage> damaged = new TreeMap<>();
     private final LaneDecider decider;
     private final LaneState state;
     private final CommandRunner runner;
+    private ClusterState cluster;
     private long wallMillis = TestLane.WALL;
     private long sequence;
     private long writtenBytes;
@@ -135,6 +138,32 @@ public final class RowLane implements RowStore {
         maintain();
     }
 
+    /// Asks the [#FALLBACK] node to drop an object, as after a handoff.
+    void release(Key key) {
+        var release = new ReplicaRequest.Release(ROUTING, key, ObjectDigest.contentOf(object(0, key)));
+        assertInstanceOf(ReplicaReply.Stored.class, handle(release));
+    }
+
+    /// Makes the [#FALLBACK] node a replica in place of node 3.
+    void becomeReplica() {
+        NodeId self = cluster.self();
+        cluster = TestCluster.of(self, TestCluster.map(1, List.of(new NodeId(1), new NodeId(2), self)), _ -> true);
+    }
+
+    /// Makes the row of an element unreadable until it is [restored][#restoreFrom].
+    void damage(Key row) {
+        StoredObject lost = Objects.requireNonNull(objects.remove(row));
+        List<Dot> dots = lost.siblings().stream().map(Sibling::dot).toList();
+        damaged.put(row, new Loaded.Damage(ObjectDigest.contentOf(lost), lost.isAlive(), dots));
+    }
+
+    /// Replaces a damaged row with that of another replica.
+    void restoreFrom(RowLane other, Key row) {
+        assertInstanceOf(
+                ReplicaReply.Stored.class,
+                handle(new ReplicaRequest.Restore(ROUTING, row, other.object(0, row), false)));
+    }
+
     private OperationId nextId() {
         return new OperationId(cluster.self().bits() << Byte.SIZE, ++sequence);
     }
@@ -167,6 +196,12 @@ public final class RowLane implements RowStore {
     @Nullable
     ReplicaReply mergeFrom(RowLane other, Key key) {
         return handle(new ReplicaRequest.Merge(ROUTING, key, other.object(0, key), List.of()));
+    }
+
+    /// Merges an object that this node has asked for. It may contain events that the node has dropped.
+    void fetchFrom(RowLane other, Key key) {
+        long purgeEpoch = Objects.requireNonNull(state.replica(0)).purgeEpoch();
+        handle(new ReplicaRequest.Merge(ROUTING, key, other.object(0, key), List.of(), purgeEpoch));
     }
 
     RowVersion version(Key key) {
@@ -220,15 +255,7 @@ public final class RowLane implements RowStore {
 
     /// Handles a request while the lane is closed for these reasons, and returns all replies.
     List<ReplicaReply> repliesTo(ReplicaRequest.Change request, Set<Refusal> closed) {
-        NodeId self = cluster.self();
-        Loaded loaded = request instanceof ReplicaRequest.Execute program
-                ? Loaded.ofProgram(self, program, key -> object(0, key))
-                : new Loaded(
-                        self,
-                        request,
-                        request instanceof ReplicaRequest.KeyChange change
-                                ? object(0, change.key())
-                                : StoredObject.ABSENT);
+        Loaded loaded = load(request);
         var decision = decider.decide(
                 state,
                 new LaneCommand.Handle(cluster, List.of(loaded), closed, List.of(), false, runner, this, features),
@@ -242,10 +269,23 @@ public final class RowLane implements RowStore {
                 .toList();
     }
 
+    private Loaded load(ReplicaRequest.Change request) {
+        NodeId self = cluster.self();
+        if (request instanceof ReplicaRequest.Execute program) {
+            return Objects.requireNonNull(Loaded.ofProgram(self, program, key -> object(0, key)));
+        }
+        if (request instanceof ReplicaRequest.KeyChange change) {
+            Loaded.Damage damage = damaged.get(change.key());
+            return new Loaded(self, request, damage == null ? object(0, change.key()) : StoredObject.ABSENT, damage);
+        }
+        return new Loaded(self, request, StoredObject.ABSENT);
+    }
+
     private void store(Recorded recorded) {
         decider.evolve(state, recorded);
         RowChange row = recorded.row();
         if (row != null) {
+            damaged.remove(row.key());
             objects.compute(
                     row.key(),
                     (_, _) -> row.after().isKnown()
@@ -262,6 +302,9 @@ public final class RowLane implements RowStore {
     @Override
     public StoredObject object(int partition, Key key) {
         reads++;
+        if (damaged.containsKey(key)) {
+            throw new RowStore.Damaged();
+        }
         return objects.getOrDefault(key, StoredObject.ABSENT);
     }
 
