@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterMachine;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -19,6 +20,7 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.quorum.Targets;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -364,13 +366,20 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case ClientOperation.Query query
             when query.keys().size() == 1 && !keyRequests.rows().wasLarge(query.key()) ->
                 read(submission, query, preferred, now);
-            case ClientOperation.Put put
-            when !(put.mutation() instanceof ElementChange && keyRequests.rows().wasLarge(put.key())) ->
-                write(submission, put, now);
+            case ClientOperation.Put put when mayTakeFastRoute(put) -> write(submission, put, now);
             case ClientOperation.Query _, ClientOperation.Put _, ClientOperation.Execute _ ->
                 executeInLane(submission, new LaneWork(operation, null), now);
             case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
+    }
+
+    /// A value that keeps the key's expiry time copies it, so its replica must know that time first.
+    private boolean mayTakeFastRoute(ClientOperation.Put put) {
+        return put.mutation() instanceof ElementChange
+                ? !keyRequests.rows().wasLarge(put.key())
+                : !(put.mutation().replacesKey()
+                        && put.mutation().end() == Lifetime.KEPT
+                        && put.tries() == AttemptCount.ONLY);
     }
 
     private void read(Submission submission, ClientOperation.OfKey get, List<NodeId> preferred, Now now) {

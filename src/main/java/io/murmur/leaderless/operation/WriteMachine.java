@@ -374,7 +374,7 @@ final class WriteMachine implements EventCreator {
         if (!replication.recordStored(from)) {
             return;
         }
-        reported = objectMerge.merge(reported, replicaExtraState);
+        reported = UnseenBySender.combine(reported, replicaExtraState, objectMerge);
         if (replication.isStored()) {
             finish(now, out);
         }

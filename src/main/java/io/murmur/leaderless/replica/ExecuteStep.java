@@ -247,6 +247,8 @@ final class ExecuteStep {
         @Override
         public boolean apply(Key key, Mutation mutation) {
             refusal = refusal == null ? write.apply(key, mutation, null) : refusal;
+            // A copy can have expired on its way, and then needs no deadline.
+            refusal = refusal == Refusal.NO_SUCH_KEY ? null : refusal;
             return refusal == null;
         }
 

@@ -70,7 +70,7 @@ final class PlainWrite {
         if (withdrawal != null) {
             return draft.amend(key, mutation, 1, events -> first.withdraw(mutation, before, current, events, terms));
         } else if (mutation.replacesKey()) {
-            return draft.apply(key, FirstRound.resolve(mutation, before, terms), first.past());
+            return draft.apply(key, mutation, first.past());
         } else if (isLarge && !mutation.isIncrement()) {
             return applyToRows((ElementChange) mutation, before);
         }

@@ -114,7 +114,6 @@ class TwoRoutesTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', textBlock = """
         ''                              | SET k 1          | OK | 1
-        a SET k 1 PXAT @500             | SET k 2 KEEPTTL  | OK | 2 @500
         a SET k 1                       | DEL k            | 1  | none
         a SET k 1;b PEXPIREAT k @300    | PEXPIREAT k @500 | 1  | 1 @500
         b SET k 1 PXAT @500             | INCRBY k 2       | 3  | 3 @500
@@ -188,15 +187,23 @@ class TwoRoutesTest {
                 List.of(nodes.replyTo(first), nodes.replyTo(second), nodes.shown()));
     }
 
-    /// Each writer learns of the other's event. It cannot tell that from an earlier write on a node whose clock
-    /// is ahead, so timestamps must not break the tie. Normally the first replica orders both writes.
+    @Test
+    void overlappingWritesAtAnOutdatedReplicaKeepTheExpiryTime() {
+        nodes.run("a SET k 1;cut a;b PEXPIREAT k @500;join");
+        nodes.submit("a SET k 2 KEEPTTL");
+        nodes.submit("a SET k 2 KEEPTTL");
+        nodes.run("");
+        assertEquals("2 @500", nodes.shown());
+    }
+
+    /// Normally the first replica orders both writes.
     @ParameterizedTest
     @CsvSource({"SADD k x, {x}", "PFADD k x, about 1"})
-    void neitherOfTwoReplicasCountsAnElementThatBothAddAtOnce(String command, String shown) {
+    void oneOfTwoReplicasCountsAnElementThatBothAddAtOnce(String command, String shown) {
         int first = nodes.submit("a " + command);
         int second = nodes.submit("b " + command);
         nodes.run("");
-        assertEquals(List.of("0", "0", shown), List.of(nodes.replyTo(first), nodes.replyTo(second), nodes.shown()));
+        assertEquals(List.of("1", "0", shown), List.of(nodes.replyTo(first), nodes.replyTo(second), nodes.shown()));
     }
 
     @Test

@@ -41,6 +41,7 @@ import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.change.UnseenBySender;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.NodeId;
@@ -157,6 +158,20 @@ class WriteMachineTest {
         assertEquals(
                 new FirstRound(List.of(dot(A, 1)), StoredObject.ABSENT, WRITTEN, StoredObject.of(held, List.of()), 0),
                 firstRoundOf(machine));
+    }
+
+    /// For an expiry event, a replica of 0.6 reports only its history, and a newer one its object.
+    @Test
+    void neverMergesAReportedObjectWithAReportedHistory() {
+        VersionVector history = WRITTEN.context().with(dot(B, 8));
+        StoredObject combined =
+                UnseenBySender.combine(WRITTEN, StoredObject.of(history, List.of()), new ObjectMerge(Safeguards.ALL));
+        var newer = new Sibling(dot(C, 1), 1, OPERATION, Value.of("y"));
+        combined = UnseenBySender.combine(
+                combined,
+                StoredObject.of(VersionVector.of(newer.dot()), List.of(newer)),
+                new ObjectMerge(Safeguards.ALL));
+        assertEquals(StoredObject.of(history.with(newer.dot()), List.of()), combined);
     }
 
     @Test

@@ -224,6 +224,13 @@ class LargeCopyTest {
     }
 
     @Test
+    void copyThatHasExpiredOnItsWayStillReplacesTheTarget() {
+        first.run("SET k old");
+        assertEquals(Replies.OK, publish(new KeyContent(pageOf("a").content(), 1), Value.EMPTY));
+        assertEquals(Replies.ZERO, first.run("EXISTS k"));
+    }
+
+    @Test
     void writesDuringTheCopySurviveIt() {
         first.run("HSET k x 1 y 1 z 1");
         first.run("HINCRBY k a 100");

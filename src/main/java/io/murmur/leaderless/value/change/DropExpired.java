@@ -67,17 +67,21 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
                 }
             }
         }
-        // A deadline may also hide rows of a writer that has added further ones without knowing it.
-        long deadlinesUpTo = keepsRows ? Long.MIN_VALUE : upToMillis;
-        return Addition.supersede(
-                current,
-                hasExpired
-                        .or(current.lostToLastWriter(terms.conflict()))
-                        .or(sibling -> sibling.isRemoval()
-                                || (sibling.isExpiry() && sibling.storedExpiryTime() <= deadlinesUpTo)
-                                || (sibling.part() instanceof FieldLifetime lifetime
-                                        && !keptFields.contains(lifetime.field()))),
-                List.of(events.asMarker(terms)),
-                terms);
+        Predicate<Sibling> values = hasExpired
+                .or(current.lostToLastWriter(terms.conflict()))
+                .or(sibling -> sibling.isRemoval()
+                        || (sibling.part() instanceof FieldLifetime lifetime
+                                && !keptFields.contains(lifetime.field())));
+        List<Sibling> marker = List.of(events.asMarker(terms));
+        StoredObject after = Addition.supersede(
+                current, values.or(event -> event.isExpiry() && event.storedExpiryTime() <= upToMillis), marker, terms);
+        // A deadline that has passed may have kept a value alive until a concurrent one was issued. It may also hide
+        // the
+        // rows of a writer that has added further ones without knowing it.
+        boolean needsDeadlines = keepsRows
+                || after.siblings().stream()
+                        .anyMatch(value ->
+                                value.isValue() && after.keyExpiryTimeOf(value) != current.keyExpiryTimeOf(value));
+        return needsDeadlines ? Addition.supersede(current, values, marker, terms) : after;
     }
 }

@@ -1,7 +1,6 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.leaderless.value.CausalPast;
-import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.OperationId;
@@ -48,9 +47,7 @@ public record FirstRound(
 
     /// Returns whether the general route must read the key, because the reports do not tell enough.
     public boolean needsRead(Mutation write) {
-        return write.replacesKey()
-                ? write.end() == Lifetime.KEPT && hasOnlyHistory()
-                : hasOnlyHistory() || reported.hasRows();
+        return !write.replacesKey() && (hasOnlyHistory() || reported.hasRows());
     }
 
     /// Returns this round with the result of a read.
@@ -101,24 +98,21 @@ public record FirstRound(
                 : refusal;
     }
 
-    /// Returns the reply. A removal counts only what the local replica still has, so that of two removals on one
-    /// replica only the first counts an element.
+    /// Returns the reply. If two clients add or remove the same element at once, one of them must be told so:
+    ///
+    /// - A removal counts only what the local replica still has.
+    /// - Of two additions on different replicas, the one with the earlier timestamp ignores the other.
     public WriteResult resultOf(Mutation write, StoredObject before, StoredObject current, Terms terms) {
-        if (!write.isRemoval() || !write.replyDependsOnOrder()) {
-            return WriteResult.of(write, before, terms);
+        List<Sibling> counted = new ArrayList<>(before.siblings());
+        if (write.isRemoval() && write.replyDependsOnOrder()) {
+            counted.removeIf(value -> value.isValue() && !current.holds(value.dot()) && !wasSuperseded(value));
+        } else if (write instanceof TypeChange && !write.isIncrement()) {
+            Sibling own = firstEvent();
+            counted.removeIf(value -> value.isValue()
+                    && !local.context().covers(value.dot())
+                    && Sibling.compareByWriteOrder(value, own) > 0);
         }
-        List<Sibling> left = new ArrayList<>(before.siblings());
-        left.removeIf(sibling -> sibling.isValue() && !current.holds(sibling.dot()) && !wasSuperseded(sibling));
-        return WriteResult.of(write, before.withSiblings(left), terms);
-    }
-
-    /// Returns the write that replaces the key in the same way as `write` does on the quorum's state.
-    public static Mutation resolve(Mutation write, StoredObject before, Terms terms) {
-        if (write instanceof Mutation.Set(var value, var end) && end == Lifetime.KEPT) {
-            Expiry kept = terms.expiryOf(before);
-            return new Mutation.Set(value, kept == null ? Lifetime.PLAIN : kept.atMillis());
-        }
-        return write;
+        return WriteResult.of(write, before.withSiblings(counted), terms);
     }
 
     /// Returns whether the events of the first round have all the effect that [#redo] would have.

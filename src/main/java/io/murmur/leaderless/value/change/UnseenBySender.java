@@ -1,6 +1,7 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.ActorId;
@@ -31,8 +32,20 @@ public final class UnseenBySender {
         if (event != null && !event.isPlainValue()) {
             return before;
         }
-        CausalPast past = merged.past();
+        return historyOf(merged.past());
+    }
+
+    private static StoredObject historyOf(CausalPast past) {
         return StoredObject.of(past.context(), List.of(), past.totals());
+    }
+
+    /// Combines the reports of two replicas. If one has only a history, so has the result: a merge would take all
+    /// siblings in that history for superseded. Earlier releases send a history in more cases than this one.
+    public static StoredObject combine(StoredObject left, StoredObject right, ObjectMerge merge) {
+        boolean lacksSiblings = left.isKnown()
+                && right.isKnown()
+                && (left.siblings().isEmpty() || right.siblings().isEmpty());
+        return lacksSiblings ? historyOf(left.past().merge(right.past())) : merge.merge(left, right);
     }
 
     private static boolean hasUnseenSibling(StoredObject merged, StoredObject sent) {
