@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// copied the key's time into every addition.
 public final class Deadlines {
 
-    private static final Deadlines NONE = new Deadlines(List.of());
+    private static final Deadlines NONE = new Deadlines(List.of(), Totals.EMPTY);
 
     private static final Comparator<Deadline> BY_ISSUE =
             Comparator.comparingLong(Deadline::sinceMillis).thenComparingLong(deadline -> deadline.event.hybridTime());
@@ -64,11 +64,14 @@ public final class Deadlines {
     /// In the order in which they were issued.
     private final List<Deadline> deadlines;
 
-    private Deadlines(List<Deadline> deadlines) {
+    private final Totals superseded;
+
+    private Deadlines(List<Deadline> deadlines, Totals superseded) {
         this.deadlines = deadlines;
+        this.superseded = superseded;
     }
 
-    static Deadlines among(List<Sibling> siblings) {
+    static Deadlines among(List<Sibling> siblings, Totals superseded) {
         List<Deadline> found = List.of();
         boolean hasAdditions = false;
         for (int i = 0; i < siblings.size(); i++) {
@@ -84,7 +87,7 @@ public final class Deadlines {
         if (found.size() > 1) {
             found.sort(BY_ISSUE);
         }
-        return found.isEmpty() ? NONE : new Deadlines(found);
+        return found.isEmpty() ? NONE : new Deadlines(found, superseded);
     }
 
     private static boolean joinsPlainValue(@Nullable Part part) {
@@ -102,12 +105,18 @@ public final class Deadlines {
         return deadlines.isEmpty() ? value.storedExpiryTime() : expiryTimeOf(subjectOf(value));
     }
 
-    private static Subject subjectOf(Sibling value) {
+    private Subject subjectOf(Sibling value) {
         Dot dot = value.dot();
         Dot firstDot = value.part() instanceof RunningTotal total
                 ? new Dot(dot.actor(), total.since())
                 : value.part() instanceof RowSpan span ? new Dot(dot.actor(), span.since()) : dot;
-        return new Subject(dot, firstDot, value.sinceMillis(), value.storedExpiryTime(), value.part());
+        // Having seen a part that is deleted says nothing about the rest.
+        return new Subject(
+                dot,
+                superseded.hasCut(value) ? dot : firstDot,
+                value.sinceMillis(),
+                value.storedExpiryTime(),
+                value.part());
     }
 
     private long expiryTimeOf(Subject value) {
@@ -230,7 +239,7 @@ public final class Deadlines {
     }
 
     /// Returns whether an expiry event reaches a value, provided that the value has not expired before.
-    public static boolean reaches(Sibling event, Sibling value) {
+    public boolean reaches(Sibling event, Sibling value) {
         return reaches(deadlineOf(event), subjectOf(value));
     }
 

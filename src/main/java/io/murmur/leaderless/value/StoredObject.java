@@ -54,7 +54,7 @@ public final class StoredObject {
         this.context = context;
         this.siblings = siblings;
         this.expiries = expiriesOf(siblings);
-        this.deadlines = Deadlines.among(siblings);
+        this.deadlines = Deadlines.among(siblings, superseded);
         this.lifetimes = FieldLifetimes.among(siblings);
         // Each write asks for these several times, and a collection has thousands of siblings.
         long latest = Long.MIN_VALUE;

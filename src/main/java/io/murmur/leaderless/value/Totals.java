@@ -64,6 +64,13 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return superseded != null && superseded.dot.counter() >= event.counter();
     }
 
+    /// Returns whether a write has superseded the first events of a sum or a span, which its writer has continued.
+    boolean hasCut(Sibling value) {
+        return value.part() instanceof RowSpan span
+                ? ofElements.supersededPart(RowSpan.RECORDED_AS, value.dot().actor(), span.since()) != null
+                : value.part() instanceof RunningTotal && supersededPartOf(value) != null;
+    }
+
     /// Returns whether the increments of a sum that have not been superseded add up to 0.
     public boolean leavesNothingOf(Sibling sum) {
         Entry superseded = Objects.requireNonNullElse(supersededPartOf(sum), new Entry(sum.dot(), 0));

@@ -62,6 +62,8 @@ class DerivedExpiryTest {
         and with the hash | a SET k old;b HSET k f 1 g 1 | a HDEL k f;a HDEL k g | none | END_KEY_WITH_LAST_ELEMENT
         removing the newest element uncovers nothing | '' | a SADD k x;wait 5;b SET k old;wait 5;a SADD k y;heal;a SREM k y | {x} | END_KEY_WITH_LAST_ELEMENT
         expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
+        a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
+        nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
         a cleanup keeps the deadline that bridges two others | a HSET k a 1;a PEXPIREAT k @50 | a PEXPIREAT k @300;wait 100;b HSET k b 1 c 1;b PEXPIREAT k @9000;heal;b HPEXPIREAT k @200 FIELDS 1 c;wait 300;b HSET k b 2;wait 1500;wait 100 | {a=1 b=2} @9000 |
         a count gets no time that a SET has escaped | a SET k 1 | a PEXPIREAT k @900;b SET k 2 PXAT @500;heal;a INCRBY k 1 | 3 @500 | NEW_KEY_DROPS_DEADLINE
         a late count erases no renewed field | a HSET k a 1 b 5;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b HINCRBY k b 64 | {a=1 b=69} @900 | KEEP_EXPIRED_VALUES

@@ -1,7 +1,6 @@
 package io.murmur.leaderless.value.change;
 
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.value.Deadlines;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
@@ -122,7 +121,7 @@ public final class Addition {
         for (Sibling value : current.siblings()) {
             if (value.isValue()
                     && !isLost.test(value)
-                    && Deadlines.reaches(event, value)
+                    && current.deadlines().reaches(event, value)
                     && current.expiryTimeOf(value) > terms.wallMillis()) {
                 return true;
             }
