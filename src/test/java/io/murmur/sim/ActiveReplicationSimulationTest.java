@@ -46,7 +46,7 @@ class ActiveReplicationSimulationTest {
             Map.entry(Safeguard.SUPERSEDE_ROUND, 25L),
             Map.entry(Safeguard.SUPERSEDE_SESSION_READS, 79L),
             Map.entry(Safeguard.NOTIFY_UNTIL_FETCHED, 90L),
-            Map.entry(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 7L),
+            Map.entry(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 83L),
             Map.entry(Safeguard.SKIP_UNREADABLE_EVENTS, 85L),
             Map.entry(Safeguard.DROP_PURGED_AFTER_LOSS, 109L));
 
@@ -74,13 +74,13 @@ class ActiveReplicationSimulationTest {
     /// replicas.
     @Test
     void mergesHyperLogLogsAfterReadingReplicas() {
-        assertNeeded(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 7);
+        assertNeeded(Safeguard.COMBINE_HYPERLOGLOG_AFTER_QUORUM, 83);
     }
 
     /// Without the safeguard, a client's retry is executed a second time.
     @Test
     void recognisesRetriesOfOneOperation() {
-        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 786);
+        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 163);
     }
 
     private static void assertNeeded(Safeguard safeguard, long seed) {

@@ -159,7 +159,8 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                             !isResumed),
                     this);
         } else if (object == null) {
-            Quorum read = Objects.requireNonNull(quorums.read());
+            // Only the replica that a `RENAME` has read may have the deleted sum of a row.
+            Quorum read = key.isElementRow() ? reachableReplicas() : Objects.requireNonNull(quorums.read());
             reads.put(key, task.keyRequests().read(key, read, task.seen(), keyTicket, now, out));
         } else if (phase == Phase.READING) {
             var push = new PushMachine.Push(object, 1, false, true);
@@ -312,7 +313,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             }
         } else {
             RowSyncs rows = task.keyRequests().rows();
-            var reachable = new Quorum(target, target.voters().count(rows::isReachable));
+            Quorum reachable = reachableReplicas();
             List<Key> keys = discovery.withFound(work.keys()).stream()
                     .sorted(Comparator.comparing(key -> !rows.wasLarge(key)))
                     .limit(KEYS_IN_FLIGHT_MAX)
@@ -323,6 +324,10 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             }
         }
         proceed(now, out);
+    }
+
+    private Quorum reachableReplicas() {
+        return new Quorum(target, target.voters().count(task.keyRequests().rows()::isReachable));
     }
 
     private void refuse(Failure failure, Outputs<Outcome> out) {
