@@ -21,6 +21,7 @@ import io.murmur.leaderless.operation.quorum.Targets;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.value.change.Lifetime;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.ElementChange;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -373,13 +374,17 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// A value that keeps the key's expiry time copies it, so its replica must know that time first.
+    /// Two writes of a whole key need the general route too. A value that keeps the key's expiry time copies it, so its
+    /// replica must know that time first. The delete of a `RENAME` must replicate the rows with the sums that it
+    /// takes.
     private boolean mayTakeFastRoute(ClientOperation.Put put) {
-        return put.mutation() instanceof ElementChange
-                ? !keyRequests.rows().wasLarge(put.key())
-                : !(put.mutation().replacesKey()
-                        && put.mutation().end() == Lifetime.KEPT
-                        && put.tries() == AttemptCount.ONLY);
+        Mutation write = put.mutation();
+        boolean isOnlyAttempt = put.tries() == AttemptCount.ONLY;
+        boolean deletesWhatWasRead = write instanceof Mutation.Delete && put.past() != null && isOnlyAttempt;
+        if (write instanceof ElementChange || deletesWhatWasRead) {
+            return !keyRequests.rows().wasLarge(put.key());
+        }
+        return !(write.replacesKey() && write.end() == Lifetime.KEPT && isOnlyAttempt);
     }
 
     private void read(Submission submission, ClientOperation.OfKey get, List<NodeId> preferred, Now now) {
