@@ -181,12 +181,15 @@ class ExecuteMachineTest {
     }
 
     @Test
-    void readsRowWithoutItsDeletedSumFromTheQuorumOnce() {
+    void readsRowWithoutItsDeletedSumFromAllReplicasOnce() {
         beginExecuting();
         Key row = ElementRows.keyOf(KEY, Value.of("n"));
         answerProgram(correlation -> new ReplicaReply.NeedsRows(correlation, List.of(row)));
-        answerReads(StoredObject.ABSENT, OLD);
-        answer(ReplicaRequest.Read.class, C, correlation -> new ReplicaReply.Held(correlation, OLD));
+        // Only a replica outside the usual quorum has the row. A read confirms such a value in a second round.
+        for (int round = 0; round < 2; round++) {
+            answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+            answer(ReplicaRequest.Read.class, C, correlation -> new ReplicaReply.Held(correlation, OLD));
+        }
         assertEquals(row, ((ReplicaRequest.Merge) pending.getLast().message()).key());
         assertEquals(1, executions);
         stored(A);
