@@ -390,7 +390,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             execute(now, out);
         } else {
             discovery.tick(now, out);
-            waiting.addAll(outdated);
+            waiting.addAll(quorums.read() == null ? List.of() : outdated);
             outdated.clear();
             proceed(now, out);
         }

@@ -15,6 +15,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -27,6 +28,7 @@ import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -52,8 +54,9 @@ import org.junit.jupiter.api.Test;
 /// Plays the messages of a program to the coordinator on node A. A, B and C are the replicas, and R = W = 2.
 class ExecuteMachineTest {
 
-    private static final Namespaces NAMESPACES =
-            new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.passive("passive", 1)));
+    private static final Namespaces NAMESPACES = new Namespaces(
+            TestNamespace.active("default", 2, 2),
+            List.of(TestNamespace.passive("passive", 1), TestNamespace.active("all", 3, 1)));
     private static final Key KEY = Key.of("{k}1");
     private static final Key OTHER = Key.of("{k}2");
     private static final Key PASSIVE = Key.of("passive:k");
@@ -112,6 +115,26 @@ class ExecuteMachineTest {
 
         answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
         assertEquals(1, executions);
+    }
+
+    /// With W = N and R = 1, the local replica has every acknowledged write, so there is no read to repeat.
+    @Test
+    void completesWriteWithoutReadQuorumIfLocalReplicaHasPurgedWhatWasReported() {
+        var put = new ClientOperation.Put(
+                Key.of("all:k"), new CounterAdd(1), null, OperationHarness.operation(1), AttemptCount.ONLY, 0);
+        tell(new CoordinatorInput.Submitted(TICKET, put, 1000, OperationHarness.trace()));
+        long write = take(ReplicaRequest.CreateEvent.class, A).routing().correlation();
+        var created = new ReplicaReply.EventCreated(write, NEW, List.of(dot(A, 1)), false);
+        tell(new CoordinatorInput.Replied(A, created, ServiceTime.unknown(0)));
+        tell(new CoordinatorInput.Replied(A, new ReplicaReply.Stored(write), ServiceTime.unknown(0)));
+        stored(C);
+        answer(ReplicaRequest.Merge.class, B, correlation -> new ReplicaReply.Stored(correlation, OLD));
+        tick(1);
+        refuse(ReplicaRequest.Merge.class, A, Refusal.SEEN_BEFORE);
+        tick(20);
+
+        assertEquals(List.of(), receivers(ReplicaRequest.Read.class));
+        assertEquals(List.of(A), receivers(ReplicaRequest.ExecuteWrite.class));
     }
 
     @Test
