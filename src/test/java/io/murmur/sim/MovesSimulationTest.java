@@ -67,9 +67,9 @@ class MovesSimulationTest {
     @ParameterizedTest
     @CsvSource({
         "LEADERLESS, FILL_FROM_SCRATCH, 9, a node that returns to a partition trusts what it once knew",
-        "LEADERLESS, ASK_BOTH_LISTS, 32, scylladb 5252: writes are weakened during a move",
+        "LEADERLESS, ASK_BOTH_LISTS, 493, scylladb 5252: writes are weakened during a move",
         "LEADERLESS, FETCH_FROM_REPLICAS, 150, a clock is adopted from a node without rows",
-        "LEADERLESS, FETCH_FROM_REPLICAS, 32, a clock is adopted from a node without rows",
+        "LEADERLESS, FETCH_FROM_REPLICAS, 65, a clock is adopted from a node without rows",
         "RAFT, COMMIT_WHILE_MOVING, 63, scylladb 5251: the state of consensus is left behind"
     })
     void detectsDisabledSafeguard(Kind kind, Safeguard off, long seed, String mistake) {

@@ -46,8 +46,9 @@ public final class SupersededStaysSuperseded implements Checker {
 
     private static void checkShown(History history, Sibling shown, History.Operation third) {
         History.Creating creating = history.creating(third.key(), shown.dot());
-        // The evictions of a node share one id, although they are not attempts of one operation.
-        if (creating != null && creating.attempt() != Attempt.GENERAL && !shown.isEviction()) {
+        // Cleanups share one id, and so do the evictions of a node. They are not attempts of one operation.
+        boolean hasSharedId = shown.isEviction() || shown.operation().equals(OperationId.CLEANUP);
+        if (creating != null && creating.attempt() != Attempt.GENERAL && !hasSharedId) {
             checkTry(history, creating, third);
         }
     }
