@@ -127,6 +127,9 @@ public enum Feature {
     /// A script on leaderless keys can use undeclared keys of its slot.
     UNDECLARED_KEYS(19),
 
+    /// The replica of a large leaderless command tells the node that has forwarded it to wait longer.
+    EXTENDED_TIME(19),
+
     /// A copy of a leaderless collection is hidden until its last page, and gets its expiry time in the same write.
     STAGED_COPIES(19),
 

@@ -9,6 +9,7 @@ import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.AddFractionToElement;
@@ -40,9 +41,6 @@ import java.util.function.Supplier;
 /// is then replaced by the value that it has at that moment. That supersedes the key's earlier effects. Later ones stay
 /// increments or changes of elements, so `SET k 0 NX` and `INCR k` on two replicas still add up to 2.
 public final class EffectRecorder implements EffectLog {
-
-    /// The maximum number of elements that a command may store as a whole. It is what five replicas can merge.
-    public static final int STORED_ELEMENTS_MAX = 50_000;
 
     /// What the running command has done to one key.
     private static final class Pending {
@@ -133,16 +131,24 @@ public final class EffectRecorder implements EffectLog {
                             + " needs a key of a namespace with protocol = raft or paxos; nothing was done");
         }
         Content.Elements elements = WriteContent.elementsOf(content);
-        if (elements != null && elements.entries().size() > STORED_ELEMENTS_MAX) {
+        if (elements != null && isTooLarge(elements.entries())) {
             throw new Aborted(
                     "TOOMANYELEMENTS",
-                    "a command may store at most " + STORED_ELEMENTS_MAX
-                            + " elements in a leaderless key; nothing was done");
+                    "a command may store at most " + CommandRunner.ELEMENTS_MAX + " elements or "
+                            + (CommandRunner.BYTES_MAX >> 20) + " MiB in a leaderless key; nothing was done");
         }
         new KeyContent(content, KeyContent.lifetimeOf(item.expiresAt()))
                 .toWrites()
                 .forEach(effects::add);
         return effects;
+    }
+
+    private static boolean isTooLarge(Map<Value, Value> elements) {
+        long bytes = elements.entrySet().stream()
+                .mapToLong(entry -> CommandRunner.countedBytes(
+                        entry.getKey().length() + entry.getValue().length()))
+                .sum();
+        return elements.size() > CommandRunner.ELEMENTS_MAX || (elements.size() > 1 && bytes > CommandRunner.BYTES_MAX);
     }
 
     private void record(Key key, Consumer<KeyEffects> effect) {

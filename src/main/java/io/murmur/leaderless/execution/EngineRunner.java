@@ -38,11 +38,18 @@ import org.jspecify.annotations.Nullable;
 /// Executes the [Program]s of one lane with the engine. Not thread-safe.
 ///
 /// A program blocks its lane. So it has a time limit, and a batch takes no further programs after
-/// [#BATCH_MILLIS_MAX].
+/// [#BATCH_MILLIS_MAX]. A write or a copy of many elements must also succeed on a node that is busy or has just
+/// started. Its limit is therefore longer, but only while it has done no more work than the largest write needs.
 public final class EngineRunner implements CommandRunner {
 
     private static final long BATCH_MILLIS_MAX = 20;
     private static final long NANOS_PER_MILLI = 1_000_000;
+
+    /// The range of steps in which a program counts as large, and the factor for its time limit.
+    private static final long LARGE_STEPS_MIN = 50_000;
+
+    private static final long LARGE_STEPS_MAX = 200L * ELEMENTS_MAX;
+    private static final int LARGE_TIME_FACTOR = 10;
 
     /// The dependencies of a runner.
     ///
@@ -111,6 +118,7 @@ public final class EngineRunner implements CommandRunner {
         private final Now now;
         private final long startNanos;
         private final boolean mayOpenKeys;
+        private LongSupplier steps = () -> 0;
 
         Execution(Program program, Keys keys, Now now, long startNanos) {
             this.program = program;
@@ -156,13 +164,15 @@ public final class EngineRunner implements CommandRunner {
         }
 
         private Workspace newWorkspace(EffectLog effects) {
-            return new Workspace(
+            var workspace = new Workspace(
                     new VisibleKeys(this, program.commands(), now.wallMillis(), effects),
                     now.wallMillis(),
                     new LaneEnvironment(dependencies.node(), dependencies.table(), program.origin(), keys, mayOpenKeys),
                     dependencies.random(),
                     VisibleKeys.bytesMaxFor(
                             declared.stream().map(this::objectOf).toList(), dependencies.valueBytesMax()));
+            steps = workspace::steps;
+            return workspace;
         }
 
         @Override
@@ -238,12 +248,26 @@ public final class EngineRunner implements CommandRunner {
 
         @Override
         public void checkTime() {
-            if (dependencies.nanos().getAsLong() - startNanos > dependencies.millisMax() * NANOS_PER_MILLI) {
+            long millisMax = dependencies.millisMax();
+            if (isLarge()) {
+                if (!keys.claimTime()) {
+                    throw new Aborted("TRYAGAIN", "the command needs more time; nothing was done");
+                }
+                millisMax *= LARGE_TIME_FACTOR;
+            }
+            if (dependencies.nanos().getAsLong() - startNanos > millisMax * NANOS_PER_MILLI) {
                 throw new Aborted(
                         "TOOLARGE",
                         "the command has exceeded its limit of " + dependencies.millisMax()
                                 + " ms (murmur.commands.leaderless.time-max); nothing was done");
             }
+        }
+
+        private boolean isLarge() {
+            long spent = steps.getAsLong();
+            return spent >= LARGE_STEPS_MIN
+                    && spent <= LARGE_STEPS_MAX
+                    && (!keys.areReadOnly() || ContentPage.isRequestedBy(program));
         }
 
         @Override

@@ -648,7 +648,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void dispatchReply(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
         Ticket ticket = machine.ticket();
         long correlation = replied.reply().correlation();
-        if (ticket != null) {
+        if (ticket != null && !(machine instanceof ForwardMachine)) {
             ticket.trace().step(turn, replied.from(), correlation, replied.serviceTime());
         } else if (machine instanceof RowSync sync) {
             sync.waiting().removeIf(ExecuteMachine::isDone);

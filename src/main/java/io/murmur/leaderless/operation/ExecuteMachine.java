@@ -12,7 +12,6 @@ import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.FirstRound;
-import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
@@ -257,7 +256,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
 
         out.send(
                 target.self(),
-                discovery.addTo(work.toRequest(target.routing(0), wholeWrites.continues(now))),
+                discovery.addTo(work.toRequest(target.routing(0), wholeWrites.continues(now), !ticket.isExtended())),
                 ticket.remainingMillis(now));
     }
 
@@ -277,6 +276,9 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             completeWrites(lackingSums, now, out);
         } else if (reply instanceof ReplicaReply.NeedsKeys(_, var keys)) {
             readUndeclared(keys, now, out);
+        } else if (reply instanceof ReplicaReply.NeedsTime) {
+            ticket.extend(now, out);
+            execute(now, out);
         } else if (reply instanceof ReplicaReply.Postponed || reply instanceof ReplicaReply.StaleEpoch) {
             phase = Phase.POSTPONED;
         } else if (reply instanceof ReplicaReply.Refused(_, var reason)) {
@@ -352,7 +354,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                     .rows()
                     .remember(key.key(), rows != null && key.object().hasRows());
             task.keyRequests().cleanups().consider(key.key(), key.object(), ticket, now);
-            lastEvent = key.isChanged() ? later(lastEvent, key) : lastEvent;
+            lastEvent = key.isChanged() ? key.lastEventAfter(lastEvent) : lastEvent;
             if (quorums.write() != null && (key.isChanged() || (!work.hasBegun() && isReadButNotHeld(key)))) {
                 unstored.put(key.key(), key);
                 waiting.add(key.key());
@@ -360,12 +362,6 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         }
         outcome = work.toOutcome(executed, context);
         proceed(now, out);
-    }
-
-    private static Dot later(@Nullable Dot known, ExecutedKey key) {
-        // The new dots come first.
-        ActorId self = key.applied().getFirst().actor();
-        return new Dot(self, Math.max(key.object().context().counterOf(self), known == null ? 0 : known.counter()));
     }
 
     /// Returns whether the reply may depend on a state of the key that a later read could miss.

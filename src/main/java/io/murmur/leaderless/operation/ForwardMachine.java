@@ -72,8 +72,9 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<Outcome> out) {
-        // This machine sends no requests to replicas. It asks other coordinators, whose results have a separate
-        // method below.
+        if (reply instanceof ReplicaReply.NeedsTime && from.equals(currentReplica())) {
+            ticket.extend(now, out);
+        }
     }
 
     /// Handles the result that another coordinator has sent.
@@ -115,7 +116,7 @@ final class ForwardMachine implements RequestMachine {
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (needsResubmit || !isSilent()) {
+        if (needsResubmit || !isSilent() || ticket.waitsOutSilence(now)) {
             return;
         }
         if (forward.operation().isWrite()) {

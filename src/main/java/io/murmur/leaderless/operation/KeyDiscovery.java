@@ -100,13 +100,7 @@ final class KeyDiscovery {
     ReplicaRequest addTo(ReplicaRequest request) {
         boolean knowsEvents = read == null || (poll != null && poll.hasQuorum());
         return request instanceof ReplicaRequest.Execute run && (knowsEvents || trials > 0)
-                ? new ReplicaRequest.Execute(
-                        run.routing(),
-                        withFound(run.keys()),
-                        run.program(),
-                        run.operation(),
-                        run.needsWholeWrites(),
-                        knowsEvents ? events : null)
+                ? run.with(withFound(run.keys()), knowsEvents ? events : null)
                 : request;
     }
 }

@@ -36,16 +36,15 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
         return firstRound != null;
     }
 
-    ReplicaRequest toRequest(Routing routing, boolean needsWholeWrites) {
+    ReplicaRequest toRequest(Routing routing, boolean waits, boolean mayAsk) {
         return switch (operation) {
-            case ClientOperation.Execute execute ->
-                new ReplicaRequest.Execute(
-                        routing, execute.keys(), execute.program(), execute.operation(), needsWholeWrites);
-            case ClientOperation.Query query ->
-                new ReplicaRequest.Execute(routing, query.keys(), query.program(), OperationId.NONE, needsWholeWrites);
+            case ClientOperation.Execute(var keys, var program, var id) ->
+                new ReplicaRequest.Execute(routing, keys, program, id, waits, null, mayAsk);
+            case ClientOperation.Query(var keys, var program, _) ->
+                new ReplicaRequest.Execute(routing, keys, program, OperationId.NONE, waits, null, mayAsk);
             case ClientOperation.Put put ->
                 new ReplicaRequest.ExecuteWrite(
-                        routing, put.key(), put.mutation(), put.past(), put.operation(), firstRound, needsWholeWrites);
+                        routing, put.key(), put.mutation(), put.past(), put.operation(), firstRound, waits, mayAsk);
             case ClientOperation.Get _, ClientOperation.InSession _ ->
                 throw new InvariantViolation("a lane does not execute " + operation);
         };

@@ -34,7 +34,9 @@ sealed interface RequestMachine
         if (isDone()) {
             return;
         }
-        if (ticket != null && (now.hasReached(ticket.deadlineNanos()) || isQuorumUnreachable(isReachable))) {
+        if (ticket != null
+                && (now.hasReached(ticket.deadlineNanos())
+                        || (isQuorumUnreachable(isReachable) && !ticket.waitsOutSilence(now)))) {
             end(now, out);
         } else {
             tick(now, out);

@@ -35,8 +35,6 @@ import org.jspecify.annotations.Nullable;
 /// long transfer goes on after its commands have given up, so that a later command does not begin it again.
 final class RowSync implements RequestMachine {
     private static final int PHASE_VERSIONS = 0;
-    private static final long LARGE_BYTES = 256 << 10;
-    private static final long MILLIS_PER_THOUSAND_ROWS = 400;
 
     /// A page may wait for a slow disk or a thin link, and a new transfer would begin at the start.
     private static final long PAGE_TIMEOUT_FACTOR = 8;
@@ -71,7 +69,6 @@ final class RowSync implements RequestMachine {
 
     private @Nullable RowTransfer transfer;
     private int lastStep;
-    private long retryMillis;
     private long retryNanos;
     private long pageDeadlineNanos;
     private long catchUpDeadlineNanos;
@@ -141,7 +138,9 @@ final class RowSync implements RequestMachine {
         asked.add(node);
         unanswered.add(node);
         ExecutedKey.Rows pushed = goal.pushed();
-        RowDelta written = pushed == null || versions.containsKey(node) ? null : pushed.written();
+        // A resend of many rows would double the work of a slow replica. Its version shows whether it needs them.
+        boolean mayHaveRows = isLate && mergeMillis() > 0 && !target.fallbacks().contains(node);
+        RowDelta written = pushed == null || versions.containsKey(node) || mayHaveRows ? null : pushed.written();
         Routing routing = target.routing(PHASE_VERSIONS);
         send(
                 node,
@@ -306,15 +305,14 @@ final class RowSync implements RequestMachine {
         }
         waiting.removeIf(ExecuteMachine::isDone);
         if ((waiting.isEmpty() && !isTransferringPages())
-                || !isQuorum(node -> synced.contains(node) || syncs.isReachable(node))) {
+                || (!isQuorum(node -> synced.contains(node) || syncs.isReachable(node))
+                        && waiting.stream()
+                                .noneMatch(command -> command.ticket().waitsOutSilence(now)))) {
             finish(Failure.TRY_AGAIN);
             return;
         }
         if (now.hasReached(retryNanos)) {
-            // Each resend of many rows costs a replica much work, so the pauses grow.
-            retryMillis = Math.min(PAGE_TIMEOUT_FACTOR * syncs.resendMillis(), retryMillis + syncs.resendMillis());
-            retryNanos = now.nanosAfterMillis(
-                    (isLarge() ? retryMillis : syncs.resendMillis()) + mergeMillis() + target.allowanceMillis());
+            retryNanos = now.nanosAfterMillis(syncs.resendMillis() + mergeMillis() + target.allowanceMillis());
             isLate = true;
             failed.forEach(versions::remove);
             failed.clear();
@@ -326,17 +324,8 @@ final class RowSync implements RequestMachine {
         proceed(now, out);
     }
 
-    /// Returns how long a slow replica may need for the written rows. An earlier resend would only add to its work.
     private long mergeMillis() {
-        ExecutedKey.Rows pushed = goal.pushed();
-        RowDelta written = pushed == null ? null : pushed.written();
-        return written == null ? 0 : written.rows().size() / 1_000 * MILLIS_PER_THOUSAND_ROWS;
-    }
-
-    private boolean isLarge() {
-        ExecutedKey.Rows pushed = goal.pushed();
-        RowDelta written = pushed == null ? null : pushed.written();
-        return written != null && written.memoryBytes() > LARGE_BYTES;
+        return goal.pushed() == null ? 0 : goal.pushed().mergeMillis();
     }
 
     private void finish(@Nullable Failure failure) {

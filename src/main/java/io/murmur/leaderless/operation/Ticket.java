@@ -5,6 +5,8 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.quorum.Target;
+import io.murmur.leaderless.replica.message.ExtendedTime;
+import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -29,10 +31,11 @@ final class Ticket {
 
     private final @Nullable NodeId forwarder;
     private final long requestId;
-    private final long deadlineNanos;
+    private long deadlineNanos;
     private final OperationTrace trace;
     private final @Nullable KeyOfParent parent;
     private boolean isAnswered;
+    private @Nullable ExtendedTime extension;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
     /// When the request stops waiting for an earlier write of this node, or null if it waits for none.
@@ -58,6 +61,7 @@ final class Ticket {
         this.forwarder = null;
         this.requestId = 0;
         this.deadlineNanos = parentTicket.deadlineNanos;
+        this.extension = parentTicket.extension;
         this.trace = parentTicket.trace;
         this.parent = parent;
     }
@@ -105,6 +109,23 @@ final class Ticket {
 
     long deadlineNanos() {
         return deadlineNanos;
+    }
+
+    /// Gives the operation an [ExtendedTime], here and on the node that has forwarded it.
+    void extend(Now now, Outputs<Outcome> out) {
+        extension = new ExtendedTime(trace.arrivedNanos(), deadlineNanos, now);
+        deadlineNanos = extension.deadlineNanos();
+        if (forwarder != null) {
+            out.send(forwarder, new ReplicaReply.NeedsTime(requestId));
+        }
+    }
+
+    boolean isExtended() {
+        return extension != null;
+    }
+
+    boolean waitsOutSilence(Now now) {
+        return extension != null && extension.waitsOutSilence(now);
     }
 
     OperationTrace trace() {

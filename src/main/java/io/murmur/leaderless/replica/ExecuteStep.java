@@ -55,10 +55,10 @@ final class ExecuteStep {
         /// the end.
         int headElementsFor(Mutation write, StoredObject head) {
             boolean isUnbounded =
-                    write instanceof WriteContent && head.siblings().size() > WriteDraft.ROWS_MAX;
+                    write instanceof WriteContent && head.siblings().size() > WriteBudget.ROWS_MAX;
             return !batch.features().has(Feature.LEADERLESS_COMMANDS)
                     ? 0
-                    : isUnbounded ? WriteDraft.ROWS_MAX : rows.headElements();
+                    : isUnbounded ? WriteBudget.ROWS_MAX : rows.headElements();
         }
 
         boolean derivesExpiry() {
@@ -83,7 +83,7 @@ final class ExecuteStep {
             Key key = request.keys().get(i);
             objects.put(key, draft.objectOf(key, loaded.objects().get(i)));
         }
-        var write = new WriteDraft(collections, replica, context, objects, request.operation());
+        var write = newDraft(request.operation(), request.mayAskForTime());
         ReplicaReply obstacle = runner.isBatchFull() || collections.isBatchFull()
                 ? new ReplicaReply.Postponed(correlation)
                 : prepareCollections(request, write, objects.keySet());
@@ -93,6 +93,7 @@ final class ExecuteStep {
         }
         var undeclared = new UndeclaredKeys(draft, collections, replica, context, request, objects);
         Value result = runner.run(request.program(), new ProgramKeys(request, write, undeclared), context.now());
+        write.budget().checkNotStopped();
         if (undeclared.isTrial()) {
             draft.replyNow(loaded.from(), new ReplicaReply.NeedsKeys(correlation, undeclared.keys()));
         } else {
@@ -119,6 +120,12 @@ final class ExecuteStep {
         return lackingSums.isEmpty() ? null : new ReplicaReply.NeedsRows(correlation, lackingSums);
     }
 
+    private WriteDraft newDraft(OperationId operation, boolean mayAskForTime) {
+        var budget =
+                new WriteBudget(!mayAskForTime || !context.batch().features().has(Feature.EXTENDED_TIME));
+        return new WriteDraft(collections, replica, context, objects, operation, budget);
+    }
+
     private boolean fetchesSums() {
         return context.rules().safeguards().has(Safeguard.FETCH_DELETED_SUMS);
     }
@@ -134,7 +141,7 @@ final class ExecuteStep {
             return;
         }
         objects.put(request.key(), draft.objectOf(request.key(), loaded));
-        var write = new WriteDraft(collections, replica, context, objects, request.operation());
+        var write = newDraft(request.operation(), request.mayAskForTime());
         Mutation mutation = request.mutation();
         if (mutation instanceof AddToElement increment && request.needsWholeWrites() && fetchesSums()) {
             Key row = ElementRows.keyOf(request.key(), increment.name());
@@ -193,6 +200,11 @@ final class ExecuteStep {
         @Override
         public boolean isTrial() {
             return undeclared.isTrial();
+        }
+
+        @Override
+        public boolean claimTime() {
+            return write.budget().claimTime();
         }
 
         @Override

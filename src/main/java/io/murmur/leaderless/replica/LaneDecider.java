@@ -166,7 +166,9 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 } catch (RowStore.Damaged _) {
                     // Each step reads its rows before it records anything.
                     draft.refuse(loaded, Refusal.ROTTEN);
-                } catch (WriteDraft.TooLarge _) {
+                } catch (WriteBudget.NeedsTime _) {
+                    draft.replyNow(loaded.from(), new ReplicaReply.NeedsTime(routing.correlation()));
+                } catch (WriteBudget.TooLarge _) {
                     draft.refuse(loaded, Refusal.TOO_MANY_ELEMENTS);
                 }
             }

@@ -70,10 +70,6 @@ final class LargeCollections {
         return stored.contains(key);
     }
 
-    long loadedBytes() {
-        return loadedBytes;
-    }
-
     boolean isBatchFull() {
         return loadedBytes > BATCH_BYTES_MAX;
     }

@@ -91,7 +91,8 @@ final class PlainWrite {
     private @Nullable Refusal applyToRows(ElementChange change, StoredObject head) {
         RowEdit rows = draft.editOf(key);
         Set<Value> existing = change.existingIn(head, terms.wallMillis());
-        if (!change.isIncrement() && change.names().size() <= WriteDraft.ROWS_MAX) {
+        if (!change.isIncrement()) {
+            draft.budget().admitReads(change);
             existing.addAll(rows.existingOf(change));
         }
         Refusal refusal = draft.apply(key, change, null);

@@ -18,7 +18,6 @@ import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.type.collection.CollectionView;
-import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.VersionVector;
@@ -38,22 +37,7 @@ import org.jspecify.annotations.Nullable;
 
 /// The private copy of the objects that one program or one write of rows changes. The batch gets all changes, or none.
 final class WriteDraft implements RowEdit.Draft {
-    /// The most rows that one command may change. They are in memory together, and the lane waits for them.
-    static final int ROWS_MAX = 50_000;
-
-    /// The most bytes of rows that one command may read, beyond the first row.
-    private static final long LOADED_BYTES_MAX = 24 << 20;
-
-    /// The command needs more rows than fit into memory.
-    static final class TooLarge extends RuntimeException {
-        private static final long serialVersionUID = 1;
-
-        TooLarge() {
-            super("a command needs too many rows", null, false, false);
-        }
-    }
-
-    private final long loadedBefore;
+    private final WriteBudget budget;
     private final LargeCollections collections;
     private final ReplicaDraft replica;
     private final ExecuteStep.Context context;
@@ -80,9 +64,10 @@ final class WriteDraft implements RowEdit.Draft {
             ReplicaDraft replica,
             ExecuteStep.Context context,
             SortedMap<Key, StoredObject> objectsBefore,
-            OperationId operation) {
+            OperationId operation,
+            WriteBudget budget) {
         this.collections = collections;
-        this.loadedBefore = collections.loadedBytes();
+        this.budget = budget;
         this.replica = replica;
         this.context = context;
         this.objectsBefore = objectsBefore;
@@ -157,6 +142,7 @@ final class WriteDraft implements RowEdit.Draft {
     /// See [StagedCopy#apply].
     @Nullable
     Dot copy(Key key, CopiedPage page) {
+        budget.admit(page.content());
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
         if (page.start() == null && current(key).hasRows()) {
             collectionOf(key).local().holdSums(page.replaced().context());
@@ -173,14 +159,17 @@ final class WriteDraft implements RowEdit.Draft {
         }
     }
 
+    WriteBudget budget() {
+        return budget;
+    }
+
     RowEdit editOf(Key key) {
         return edits.computeIfAbsent(key, _ -> new RowEdit(this, key));
     }
 
     private @Nullable Refusal applyToRows(RowEdit rows, Mutation mutation, CausalPast past) {
-        boolean isTooLarge = mutation instanceof ElementRule change
-                && changedObjects.size() + change.names().size() > ROWS_MAX;
-        Refusal refusal = isTooLarge ? Refusal.TOO_MANY_ELEMENTS : rows.refusalOf(mutation);
+        budget.admit(mutation);
+        Refusal refusal = rows.refusalOf(mutation);
         if (refusal == null) {
             rows.apply(mutation, past);
         }
@@ -245,11 +234,8 @@ final class WriteDraft implements RowEdit.Draft {
     @Override
     public StoredObject current(Key key) {
         StoredObject changed = changedObjects.get(key);
-        if (changed == null
-                && key.isElementRow()
-                && !collections.isLoaded(key)
-                && collections.loadedBytes() - loadedBefore > LOADED_BYTES_MAX) {
-            throw new TooLarge();
+        if (changed == null && key.isElementRow() && !collections.isLoaded(key)) {
+            budget.onLoaded(key, before(key));
         }
         return changed != null ? changed : before(key);
     }
@@ -260,6 +246,7 @@ final class WriteDraft implements RowEdit.Draft {
         lastCounter += count;
         StoredObject after = change.apply(events);
         if (key.isElementRow()) {
+            budget.onChanged(before(key), changedObjects.get(key), after);
             Key owner = key.owner();
             collectionBytes.put(
                     owner,

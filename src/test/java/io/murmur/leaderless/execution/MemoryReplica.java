@@ -148,6 +148,11 @@ public final class MemoryReplica {
         }
 
         @Override
+        public boolean claimTime() {
+            return true;
+        }
+
+        @Override
         public boolean areReadOnly() {
             return false;
         }

@@ -21,6 +21,7 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.replica.message.ExtendedTime;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
@@ -287,7 +288,7 @@ class ExecuteMachineTest {
     }
 
     @Test
-    void givesReplicasTimeForManyRowsBeforeItSendsThemAgain() {
+    void asksSlowReplicasWhetherTheyHaveManyRowsInsteadOfSendingThemAgain() {
         Map<Key, StoredObject> rows = new TreeMap<>();
         IntStream.range(0, 1_000).forEach(i -> rows.put(ElementRows.keyOf(KEY, Value.of("m" + i)), NEW));
         var version = new RowVersion(NEW.context(), NEW.context(), NEW.context());
@@ -297,8 +298,10 @@ class ExecuteMachineTest {
 
         tick(400);
         assertEquals(List.of(B, C), receivers(ReplicaRequest.MergeRows.class));
+        assertEquals(List.of(), receivers(ReplicaRequest.ReadRows.class));
         tick(500);
-        assertEquals(List.of(B, C, B, C), receivers(ReplicaRequest.MergeRows.class));
+        assertEquals(List.of(B, C), receivers(ReplicaRequest.MergeRows.class));
+        assertEquals(List.of(B, C), receivers(ReplicaRequest.ReadRows.class));
     }
 
     @Test
@@ -487,6 +490,63 @@ class ExecuteMachineTest {
         stored(A);
         executed(changed(PASSIVE));
         assertEquals(WRITTEN, take(PeerMessage.Forwarded.class, B).outcome());
+    }
+
+    @Test
+    void largeProgramTellsItsForwarderToWait() {
+        var forward = new PeerMessage.Forward(42, new PeerMessage.Serial(0xB, 0), program(PASSIVE), 1000, false);
+        tell(new CoordinatorInput.PeerMessageReceived(B, forward, ServiceTime.unknown(0)));
+
+        answerProgram(ReplicaReply.NeedsTime::new);
+
+        assertEquals(42, take(ReplicaReply.NeedsTime.class, B).correlation());
+        tick(ExtendedTime.MILLIS - 1);
+        executed(changed(PASSIVE));
+        assertEquals(WRITTEN, take(PeerMessage.Forwarded.class, B).outcome());
+    }
+
+    @Test
+    void forwarderOfLargeProgramWaitsThroughPausesButNotForADeadReplica() {
+        replicas = List.of(B, C, new NodeId(0xD));
+        restart(Safeguards.ALL);
+        submit(KEY);
+        Sent forward = pending.getFirst();
+        long correlation = ((PeerMessage.Forward) forward.message()).correlation();
+
+        tell(new CoordinatorInput.Replied(
+                forward.to(), new ReplicaReply.NeedsTime(correlation), ServiceTime.unknown(0)));
+
+        assertEndsOnlyAfterLongSilenceOf(List.of(forward.to()));
+    }
+
+    @Test
+    void largeProgramWaitsThroughPausesOfItsQuorumButNotForDeadReplicas() {
+        var rows = new ExecutedKey.Rows(
+                new RowVersion(NEW.context(), NEW.context(), NEW.context()), null, VersionVector.EMPTY);
+        for (ExecutedKey key :
+                List.of(changed(KEY), new ExecutedKey(KEY, NEW, List.of(dot(A, 1)), VersionVector.EMPTY, rows))) {
+            reachable.addAll(replicas);
+            restart(Safeguards.ALL);
+            beginExecuting();
+            answerProgram(ReplicaReply.NeedsTime::new);
+            executed(key);
+
+            assertEndsOnlyAfterLongSilenceOf(List.of(B, C));
+        }
+    }
+
+    private void assertEndsOnlyAfterLongSilenceOf(List<NodeId> nodes) {
+        for (int pause = 0; pause < 2; pause++) {
+            reachable.addAll(nodes);
+            tick(2_000);
+            nodes.forEach(reachable::remove);
+            for (long silent = 0; silent < ExtendedTime.SILENCE_MILLIS_MAX; silent += 500) {
+                tick(500);
+            }
+            assertEquals(List.of(), outcomes);
+        }
+        tick(500);
+        assertFailed(Failure.UNKNOWN);
     }
 
     /// The read finds a value that the local replica lacks. It therefore also asks the third replica.

@@ -70,10 +70,11 @@ public final class RowLane implements RowStore {
     final NavigableMap<Value, Value> local = new TreeMap<>();
     int reads;
     CommonFeatures features = CommonFeatures.ALL;
+    CommandRunner runner;
     private final Map<Key, Loaded.Damage> damaged = new TreeMap<>();
     private final LaneDecider decider;
     private final LaneState state;
-    private final CommandRunner runner;
+
     private ClusterState cluster;
     private long wallMillis = TestLane.WALL;
     private long sequence;

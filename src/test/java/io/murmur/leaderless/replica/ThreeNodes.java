@@ -175,6 +175,23 @@ public final class ThreeNodes {
         deliverUntil(_ -> false);
     }
 
+    /// Lets time pass while the messages that are under way wait, as they do for a busy lane.
+    public void stall(long stalledMillis) {
+        for (long end = millis + stalledMillis; millis < end; millis += 100) {
+            IDS.forEach(id -> step(id, new CoordinatorInput.Ticked()));
+        }
+    }
+
+    /// Returns the messages that are under way.
+    public List<Message> underWay() {
+        return underWay.stream().map(Letter::message).toList();
+    }
+
+    /// Drops the messages that are under way.
+    public void loseMessages() {
+        underWay.clear();
+    }
+
     /// Delivers messages in the order of sending, and stops before the first one that is selected.
     public void deliverUntil(Predicate<Message> selector) {
         while (!underWay.isEmpty() && !selector.test(underWay.getFirst().message)) {

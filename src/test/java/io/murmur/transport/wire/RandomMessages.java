@@ -85,6 +85,7 @@ final class RandomMessages {
                 () -> new ReplicaReply.RowsListed(number(), rows(), number(), random.nextBoolean()),
                 () -> new ReplicaRequest.Count(routing()),
                 () -> new ReplicaRequest.ReadClock(routing()),
+                () -> new ReplicaReply.NeedsTime(number()),
                 () -> new ReplicaReply.ClockHeld(number(), new PartitionClock()),
                 () -> new ReplicaReply.Recalled(number(), one(ReplicaReply.Memory.values()), object()),
                 () -> new ReplicaReply.Stored(

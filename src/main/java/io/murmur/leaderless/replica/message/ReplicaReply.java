@@ -102,6 +102,10 @@ public sealed interface ReplicaReply extends Message {
         }
     }
 
+    /// The command is large, and has had no effect yet. The coordinator gives it an [ExtendedTime], and sends the
+    /// request again. It also passes this reply to the node that has forwarded the command.
+    record NeedsTime(long correlation) implements OfWrite {}
+
     /// The replica has no events of the partition but these. Some of them may not be durable yet.
     record ClockHeld(long correlation, PartitionClock clock) implements OfWrite {}
 

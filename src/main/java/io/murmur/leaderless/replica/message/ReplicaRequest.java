@@ -60,13 +60,15 @@ public sealed interface ReplicaRequest extends Message {
     /// @param needsWholeWrites whether the reply is [ReplicaReply.NeedsRows] if a write has arrived only in part
     /// @param quorumEvents a replica that has these events may let a script use further keys. Otherwise, or if
     ///     this is null, such a script gets the reply [ReplicaReply.NeedsKeys]
+    /// @param mayAskForTime whether the reply to a large command is [ReplicaReply.NeedsTime]
     record Execute(
             Routing routing,
             List<Key> keys,
             Value program,
             OperationId operation,
             boolean needsWholeWrites,
-            @Nullable PartitionClock quorumEvents)
+            @Nullable PartitionClock quorumEvents,
+            boolean mayAskForTime)
             implements Change {
         public Execute {
             keys = List.copyOf(keys);
@@ -74,7 +76,12 @@ public sealed interface ReplicaRequest extends Message {
 
         public Execute(
                 Routing routing, List<Key> keys, Value program, OperationId operation, boolean needsWholeWrites) {
-            this(routing, keys, program, operation, needsWholeWrites, null);
+            this(routing, keys, program, operation, needsWholeWrites, null, false);
+        }
+
+        /// Returns this request with further keys, or with the events of a quorum.
+        public Execute with(List<Key> allKeys, @Nullable PartitionClock events) {
+            return new Execute(routing, allKeys, program, operation, needsWholeWrites, events, mayAskForTime);
         }
 
         /// Returns whether the program only reads.
@@ -94,8 +101,20 @@ public sealed interface ReplicaRequest extends Message {
             @Nullable CausalPast past,
             OperationId operation,
             @Nullable FirstRound firstRound,
-            boolean needsWholeWrites)
-            implements KeyChange {}
+            boolean needsWholeWrites,
+            boolean mayAskForTime)
+            implements KeyChange {
+        public ExecuteWrite(
+                Routing routing,
+                Key key,
+                Mutation mutation,
+                @Nullable CausalPast past,
+                OperationId operation,
+                @Nullable FirstRound firstRound,
+                boolean needsWholeWrites) {
+            this(routing, key, mutation, past, operation, firstRound, needsWholeWrites, false);
+        }
+    }
 
     /// Asks for the version of a large collection. The reply is a [ReplicaReply.RowsHeld].
     ///

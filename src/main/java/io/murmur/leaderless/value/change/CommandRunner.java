@@ -13,6 +13,17 @@ import org.jspecify.annotations.Nullable;
 /// Executes commands, transactions and scripts on the keys of a replica. The protocol does not interpret them or their
 /// replies. `leaderless.execution` implements this interface with the engine. Each lane has its own runner.
 public interface CommandRunner {
+    /// The most elements that one command may change. It is what five replicas can merge.
+    int ELEMENTS_MAX = 50_000;
+
+    /// The most [counted bytes][#countedBytes] of those elements.
+    int BYTES_MAX = 24 << 20;
+
+    /// Returns how much an element with a name and a value of this total length counts towards [#BYTES_MAX]. A short
+    /// name is free, so that the values can use the whole limit.
+    static long countedBytes(long length) {
+        return Math.max(0, length - 32);
+    }
 
     /// The elements of a large collection, in a form that only the engine knows.
     interface Tree {}
@@ -29,6 +40,9 @@ public interface CommandRunner {
 
         /// Returns whether the program will run again, so that this run must have no effect.
         boolean isTrial();
+
+        /// Returns whether the program has the time for large work. If not, it must end at once, and will run again.
+        boolean claimTime();
 
         /// Returns the object of a declared key with the changes so far, or null if it was too large to load together
         /// with the other keys.

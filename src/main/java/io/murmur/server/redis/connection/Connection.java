@@ -4,6 +4,7 @@ import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.replica.message.ExtendedTime;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.trace.Span;
@@ -469,9 +470,9 @@ final class Connection implements Subscriber.Outlet {
     private void start(PendingOperation operation) {
         budgetShare.beginOperation();
         long remainingMillis = Math.min(
-                ExtraTime.TIMEOUT_MILLIS_MAX,
+                ExtendedTime.LIFETIME_MILLIS_MAX,
                 (operation.command().deadlineNanos() - System.nanoTime()) / 1_000_000
-                        + operation.command().extraMillisFor(operation.operation()));
+                        + ExtraTime.millisFor(operation.operation()));
         if (phase == Phase.CLOSED || remainingMillis <= 0) {
             operation.onOutcome(new Outcome.Failed(Failure.TRY_AGAIN), null);
         } else {

@@ -63,7 +63,7 @@ final class PendingCommand implements Call {
             List.of("EXEC", "EVAL", "EVALSHA", "FCALL", "KV.ONCE", "KV.FENCE", "KV.DELAYS");
 
     /// Commands whose programs publish no keyspace events themselves.
-    static final Set<String> COPY_COMMANDS = Set.of("COPY", "RENAME", "MOVE", "RESTORE", "RESTORE-ASKING");
+    private static final Set<String> COPY_COMMANDS = Set.of("COPY", "RENAME", "MOVE", "RESTORE", "RESTORE-ASKING");
 
     private final Connection connection;
     private final Request request;
@@ -189,11 +189,6 @@ final class PendingCommand implements Call {
 
     boolean isScript() {
         return facts != null && facts.group().equals("scripting");
-    }
-
-    /// See [ExtraTime].
-    long extraMillisFor(ClientOperation operation) {
-        return facts == null ? 0 : ExtraTime.millisFor(operation, facts.name());
     }
 
     boolean publishes() {

@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply.Held;
 import io.murmur.leaderless.replica.message.ReplicaReply.HeldBehind;
 import io.murmur.leaderless.replica.message.ReplicaReply.HeldDigest;
 import io.murmur.leaderless.replica.message.ReplicaReply.KeyVote;
+import io.murmur.leaderless.replica.message.ReplicaReply.NeedsTime;
 import io.murmur.leaderless.replica.message.ReplicaReply.PurgeBatchVoted;
 import io.murmur.leaderless.replica.message.ReplicaReply.PurgeVoted;
 import io.murmur.leaderless.replica.message.ReplicaReply.Recalled;
@@ -136,6 +137,14 @@ final class ReplyBodies {
             rows.add(new ListedRow(Fields.readKey(in), in.i64(), Codes.VISIBILITY.read(in)));
         }
         return new RowsListed(correlation, rows, in.i64(), Fields.readFlag(in));
+    }
+
+    static void writeNeedsTime(NeedsTime reply, BytesWriter out) {
+        out.i64(reply.correlation());
+    }
+
+    static NeedsTime readNeedsTime(BytesReader in) {
+        return new NeedsTime(in.i64());
     }
 
     static void writeClockHeld(ClockHeld held, BytesWriter out) {

@@ -195,6 +195,7 @@ final class TranscriptText {
             case ReplicaReply.RowsHeld _ -> "held rows";
             case ReplicaReply.NeedsKeys(_, var keys) -> "needs keys " + keys;
             case ReplicaReply.ClockHeld(_, var clock) -> "has events " + clock;
+            case ReplicaReply.NeedsTime _ -> "needs time";
             case ReplicaReply.Postponed _ -> "postponed";
             case ReplicaReply.EventCreated created ->
                 "minted " + object(created.object()) + applying(created.applied());

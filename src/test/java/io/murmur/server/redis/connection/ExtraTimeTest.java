@@ -26,17 +26,15 @@ class ExtraTimeTest {
         var entry = new PutElements.Entry(Value.of("f"), Value.of("v".repeat(bytes)));
         var write = new PutElements(KeyType.HASH, Collections.nCopies(elements, entry));
 
-        assertEquals(
-                millis,
-                ExtraTime.millisFor(new ClientOperation.Put(KEY, write, null, ID, AttemptCount.ONLY, 0), "HSET"));
+        assertEquals(millis, ExtraTime.millisFor(new ClientOperation.Put(KEY, write, null, ID, AttemptCount.ONLY, 0)));
     }
 
     @ParameterizedTest
-    @CsvSource({"EXEC, 1, 0", "EXEC, 1000, 2000", "SUNIONSTORE, 1, 60000"})
-    void growsWithTheWordsOfAProgram(String command, int commands, long millis) {
+    @CsvSource({"1, 0", "1000, 2000"})
+    void growsWithTheWordsOfAProgram(int commands, long millis) {
         Value program = TestRunners.programOf(Collections.nCopies(commands, Request.of("SADD", "k", "m")))
                 .encode();
 
-        assertEquals(millis, ExtraTime.millisFor(new ClientOperation.Execute(List.of(KEY), program, ID), command));
+        assertEquals(millis, ExtraTime.millisFor(new ClientOperation.Execute(List.of(KEY), program, ID)));
     }
 }

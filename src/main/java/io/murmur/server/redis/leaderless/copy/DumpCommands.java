@@ -10,6 +10,7 @@ import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ListNames;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
@@ -30,10 +31,6 @@ import java.util.stream.IntStream;
 /// Redis.
 final class DumpCommands {
 
-    /// The maximum number of elements in one payload, which bounds the memory of a command. It is what five replicas
-    /// can merge. A restore loads larger collections in pieces.
-    private static final int ELEMENTS_MAX = 50_000;
-
     private static final int OPTION_INDEX = 4;
 
     private static final Reply KEY_EXISTS = new Reply.Failure("BUSYKEY", "Target key name already exists.");
@@ -43,7 +40,7 @@ final class DumpCommands {
 
     DumpCommands(DataDependencies dependencies, int valueBytesMax) {
         this.dependencies = dependencies;
-        this.limits = new DumpLimits(valueBytesMax, ELEMENTS_MAX);
+        this.limits = new DumpLimits(valueBytesMax, CommandRunner.ELEMENTS_MAX);
     }
 
     void dump(Call call) {
@@ -83,7 +80,7 @@ final class DumpCommands {
     private void mergeItems(Call call, Key key) {
         Request request = call.request();
         int firstIndex = request.number(OPTION_INDEX + 1, 0, Integer.MAX_VALUE);
-        if (request.size() > ELEMENTS_MAX) {
+        if (request.size() > CommandRunner.ELEMENTS_MAX) {
             throw Arguments.wrongArgumentCount(request);
         }
         List<Value> items = IntStream.range(OPTION_INDEX + 2, request.size())

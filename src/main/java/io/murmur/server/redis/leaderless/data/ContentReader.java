@@ -2,13 +2,13 @@ package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.leaderless.execution.ContentPage;
-import io.murmur.leaderless.execution.EffectRecorder;
 import io.murmur.leaderless.execution.QueryResult;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
@@ -33,7 +33,7 @@ public record ContentReader(
     public static final Reply TOO_LARGE = new Reply.Failure(
             "TOOLARGE",
             "the command needs a whole leaderless collection, which may have at most "
-                    + EffectRecorder.STORED_ELEMENTS_MAX + " elements and " + (ContentPage.WHOLE_BYTES_MAX >> 20)
+                    + CommandRunner.ELEMENTS_MAX + " elements and " + (ContentPage.WHOLE_BYTES_MAX >> 20)
                     + " MiB; nothing was done. Use HSCAN, SSCAN or ZSCAN. If the command has several keys, give them"
                     + " the same {tag}");
 
@@ -45,7 +45,7 @@ public record ContentReader(
 
     /// Returns a reader for a command that cannot work page by page.
     public static ContentReader ofWholeKeys(Call call, DataDependencies dependencies) {
-        return new ContentReader(call, dependencies, 0, EffectRecorder.STORED_ELEMENTS_MAX, null);
+        return new ContentReader(call, dependencies, 0, CommandRunner.ELEMENTS_MAX, null);
     }
 
     /// Returns a reader that gets any collection in one piece if it could be the merge of two single objects.
@@ -93,6 +93,7 @@ public record ContentReader(
                         List.of(key), ContentPage.programFor(cursor, wholeElementsMax, moved), readQuorum)
                 : new ClientOperation.Get(key, readQuorum);
         call.submit(read, outcome -> {
+            boolean _ = call.renewTimeout();
             if (outcome instanceof Outcome.Read(var object) && !dependencies.showsRows(key, object)) {
                 onPage.accept(new ContentPage(dependencies.contentOf(key, object), object.past(), 0, 0, false), object);
                 return;

@@ -1,0 +1,48 @@
+package io.murmur.leaderless.replica.message;
+
+import io.murmur.machine.Now;
+import java.util.concurrent.TimeUnit;
+
+/// The time of an operation that has [proved large][ReplicaReply.NeedsTime]. Mutable.
+///
+/// The largest command needs about ten seconds of processor time on each replica that has just started, and a busy
+/// machine multiplies that. No estimate is safe, and giving up would not stop the work. So the deadline is far away,
+/// and a failure is noticed by silence instead. But the work also causes pauses for garbage collection, which look like
+/// failures. The operation therefore ends only after a longer silence than others.
+public final class ExtendedTime {
+    public static final long MILLIS = 300_000;
+    public static final long SILENCE_MILLIS_MAX = 15_000;
+
+    /// No operation may last longer than the greatest `command-timeout`, on which the restore of rows relies.
+    public static final long LIFETIME_MILLIS_MAX = 600_000;
+
+    /// A silence that no tick has reported for this long has ended.
+    private static final long TICK_MILLIS_MAX = 1_000;
+
+    private final long deadlineNanos;
+    private long silenceEndsNanos;
+    private long giveUpNanos;
+
+    /// @param arrivedNanos when the operation has reached this node
+    /// @param earlierDeadlineNanos its deadline so far
+    public ExtendedTime(long arrivedNanos, long earlierDeadlineNanos, Now now) {
+        long leftNanos = Math.min(
+                TimeUnit.MILLISECONDS.toNanos(MILLIS),
+                TimeUnit.MILLISECONDS.toNanos(LIFETIME_MILLIS_MAX) - (now.nanos() - arrivedNanos));
+        this.deadlineNanos = now.nanos() + Math.max(leftNanos, earlierDeadlineNanos - now.nanos());
+        this.silenceEndsNanos = now.nanos();
+    }
+
+    public long deadlineNanos() {
+        return deadlineNanos;
+    }
+
+    /// Notes that a node which the operation needs is silent, and returns whether the operation still waits for it.
+    public boolean waitsOutSilence(Now now) {
+        if (now.hasReached(silenceEndsNanos)) {
+            giveUpNanos = now.nanosAfterMillis(SILENCE_MILLIS_MAX);
+        }
+        silenceEndsNanos = now.nanosAfterMillis(TICK_MILLIS_MAX);
+        return !now.hasReached(giveUpNanos);
+    }
+}
