@@ -697,6 +697,8 @@ public enum Safeguard {
     NEW_COUNT_AFTER_DELETE,
     /// The hidden rows of a copy cause no purge of its target. Protects: the target is whole, old or new.
     PURGE_SPARES_COPY,
+    /// A copy does not continue once some of its rows are freed. Protects: the target is whole, old or new.
+    END_FREED_COPY,
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
     /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.

@@ -1,5 +1,7 @@
 package io.murmur.sim;
 
+import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.ReplicationLimits;
@@ -156,7 +158,16 @@ public final class ScriptedCluster {
         return nodes.get(node).disk().object(key);
     }
 
-    /// Submits an operation. `whenDone` is called once, with `UNKNOWN` if the node dies.
+    /// Returns how many values in the rows of a key belong to copies that have not finished.
+public long countHiddenValues(int node, Key key) {
+List<Sibling> stages = RowStage.allIn(storedAt(node, key));
+return nodes.get(node).disk().keys().stream()
+.filter(row -> row.isElementRow() && row.owner().equals(key))
+.flatMap(row -> storedAt(node, row).siblings().stream())
+.filter(event -> RowStage.hides(stages, event)).count();
+}
+
+/// Submits an operation. `whenDone` is called once, with `UNKNOWN` if the node dies.
     public void submit(int node, ClientOperation operation, Consumer<Outcome> whenDone) {
         if (!isAlive(node)) {
             world.after(World.MILLI, () -> whenDone.accept(new Outcome.Failed(Failure.TOO_FEW_OWNERS)));

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.leaderless.rows.AbandonedCopy;
+import io.murmur.leaderless.rows.PendingWork;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.Recorded;
@@ -317,19 +319,40 @@ final class LargeCollection implements LocalCollection.Source {
         if (prepareTree() && mayFree) {
             try {
                 all.spendOnFreeing(rowsMax -> local.free(this, rowsMax));
+if (abandonedCopyWork() == PendingWork.NOW) {
+all.spendOnFreeing(this::freeAbandonedCopy);
+}
             } catch (RowStore.Damaged _) {
                 // The sweep continues when the row has been restored.
             }
             prepareTree();
         }
         rowsWithNewSums.forEach(this::announce);
-        List<LocalRow> changes = local.save(!isCorrect);
+        List<LocalRow> changes = local.save(isCorrect ? abandonedCopyWork() : PendingWork.NOW);
         if (!changes.isEmpty()) {
             draft.record(new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced(), changes));
         }
     }
 
-    /// Returns what the other replicas must hold before a command of this batch is answered.
+    private PendingWork abandonedCopyWork() {
+StoredObject head;
+try {
+head = objectOf(owner);
+} catch (RowStore.Damaged _) {
+return PendingWork.NONE;
+}
+if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()) == null || !isReplica()) {
+return PendingWork.NONE;
+}
+return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents() ? PendingWork.NOW : PendingWork.LATER;
+}
+
+private int freeAbandonedCopy(int rowsMax) {
+Sibling stage = Objects.requireNonNull(AbandonedCopy.unfreedIn(objectOf(owner), replica.self()));
+return new AbandonedCopy(owner, stage, local, this::objectOf, this::createEvent).free(rowsMax);
+}
+
+/// Returns what the other replicas must hold before a command of this batch is answered.
     ExecutedKey.Rows result() {
         if (result == null) {
             RowVersion version = version();

@@ -37,7 +37,7 @@ import org.jspecify.annotations.Nullable;
 /// 3. The pages of the old tree are freed.
 public final class LocalCollection {
     /// The bytes of a value that count as one row of work.
-    private static final int BYTES_PER_ROW = 2048;
+    static final int BYTES_PER_ROW = 2048;
 
     /// The objects of the collection, including the changes of the batch.
     public interface Source {
@@ -59,7 +59,7 @@ public final class LocalCollection {
     private final HeldSums heldSums;
     private final Set<Value> changedNames = new LinkedHashSet<>();
     private final byte[] savedSummary;
-    private final boolean wasPending;
+    private final PendingWork savedWork;
 
     private VersionVector complete = VersionVector.EMPTY;
     private VersionVector newest = VersionVector.EMPTY;
@@ -73,7 +73,7 @@ public final class LocalCollection {
 
     private @Nullable VersionVector rebuiltInHead;
     private @Nullable VersionVector swept;
-    private boolean isPending;
+    private PendingWork work = PendingWork.NONE;
     private boolean hasLostSummary;
 
     /// The growth of the rows that is not in the tree yet.
@@ -103,7 +103,7 @@ public final class LocalCollection {
             onHeadRestored();
         }
         this.savedSummary = saved;
-        this.wasPending = isPending;
+        this.savedWork = work;
     }
 
     /// Returns whether the partition may have a large collection.
@@ -439,13 +439,14 @@ public final class LocalCollection {
 
     /// Returns the changes of the batch.
     ///
-    /// @param hasOtherWork whether the lane must look at the collection again, even if nothing is left to do here
-    public List<LocalRow> save(boolean hasOtherWork) {
-        isPending = hasOtherWork || isRebuilding() || swept != null || tree.hasOldPages();
-        if (isPending != wasPending || hasLostSummary) {
+    /// @param otherWork when the lane must look at the collection again, even if nothing is left to do here
+public List<LocalRow> save(PendingWork otherWork) {
+work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : otherWork;
+boolean isPending = work != PendingWork.NONE;
+if (work != savedWork || hasLostSummary) {
             byte[] marker = rows.beginKey(LocalRows.PENDING).toByteArray();
             if (isPending) {
-                rows.put(marker, new byte[1]);
+                rows.put(marker, work.marker());
             } else {
                 rows.delete(marker);
             }
@@ -464,7 +465,7 @@ public final class LocalCollection {
 
     private BytesWriter writeSummary() {
         BytesWriter out =
-                new BytesWriter(savedSummary.length + 64).u8(isPending ? 1 : 0).u8(isTreeInvalid ? 1 : 0);
+                new BytesWriter(savedSummary.length + 64).u8(work.code).u8(isTreeInvalid ? 1 : 0);
         complete.writeTo(out);
         newest.writeTo(out);
         filter.writeTo(out);
@@ -488,7 +489,7 @@ public final class LocalCollection {
     }
 
     private void readSummary(BytesReader in) {
-        isPending = in.u8() == 1;
+        work = PendingWork.ofCode(in.u8());
         isTreeInvalid = in.u8() == 1;
         complete = VersionVector.readFrom(in);
         newest = VersionVector.readFrom(in);

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.machine.Value;
+import java.util.ArrayList;
 import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Key;
 import java.util.LinkedHashSet;
@@ -11,10 +13,15 @@ import java.util.SequencedSet;
 public final class PendingCollections {
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
 
+/// The collections whose work is for [later][PendingWork#LATER], and those of them that get one turn now.
+private final SequencedSet<Key> waiting = new LinkedHashSet<>();
+
+private final SequencedSet<Key> woken = new LinkedHashSet<>();
+
     /// Reads the markers of a partition.
     public void load(RowStore store, int partition) {
-        store.scanLocal(partition, new byte[] {LocalRows.PENDING}, new byte[] {LocalRows.PENDING + 1}, (marker, _) -> {
-            keys.add(ownerOf(marker));
+        store.scanLocal(partition, new byte[] {LocalRows.PENDING}, new byte[] {LocalRows.PENDING + 1}, (marker, value) -> {
+set(ownerOf(marker), PendingWork.ofMarker(value));
             return true;
         });
     }
@@ -23,27 +30,41 @@ public final class PendingCollections {
         for (LocalRow row : rows) {
             byte[] key = row.key().bytes();
             if (key[0] == LocalRows.PENDING) {
-                boolean _ = row.value() == null ? keys.remove(ownerOf(key)) : keys.add(ownerOf(key));
+                Value value = row.value();
+set(ownerOf(key), value == null ? PendingWork.NONE : PendingWork.ofMarker(value.bytes()));
             }
         }
     }
 
-    private static Key ownerOf(byte[] marker) {
+    private void set(Key owner, PendingWork work) {
+boolean _ = work == PendingWork.NOW ? keys.add(owner) : keys.remove(owner);
+boolean _ = work == PendingWork.LATER ? waiting.add(owner) : waiting.remove(owner);
+}
+
+/// Gives one turn to each collection whose work may have become due.
+public void wakeWaiting() {
+woken.addAll(waiting);
+}
+
+private static Key ownerOf(byte[] marker) {
         return Key.ofOwned(new BytesReader(marker).skip(1).bytes());
     }
 
     public boolean isEmpty() {
-        return keys.isEmpty();
+        return keys.isEmpty() && woken.isEmpty();
     }
 
     /// Returns the collections whose turn it is.
     public List<Key> next(int max) {
-        List<Key> due = keys.stream().limit(max).toList();
+        List<Key> due = new ArrayList<>(keys.stream().limit(max).toList());
 
         // The first one may use up the whole step, so only that one loses its place.
         if (!due.isEmpty()) {
             keys.addLast(due.getFirst());
         }
-        return due;
+        if (!woken.isEmpty()) {
+due.add(woken.removeFirst());
+}
+return due;
     }
 }

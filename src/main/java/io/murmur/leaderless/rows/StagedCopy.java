@@ -1,5 +1,6 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.machine.Safeguard;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.FieldLifetime;
@@ -29,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 public record StagedCopy(RowEdit.Draft draft, Key owner, CopiedPage page, Terms terms) {
 
     /// Writes the page, and returns the first event of the copy. It returns null and writes nothing if the copy cannot
-    /// continue: its earlier pages are deleted or are another replica's, or a later copy has begun.
+    /// continue: its earlier pages are deleted, freed or another replica's, or a later copy has begun.
     public @Nullable Dot apply() {
         Sibling stage = ownStage();
         if (page.start() != null && (stage == null || isOvertaken(stage))) {
@@ -54,7 +55,7 @@ public record StagedCopy(RowEdit.Draft draft, Key owner, CopiedPage page, Terms 
 
     private boolean isOvertaken(Sibling stage) {
         Dot start = RowStage.startOf(stage);
-        return RowSpan.deletedUpTo(head(), start.actor()) >= start.counter()
+        return RowSpan.deletedUpTo(head(), start.actor()) >= start.counter() || (RowStage.of(stage).freedUpTo() > 0 && terms.isEnabled(Safeguard.END_FREED_COPY))
                 || RowStage.allIn(head()).stream()
                         .map(RowStage::startOf)
                         .anyMatch(other -> !other.equals(start)

@@ -13,17 +13,30 @@ import java.util.Objects;
 /// (`src/docs/internals/types.md`, "Copying keys").
 ///
 /// Each page replaces it, directly after the writer's [RowSpan]. So a delete that supersedes it also deletes the rows
-/// that it hides. That of a failed copy stays until then.
+/// that it hides. That of a failed copy stays until then, even after its rows are freed.
 ///
 /// @param counters the writer's events that are hidden
 /// @param bytes the size of their elements
-public record RowStage(KeyType type, IntervalSet counters, long bytes) implements Part {
+/// @param freedUpTo the last of those events that the writer has removed from its row, or 0 while the copy may continue
+public record RowStage(KeyType type, IntervalSet counters, long bytes, long freedUpTo) implements Part {
     public static final int KIND = 16;
 
     /// The time without a further page after which a copy counts as failed.
     private static final long ABANDONED_MILLIS = 60_000;
 
-    /// Returns the siblings of a head that are stages.
+    public RowStage(KeyType type, IntervalSet counters, long bytes) {
+this(type, counters, bytes, 0);
+}
+
+public RowStage withFreedUpTo(long counter) {
+return new RowStage(type, counters, bytes, counter);
+}
+
+public boolean isFreed() {
+return freedUpTo >= counters.max();
+}
+
+/// Returns the siblings of a head that are stages.
     public static List<Sibling> allIn(StoredObject head) {
         return head.siblings().stream()
                 .filter(sibling -> sibling.part() instanceof RowStage)
@@ -52,7 +65,7 @@ public record RowStage(KeyType type, IntervalSet counters, long bytes) implement
 
     /// Returns whether a copy may still be writing to this head.
     public static boolean isRunningIn(StoredObject head, long wallMillis) {
-        return allIn(head).stream().anyMatch(stage -> stage.sinceMillis() > wallMillis - ABANDONED_MILLIS);
+        return allIn(head).stream().anyMatch(stage -> of(stage).freedUpTo == 0 && stage.sinceMillis() > wallMillis - ABANDONED_MILLIS);
     }
 
     @Override
@@ -78,13 +91,13 @@ public record RowStage(KeyType type, IntervalSet counters, long bytes) implement
     @Override
     public void writeTo(Sibling sibling, BytesWriter out) {
         counters.writeTo(out.u8(KIND).u8(Element.codeOf(type)));
-        out.varint(bytes);
+        out.varint(bytes).varint(freedUpTo);
     }
 
     /// Reads the bytes that follow [#KIND], and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
-        var stage = new RowStage(Element.typeOf(in.u8()), IntervalSet.readFrom(in), in.varint());
-        if (stage.counters.isEmpty() || stage.counters.max() >= event.dot().counter() || stage.bytes < 0) {
+        var stage = new RowStage(Element.typeOf(in.u8()), IntervalSet.readFrom(in), in.varint(), in.varint());
+        if (stage.counters.isEmpty() || stage.counters.max() >= event.dot().counter() || stage.bytes < 0 || stage.freedUpTo < 0) {
             throw new MalformedBytes("the stage of rows " + event.dot() + " is not valid");
         }
         return event.with(null, null, stage);

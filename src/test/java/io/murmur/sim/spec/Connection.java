@@ -1,5 +1,6 @@
 package io.murmur.sim.spec;
 
+import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.engine.keys.Contents;
@@ -196,7 +197,14 @@ final class Connection {
         return null;
     }
 
-    /// Deletes what a copy has read, as `RENAME` does. Returns whether that was acknowledged.
+    /// Writes a page of a copy, and waits for its reply.
+Answer writePage(int node, Key key, ContentWrite page) {
+var write = new ClientOperation.Execute(List.of(key), page.toProgram(), nextId());
+Outcome outcome = await(whenDone -> submit(node, write, whenDone));
+return outcome instanceof Outcome.Executed executed ? Answer.of(ProgramResult.decode(executed.result()).reply()) : failureOf(outcome);
+}
+
+/// Deletes what a copy has read, as `RENAME` does. Returns whether that was acknowledged.
     boolean delete(int node, Key key, Copy copy) {
         Outcome outcome = await(whenDone -> submit(node, put(key, new Mutation.Delete(), copy.past()), whenDone));
         if (outcome instanceof Outcome.Written && copy.isLarge()) {
@@ -220,7 +228,7 @@ final class Connection {
         return KeyContent.of(object, cluster.shape().conflict(), world.wallMillis());
     }
 
-    private static View viewOf(@Nullable KeyContent content) {
+    static View viewOf(@Nullable KeyContent content) {
         if (content == null) {
             return View.ABSENT;
         }

@@ -55,7 +55,12 @@ class SpecificationSimulationTest {
     }
 
     @Test
-    void runsSeedTheSameWayTwice() {
+void targetOfACopyIsAlwaysWhole() {
+check(Seeds.of(8, FULL_SEEDS), CopyRun::run, Map.of("copies.reads", 2_000L, "copies.staged", 250L, "copies.failed", 150L), List.of("copies.hiddenValues", "moves"));
+}
+
+@Test
+void runsSeedTheSameWayTwice() {
         assertEquals(
                 SequentialRun.run(1, Safeguards.ALL).report(),
                 SequentialRun.run(1, Safeguards.ALL).report());
