@@ -319,7 +319,7 @@ class ActiveReplicationSimulationTest {
                     HOLD_MOVED_SUMS,
                     NEW_COUNT_AFTER_DELETE,
                     PURGE_SPARES_COPY,
-END_FREED_COPY,
+                    END_FREED_COPY,
                     RESTORE_DELETED_SUMS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
                     DROP_PURGED_WITH_QUORUM,

@@ -1,7 +1,5 @@
 package io.murmur.sim;
 
-import io.murmur.leaderless.value.RowStage;
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.leaderless.operation.ReplicationLimits;
@@ -10,6 +8,8 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.ReplicaState;
 import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
@@ -159,15 +159,16 @@ public final class ScriptedCluster {
     }
 
     /// Returns how many values in the rows of a key belong to copies that have not finished.
-public long countHiddenValues(int node, Key key) {
-List<Sibling> stages = RowStage.allIn(storedAt(node, key));
-return nodes.get(node).disk().keys().stream()
-.filter(row -> row.isElementRow() && row.owner().equals(key))
-.flatMap(row -> storedAt(node, row).siblings().stream())
-.filter(event -> RowStage.hides(stages, event)).count();
-}
+    public long countHiddenValues(int node, Key key) {
+        List<Sibling> stages = RowStage.allIn(storedAt(node, key));
+        return nodes.get(node).disk().keys().stream()
+                .filter(row -> row.isElementRow() && row.owner().equals(key))
+                .flatMap(row -> storedAt(node, row).siblings().stream())
+                .filter(event -> RowStage.hides(stages, event))
+                .count();
+    }
 
-/// Submits an operation. `whenDone` is called once, with `UNKNOWN` if the node dies.
+    /// Submits an operation. `whenDone` is called once, with `UNKNOWN` if the node dies.
     public void submit(int node, ClientOperation operation, Consumer<Outcome> whenDone) {
         if (!isAlive(node)) {
             world.after(World.MILLI, () -> whenDone.accept(new Outcome.Failed(Failure.TOO_FEW_OWNERS)));

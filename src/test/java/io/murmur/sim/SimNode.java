@@ -755,7 +755,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private void maintainRows() {
         var pending = new PendingCollections();
         pending.load(new SimRowStore(disk, this::load), 0);
-pending.wakeWaiting();
+        pending.wakeWaiting();
         for (Key key : pending.next(Integer.MAX_VALUE)) {
             var step = new ReplicaRequest.MaintainRows(
                     new Routing(Routing.NO_REPLY, partitionOf(key), known().epochOf(partitionOf(key))), key);

@@ -25,8 +25,8 @@ final class LaneCollections {
 
     private static final int COLLECTIONS_PER_STEP = 8;
 
-/// The time between two looks at the collections whose work is for later.
-private static final long WAKE_MILLIS = 10_000;
+    /// The time between two looks at the collections whose work is for later.
+    private static final long WAKE_MILLIS = 10_000;
 
     /// The number of fetched rows from which merging them counts as background work.
     private static final int BULK_ROWS_MIN = 128;
@@ -47,7 +47,7 @@ private static final long WAKE_MILLIS = 10_000;
 
     private long servingUntilNanos;
     private long nextStepNanos;
-private long nextWakeNanos;
+    private long nextWakeNanos;
     private boolean hasLoggedDamage;
 
     LaneCollections(ReplicaDependencies dependencies, ObjectLoader objects) {
@@ -55,7 +55,7 @@ private long nextWakeNanos;
         this.store = new TableRows(dependencies.dataDirectory().objects(), objects::load, this::report);
         this.nextStepNanos = dependencies.clock().nanos();
         this.servingUntilNanos = nextStepNanos;
-this.nextWakeNanos = nextStepNanos;
+        this.nextWakeNanos = nextStepNanos;
     }
 
     /// Finds the work that was left when the lane stopped.
@@ -110,10 +110,10 @@ this.nextWakeNanos = nextStepNanos;
 
     /// Returns the requests for the next step, if it is due.
     List<? extends ReplicaRequest.Change> takeStep(Now now) {
-if (now.hasReached(nextWakeNanos)) {
-nextWakeNanos = now.nanosAfterMillis(WAKE_MILLIS);
-pending.wakeWaiting();
-}
+        if (now.hasReached(nextWakeNanos)) {
+            nextWakeNanos = now.nanosAfterMillis(WAKE_MILLIS);
+            pending.wakeWaiting();
+        }
         if (!hasWork() || !now.hasReached(nextStepNanos)) {
             return List.of();
         }

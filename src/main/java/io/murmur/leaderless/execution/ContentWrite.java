@@ -31,7 +31,8 @@ public record ContentWrite(@Nullable KeyContent content, Value progress, boolean
 
     private static final Reply INTERRUPTED = new Reply.Failure(
             "TRYAGAIN",
-            "the target key was deleted or replaced during the copy, its replica has changed, or the copy has paused for" + " a minute; nothing was done");
+            "the target key was deleted or replaced during the copy, its replica has changed, or the copy has paused"
+                    + " for a minute; nothing was done");
 
     public Value toProgram() {
         BytesWriter out = new BytesWriter(256)

@@ -1,17 +1,17 @@
 package io.murmur.leaderless.replica;
 
-import io.murmur.leaderless.rows.AbandonedCopy;
-import io.murmur.leaderless.rows.PendingWork;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.rows.AbandonedCopy;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.LocalRow;
+import io.murmur.leaderless.rows.PendingWork;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.rows.RowVersion;
@@ -319,9 +319,9 @@ final class LargeCollection implements LocalCollection.Source {
         if (prepareTree() && mayFree) {
             try {
                 all.spendOnFreeing(rowsMax -> local.free(this, rowsMax));
-if (abandonedCopyWork() == PendingWork.NOW) {
-all.spendOnFreeing(this::freeAbandonedCopy);
-}
+                if (abandonedCopyWork() == PendingWork.NOW) {
+                    all.spendOnFreeing(this::freeAbandonedCopy);
+                }
             } catch (RowStore.Damaged _) {
                 // The sweep continues when the row has been restored.
             }
@@ -335,24 +335,26 @@ all.spendOnFreeing(this::freeAbandonedCopy);
     }
 
     private PendingWork abandonedCopyWork() {
-StoredObject head;
-try {
-head = objectOf(owner);
-} catch (RowStore.Damaged _) {
-return PendingWork.NONE;
-}
-if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()) == null || !isReplica()) {
-return PendingWork.NONE;
-}
-return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents() ? PendingWork.NOW : PendingWork.LATER;
-}
+        StoredObject head;
+        try {
+            head = objectOf(owner);
+        } catch (RowStore.Damaged _) {
+            return PendingWork.NONE;
+        }
+        if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()) == null || !isReplica()) {
+            return PendingWork.NONE;
+        }
+        return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents()
+                ? PendingWork.NOW
+                : PendingWork.LATER;
+    }
 
-private int freeAbandonedCopy(int rowsMax) {
-Sibling stage = Objects.requireNonNull(AbandonedCopy.unfreedIn(objectOf(owner), replica.self()));
-return new AbandonedCopy(owner, stage, local, this::objectOf, this::createEvent).free(rowsMax);
-}
+    private int freeAbandonedCopy(int rowsMax) {
+        Sibling stage = Objects.requireNonNull(AbandonedCopy.unfreedIn(objectOf(owner), replica.self()));
+        return new AbandonedCopy(owner, stage, local, this::objectOf, this::createEvent).free(rowsMax);
+    }
 
-/// Returns what the other replicas must hold before a command of this batch is answered.
+    /// Returns what the other replicas must hold before a command of this batch is answered.
     ExecutedKey.Rows result() {
         if (result == null) {
             RowVersion version = version();

@@ -321,7 +321,7 @@ final class MergeStep {
                 after = collections
                         .of(replica, request.key().owner())
                         .local()
-                        .withDeletedSums(head, after, damage.dots());
+                        .withDeletedSums(head, request.key(), after, damage.dots());
             }
         }
         if (!uncoveredDots.isEmpty() && !request.isAll() && safeguards.has(Safeguard.RESTORE_ALL_EVENTS)) {

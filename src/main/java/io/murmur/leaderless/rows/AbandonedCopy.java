@@ -37,7 +37,8 @@ public record AbandonedCopy(
     /// Returns a stage of this writer whose rows are not all freed, or null.
     public static @Nullable Sibling unfreedIn(StoredObject head, ActorId writer) {
         return RowStage.allIn(head).stream()
-                .filter(stage -> stage.isWrittenBy(writer) && !RowStage.of(stage).isFreed())
+                .filter(stage ->
+                        stage.isWrittenBy(writer) && !RowStage.of(stage).isFreed())
                 .findFirst()
                 .orElse(null);
     }
@@ -57,7 +58,9 @@ public record AbandonedCopy(
         Map<Key, StoredObject> rows = new LinkedHashMap<>();
         long reached = left.to(0);
         int used = 0;
-        for (Map.Entry<Dot, Key> event : local.index().values(upTo(left.from(0) - 1), upTo(left.to(0)), rowsMax).entrySet()) {
+        for (Map.Entry<Dot, Key> event : local.index()
+                .values(upTo(left.from(0) - 1), upTo(left.to(0)), rowsMax)
+                .entrySet()) {
             StoredObject row = objects.apply(event.getValue());
             rows.put(event.getValue(), row);
             used += 1 + row.valueBytes() / LocalCollection.BYTES_PER_ROW;
@@ -70,10 +73,21 @@ public record AbandonedCopy(
         // Nothing is written before all rows have been read, because a row can be damaged.
         RowStage next = hidden.withFreedUpTo(reached);
         StoredObject head = objects.apply(owner);
-        events.accept(owner, (event, terms) -> terms.merge().applyElementChange(
-                head, stage::equals, List.of(new Sibling(event.first(), event.hybridTime(), terms.operation(), null, null, next))));
-        rows.forEach((key, row) -> events.accept(key, (event, terms) -> terms.merge().applyElementChange(
-                row, old -> old.isRemoval() || RowStage.hides(List.of(stage), old), List.of(event.asMarker(terms)))));
+        events.accept(
+                owner,
+                (event, terms) -> terms.merge()
+                        .applyElementChange(
+                                head,
+                                stage::equals,
+                                List.of(new Sibling(
+                                        event.first(), event.hybridTime(), terms.operation(), null, null, next))));
+        rows.forEach((key, row) -> events.accept(
+                key,
+                (event, terms) -> terms.merge()
+                        .applyElementChange(
+                                row,
+                                old -> old.isRemoval() || RowStage.hides(List.of(stage), old),
+                                List.of(event.asMarker(terms)))));
         return Math.max(1, used);
     }
 

@@ -2,6 +2,7 @@ package io.murmur.leaderless.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -10,6 +11,7 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -17,11 +19,15 @@ import org.jspecify.annotations.Nullable;
 /// Finds the rows of one collection by the dots of their events. So a transfer reads only the rows that a replica
 /// lacks, and after a delete the survivors are found without reading the others.
 ///
-/// It also has a copy of each count's sum. A replica that deletes a count may be the last one that knows this sum, and
-/// must not lose it with a damaged row.
+/// It also has a copy of each count's sum, and of the sums that a row keeps of its deleted counts. A replica that
+/// deletes a count may be the last one that knows this sum, and must not lose it with a damaged row.
 record EventIndex(LocalRows rows, Key owner) {
 
     void update(Key row, StoredObject before, StoredObject after) {
+        List<Totals.Entry> deleted = after.superseded().entries();
+        if (!deleted.equals(before.superseded().entries())) {
+            setDeletedSums(row, deleted);
+        }
         for (Sibling old : before.siblings()) {
             if (!after.holds(old.dot())) {
                 rows.delete(keyOf(old));
@@ -38,6 +44,30 @@ record EventIndex(LocalRows rows, Key owner) {
                 }
             }
         }
+    }
+
+    void setDeletedSums(Key row, List<Totals.Entry> sums) {
+        if (sums.isEmpty()) {
+            rows.delete(deletedSumsKeyOf(row));
+        } else {
+            BytesWriter out = new BytesWriter(48);
+            new Totals(sums, ElementTotals.NONE).writeTo(out);
+            rows.putChecked(deletedSumsKeyOf(row), out);
+        }
+    }
+
+    /// Returns the sums of a row's deleted counts, or none if their copy is damaged.
+    List<Totals.Entry> deletedSumsOf(Key row) {
+        try {
+            BytesReader in = rows.getChecked(deletedSumsKeyOf(row));
+            return in == null ? List.of() : Totals.readFrom(in).entries();
+        } catch (RowStore.Damaged _) {
+            return List.of();
+        }
+    }
+
+    private byte[] deletedSumsKeyOf(Key row) {
+        return rows.beginKey(LocalRows.DELETED_SUMS).bytes(row.elementId()).toByteArray();
     }
 
     private void putSum(Totals.Entry sum) {

@@ -168,18 +168,27 @@ public final class LocalCollection {
         return RowStage.allIn(head).stream().map(RowStage::startOf).anyMatch(RowStage.startOf(stage)::equals);
     }
 
-    /// Returns a row that replaces a damaged one, with the deleted sums that its counts continue.
+    /// Returns a row that replaces a damaged one, with the deleted sums that the index has kept.
     ///
     /// @param staleDots the events of the damaged row
-    public StoredObject withDeletedSums(StoredObject head, StoredObject row, List<Dot> staleDots) {
+    public StoredObject withDeletedSums(StoredObject head, Key key, StoredObject row, List<Dot> staleDots) {
+        if (!row.isKnown()) {
+            index.setDeletedSums(key, List.of());
+            return row;
+        }
         Totals totals = row.superseded();
+        VersionVector context = row.context();
+        for (Totals.Entry sum : index.deletedSumsOf(key)) {
+            totals = totals.with(sum);
+            context = context.with(sum.dot());
+        }
         for (Dot dot : staleDots) {
             boolean isContinued = row.siblings().stream().anyMatch(count -> count.includes(dot));
             Totals.Entry sum =
                     isContinued && dot.counter() <= RowSpan.deletedUpTo(head, dot.actor()) ? index.sumOf(dot) : null;
             totals = sum == null ? totals : totals.with(sum);
         }
-        return totals.equals(row.superseded()) ? row : StoredObject.of(row.context(), row.siblings(), totals);
+        return totals.equals(row.superseded()) ? row : StoredObject.of(context, row.siblings(), totals);
     }
 
     /// Keeps the sums of the counts that `read` covers, for a delete with that context.
@@ -440,10 +449,10 @@ public final class LocalCollection {
     /// Returns the changes of the batch.
     ///
     /// @param otherWork when the lane must look at the collection again, even if nothing is left to do here
-public List<LocalRow> save(PendingWork otherWork) {
-work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : otherWork;
-boolean isPending = work != PendingWork.NONE;
-if (work != savedWork || hasLostSummary) {
+    public List<LocalRow> save(PendingWork otherWork) {
+        work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : otherWork;
+        boolean isPending = work != PendingWork.NONE;
+        if (work != savedWork || hasLostSummary) {
             byte[] marker = rows.beginKey(LocalRows.PENDING).toByteArray();
             if (isPending) {
                 rows.put(marker, work.marker());

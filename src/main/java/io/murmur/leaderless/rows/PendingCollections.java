@@ -1,9 +1,9 @@
 package io.murmur.leaderless.rows;
 
-import io.murmur.machine.Value;
-import java.util.ArrayList;
 import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.SequencedSet;
@@ -13,17 +13,18 @@ import java.util.SequencedSet;
 public final class PendingCollections {
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
 
-/// The collections whose work is for [later][PendingWork#LATER], and those of them that get one turn now.
-private final SequencedSet<Key> waiting = new LinkedHashSet<>();
+    /// The collections whose work is for [later][PendingWork#LATER], and those of them that get one turn now.
+    private final SequencedSet<Key> waiting = new LinkedHashSet<>();
 
-private final SequencedSet<Key> woken = new LinkedHashSet<>();
+    private final SequencedSet<Key> woken = new LinkedHashSet<>();
 
     /// Reads the markers of a partition.
     public void load(RowStore store, int partition) {
-        store.scanLocal(partition, new byte[] {LocalRows.PENDING}, new byte[] {LocalRows.PENDING + 1}, (marker, value) -> {
-set(ownerOf(marker), PendingWork.ofMarker(value));
-            return true;
-        });
+        store.scanLocal(
+                partition, new byte[] {LocalRows.PENDING}, new byte[] {LocalRows.PENDING + 1}, (marker, value) -> {
+                    set(ownerOf(marker), PendingWork.ofMarker(value));
+                    return true;
+                });
     }
 
     public void onStored(List<LocalRow> rows) {
@@ -31,22 +32,22 @@ set(ownerOf(marker), PendingWork.ofMarker(value));
             byte[] key = row.key().bytes();
             if (key[0] == LocalRows.PENDING) {
                 Value value = row.value();
-set(ownerOf(key), value == null ? PendingWork.NONE : PendingWork.ofMarker(value.bytes()));
+                set(ownerOf(key), value == null ? PendingWork.NONE : PendingWork.ofMarker(value.bytes()));
             }
         }
     }
 
     private void set(Key owner, PendingWork work) {
-boolean _ = work == PendingWork.NOW ? keys.add(owner) : keys.remove(owner);
-boolean _ = work == PendingWork.LATER ? waiting.add(owner) : waiting.remove(owner);
-}
+        boolean _ = work == PendingWork.NOW ? keys.add(owner) : keys.remove(owner);
+        boolean _ = work == PendingWork.LATER ? waiting.add(owner) : waiting.remove(owner);
+    }
 
-/// Gives one turn to each collection whose work may have become due.
-public void wakeWaiting() {
-woken.addAll(waiting);
-}
+    /// Gives one turn to each collection whose work may have become due.
+    public void wakeWaiting() {
+        woken.addAll(waiting);
+    }
 
-private static Key ownerOf(byte[] marker) {
+    private static Key ownerOf(byte[] marker) {
         return Key.ofOwned(new BytesReader(marker).skip(1).bytes());
     }
 
@@ -63,8 +64,8 @@ private static Key ownerOf(byte[] marker) {
             keys.addLast(due.getFirst());
         }
         if (!woken.isEmpty()) {
-due.add(woken.removeFirst());
-}
-return due;
+            due.add(woken.removeFirst());
+        }
+        return due;
     }
 }

@@ -1,24 +1,24 @@
 package io.murmur.leaderless.rows;
 
-/// When a lane must look at a large collection again. 
+/// When a lane must look at a large collection again.
 public enum PendingWork {
     NONE(0),
-NOW(1),
+    NOW(1),
     /// The work may become due as time passes.
     LATER(2);
 
-/// The number in the summary of a collection.
-final int code;
+    /// The number in the summary of a collection.
+    final int code;
 
-PendingWork(int code) {
-this.code = code;
-}
+    PendingWork(int code) {
+        this.code = code;
+    }
 
-static PendingWork ofCode(int code) {
-return code == NOW.code ? NOW : code == LATER.code ? LATER : NONE;
-}
+    static PendingWork ofCode(int code) {
+        return code == NOW.code ? NOW : code == LATER.code ? LATER : NONE;
+    }
 
-/// Returns the value of the collection's marker in [PendingCollections].
+    /// Returns the value of the collection's marker in [PendingCollections].
     byte[] marker() {
         return new byte[] {(byte) (this == LATER ? 1 : 0)};
     }

@@ -1,6 +1,5 @@
 package io.murmur.leaderless.rows;
 
-import io.murmur.machine.Safeguard;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.FieldLifetime;
@@ -16,6 +15,7 @@ import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.IntervalSet;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
 import java.util.List;
 import java.util.Map;
@@ -55,7 +55,8 @@ public record StagedCopy(RowEdit.Draft draft, Key owner, CopiedPage page, Terms 
 
     private boolean isOvertaken(Sibling stage) {
         Dot start = RowStage.startOf(stage);
-        return RowSpan.deletedUpTo(head(), start.actor()) >= start.counter() || (RowStage.of(stage).freedUpTo() > 0 && terms.isEnabled(Safeguard.END_FREED_COPY))
+        return RowSpan.deletedUpTo(head(), start.actor()) >= start.counter()
+                || (RowStage.of(stage).freedUpTo() > 0 && terms.isEnabled(Safeguard.END_FREED_COPY))
                 || RowStage.allIn(head()).stream()
                         .map(RowStage::startOf)
                         .anyMatch(other -> !other.equals(start)

@@ -25,18 +25,18 @@ public record RowStage(KeyType type, IntervalSet counters, long bytes, long free
     private static final long ABANDONED_MILLIS = 60_000;
 
     public RowStage(KeyType type, IntervalSet counters, long bytes) {
-this(type, counters, bytes, 0);
-}
+        this(type, counters, bytes, 0);
+    }
 
-public RowStage withFreedUpTo(long counter) {
-return new RowStage(type, counters, bytes, counter);
-}
+    public RowStage withFreedUpTo(long counter) {
+        return new RowStage(type, counters, bytes, counter);
+    }
 
-public boolean isFreed() {
-return freedUpTo >= counters.max();
-}
+    public boolean isFreed() {
+        return freedUpTo >= counters.max();
+    }
 
-/// Returns the siblings of a head that are stages.
+    /// Returns the siblings of a head that are stages.
     public static List<Sibling> allIn(StoredObject head) {
         return head.siblings().stream()
                 .filter(sibling -> sibling.part() instanceof RowStage)
@@ -65,7 +65,8 @@ return freedUpTo >= counters.max();
 
     /// Returns whether a copy may still be writing to this head.
     public static boolean isRunningIn(StoredObject head, long wallMillis) {
-        return allIn(head).stream().anyMatch(stage -> of(stage).freedUpTo == 0 && stage.sinceMillis() > wallMillis - ABANDONED_MILLIS);
+        return allIn(head).stream()
+                .anyMatch(stage -> of(stage).freedUpTo == 0 && stage.sinceMillis() > wallMillis - ABANDONED_MILLIS);
     }
 
     @Override
@@ -97,7 +98,10 @@ return freedUpTo >= counters.max();
     /// Reads the bytes that follow [#KIND], and returns `event` with that content.
     public static Sibling read(Sibling event, BytesReader in) {
         var stage = new RowStage(Element.typeOf(in.u8()), IntervalSet.readFrom(in), in.varint(), in.varint());
-        if (stage.counters.isEmpty() || stage.counters.max() >= event.dot().counter() || stage.bytes < 0 || stage.freedUpTo < 0) {
+        if (stage.counters.isEmpty()
+                || stage.counters.max() >= event.dot().counter()
+                || stage.bytes < 0
+                || stage.freedUpTo < 0) {
             throw new MalformedBytes("the stage of rows " + event.dot() + " is not valid");
         }
         return event.with(null, null, stage);

@@ -206,6 +206,23 @@ class LargeCollectionTest {
         assertBoth(Reply.bulk(isOn ? "1" : "0"), "HGET k n");
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aRowThatIsDamagedAfterItsSweepKeepsItsDeletedSum(boolean isOn) {
+        start(Safeguard.RESTORE_DELETED_SUMS, isOn);
+        Key row = ElementRows.keyOf(KEY, Value.of("n"));
+        first.run("HSET k a 1 b 2");
+        share("HINCRBY k n 10");
+        second.run("DEL k");
+        second.maintain();
+        second.damage(row);
+        first.run("HINCRBY k n 1");
+        second.mergeFrom(first, KEY);
+        second.restoreFrom(first, row);
+        heal();
+        assertBoth(Reply.bulk(isOn ? "1" : "0"), "HGET k n");
+    }
+
     @Test
     void addsIncrementsInTheHeadAndInARow() {
         first.run("HSET k a 1 b 2");

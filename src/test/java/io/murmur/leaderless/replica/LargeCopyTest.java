@@ -4,7 +4,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
@@ -16,6 +15,7 @@ import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -355,56 +355,61 @@ class LargeCopyTest {
     }
 
     @ParameterizedTest
-@ValueSource(strings = {"SET k old", "HSET k a 1", "HSET k x 1 y 1 a 1 c 1", "SADD k a b c x"})
-void theWriterFreesTheRowsOfAbandonedCopies(String old) {
-first.run(old);
-List<Reply> before = shownBy(first);
-Value progress = stage(pageOf("a", "b"), Value.EMPTY);
-first.run("SET {k}other 1");
-stage(pageOf(IntStream.range(0, 40).mapToObj(i -> "f" + i).toArray(String[]::new)), progress);
-stage(pageOf("c", "d"), Value.EMPTY);
-heal();
-assertEquals(44, hiddenValuesOf(second));
+    @ValueSource(strings = {"SET k old", "HSET k a 1", "HSET k x 1 y 1 a 1 c 1", "SADD k a b c x"})
+    void theWriterFreesTheRowsOfAbandonedCopies(String old) {
+        first.run(old);
+        List<Reply> before = shownBy(first);
+        Value progress = stage(pageOf("a", "b"), Value.EMPTY);
+        first.run("SET {k}other 1");
+        stage(pageOf(IntStream.range(0, 40).mapToObj(i -> "f" + i).toArray(String[]::new)), progress);
+        stage(pageOf("c", "d"), Value.EMPTY);
+        heal();
+        assertEquals(44, hiddenValuesOf(second));
 
-second.advance(61_000);
-heal();
-assertEquals(44, hiddenValuesOf(second));
+        second.advance(61_000);
+        heal();
+        assertEquals(44, hiddenValuesOf(second));
 
-first.advance(61_000);
-first.maintain();
-second.mergeFrom(first, KEY);
-assertEquals(before, shownBy(second));
-heal();
-for (RowLane lane : List.of(first, second)) {
-assertEquals(before, shownBy(lane));
-assertEquals(0, hiddenValuesOf(lane));
-assertTrue(lane.local.values().stream().noneMatch(row -> new String(row.bytes(), StandardCharsets.ISO_8859_1).contains("f39") && row.length() > 3));
-}
-assertEquals(Replies.OK, publish(pageOf("e"), stage(pageOf("a"), Value.EMPTY)));
-assertBoth(Reply.number(2), "HLEN k");
-}
+        first.advance(61_000);
+        first.maintain();
+        second.mergeFrom(first, KEY);
+        assertEquals(before, shownBy(second));
+        heal();
+        for (RowLane lane : List.of(first, second)) {
+            assertEquals(before, shownBy(lane));
+            assertEquals(0, hiddenValuesOf(lane));
+            assertTrue(lane.local.values().stream()
+                    .noneMatch(row ->
+                            new String(row.bytes(), StandardCharsets.ISO_8859_1).contains("f39") && row.length() > 3));
+        }
+        assertEquals(Replies.OK, publish(pageOf("e"), stage(pageOf("a"), Value.EMPTY)));
+        assertBoth(Reply.number(2), "HLEN k");
+    }
 
-private static long hiddenValuesOf(RowLane lane) {
-List<Sibling> stages = RowStage.allIn(lane.object(0, KEY));
-return lane.objects.values().stream().flatMap(row -> row.siblings().stream()).filter(event -> RowStage.hides(stages, event)).count();
-}
+    private static long hiddenValuesOf(RowLane lane) {
+        List<Sibling> stages = RowStage.allIn(lane.object(0, KEY));
+        return lane.objects.values().stream()
+                .flatMap(row -> row.siblings().stream())
+                .filter(event -> RowStage.hides(stages, event))
+                .count();
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {true, false})
-void aCopyDoesNotContinueWithoutItsFreedRows(boolean isOn) {
-start(Safeguard.END_FREED_COPY, isOn);
-first.run("HSET k x 1 y 1 z 1");
-Value progress = stage(pageOf("a"), Value.EMPTY);
-first.advance(61_000);
-first.maintain();
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aCopyDoesNotContinueWithoutItsFreedRows(boolean isOn) {
+        start(Safeguard.END_FREED_COPY, isOn);
+        first.run("HSET k x 1 y 1 z 1");
+        Value progress = stage(pageOf("a"), Value.EMPTY);
+        first.advance(61_000);
+        first.maintain();
 
-assertEquals(isOn, publish(pageOf("b"), progress) instanceof Reply.Failure);
+        assertEquals(isOn, publish(pageOf("b"), progress) instanceof Reply.Failure);
 
-assertBoth(Reply.number(isOn ? 3 : 1), "HLEN k");
-}
+        assertBoth(Reply.number(isOn ? 3 : 1), "HLEN k");
+    }
 
-@Test
-void aHiddenFieldExpiresOnlyInTheCopy() {
+    @Test
+    void aHiddenFieldExpiresOnlyInTheCopy() {
         first.run("HSET k x 1 y 1 a 1");
         var fields = (Content.Elements) pageOf("a").content();
         var expiring = new Content.ExpiringHash(fields.entries(), Map.of(Value.of("a"), TestLane.WALL + 100));

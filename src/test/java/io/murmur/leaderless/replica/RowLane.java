@@ -233,12 +233,12 @@ public final class RowLane implements RowStore {
 
     /// Does all background work that the table names, as after a restart.
     void maintain() {
-for (int step = 0; step < 10_000; step++) {
-var pending = new PendingCollections();
-pending.load(this, 0);
-if (step == 0) {
-pending.wakeWaiting();
-}
+        for (int step = 0; step < 10_000; step++) {
+            var pending = new PendingCollections();
+            pending.load(this, 0);
+            if (step == 0) {
+                pending.wakeWaiting();
+            }
             if (pending.isEmpty()) {
                 return;
             }

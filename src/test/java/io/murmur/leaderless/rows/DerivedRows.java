@@ -34,10 +34,12 @@ public final class DerivedRows {
         Set<Value> names = new TreeSet<>(CollectionView.namesOf(head, Long.MIN_VALUE));
         int events = 0;
         long counts = 0;
+        int rowsWithDeletedSums = 0;
         for (Key key : rowKeys) {
             StoredObject row = store.object(0, key);
             names.addAll(CollectionView.namesOf(row, Long.MIN_VALUE));
             events += row.siblings().size();
+            rowsWithDeletedSums += row.superseded().entries().isEmpty() ? 0 : 1;
             counts += row.siblings().stream()
                     .filter(event -> event.part() instanceof RunningTotal)
                     .count();
@@ -51,6 +53,9 @@ public final class DerivedRows {
         }
         if (count(store, owner, LocalRows.SUM) != counts) {
             flaws.add("the index does not have the " + counts + " sums of the rows");
+        }
+        if (count(store, owner, LocalRows.DELETED_SUMS) != rowsWithDeletedSums) {
+            flaws.add("the index does not have the deleted sums of " + rowsWithDeletedSums + " rows");
         }
         if (!head.hasRows()
                 && count(store, owner, LocalRows.SUMMARY)

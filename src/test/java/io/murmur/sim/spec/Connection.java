@@ -1,12 +1,12 @@
 package io.murmur.sim.spec;
 
-import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.engine.keys.Contents;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.leaderless.execution.ContentPage;
+import io.murmur.leaderless.execution.ContentWrite;
 import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.execution.Program;
 import io.murmur.leaderless.execution.ProgramResult;
@@ -198,13 +198,15 @@ final class Connection {
     }
 
     /// Writes a page of a copy, and waits for its reply.
-Answer writePage(int node, Key key, ContentWrite page) {
-var write = new ClientOperation.Execute(List.of(key), page.toProgram(), nextId());
-Outcome outcome = await(whenDone -> submit(node, write, whenDone));
-return outcome instanceof Outcome.Executed executed ? Answer.of(ProgramResult.decode(executed.result()).reply()) : failureOf(outcome);
-}
+    Answer writePage(int node, Key key, ContentWrite page) {
+        var write = new ClientOperation.Execute(List.of(key), page.toProgram(), nextId());
+        Outcome outcome = await(whenDone -> submit(node, write, whenDone));
+        return outcome instanceof Outcome.Executed executed
+                ? Answer.of(ProgramResult.decode(executed.result()).reply())
+                : failureOf(outcome);
+    }
 
-/// Deletes what a copy has read, as `RENAME` does. Returns whether that was acknowledged.
+    /// Deletes what a copy has read, as `RENAME` does. Returns whether that was acknowledged.
     boolean delete(int node, Key key, Copy copy) {
         Outcome outcome = await(whenDone -> submit(node, put(key, new Mutation.Delete(), copy.past()), whenDone));
         if (outcome instanceof Outcome.Written && copy.isLarge()) {

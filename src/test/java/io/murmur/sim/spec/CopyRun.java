@@ -1,5 +1,6 @@
 package io.murmur.sim.spec;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.execution.ContentWrite;
@@ -7,7 +8,6 @@ import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
-import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.sim.ScriptedCluster;
@@ -98,10 +98,13 @@ final class CopyRun {
             boolean isLast = page == pages - 1;
             var content = new KeyContent(new Content.Elements(type, entries), expiry);
             long startMillis = world.wallMillis();
-            Connection.Answer answer = client.writePage(node, target.key(), new ContentWrite(content, progress, isLast, false));
+            Connection.Answer answer =
+                    client.writePage(node, target.key(), new ContentWrite(content, progress, isLast, false));
             Reply reply = answer.replies() == null ? null : answer.replies().getFirst();
-            target.log(startMillis, "n" + node + " copy " + number + (isLast ? " ends with " : " writes ") + entries.keySet()
-                    + " -> " + (reply instanceof Reply.Bulk ? "next" : answer));
+            target.log(
+                    startMillis,
+                    "n" + node + " copy " + number + (isLast ? " ends with " : " writes ") + entries.keySet() + " -> "
+                            + (reply instanceof Reply.Bulk ? "next" : answer));
             if (isLast && (answer.isUnknown() || Replies.OK.equals(reply))) {
                 onLastPage(Connection.viewOf(new KeyContent(new Content.Elements(type, whole), expiry)), answer, pages);
                 return;
@@ -199,7 +202,9 @@ final class CopyRun {
     }
 
     private long hiddenValues() {
-        return IntStream.range(0, cluster.size()).mapToLong(node -> cluster.countHiddenValues(node, target.key())).sum();
+        return IntStream.range(0, cluster.size())
+                .mapToLong(node -> cluster.countHiddenValues(node, target.key()))
+                .sum();
     }
 
     private int anyNode() {

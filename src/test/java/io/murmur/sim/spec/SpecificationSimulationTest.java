@@ -55,12 +55,16 @@ class SpecificationSimulationTest {
     }
 
     @Test
-void targetOfACopyIsAlwaysWhole() {
-check(Seeds.of(8, FULL_SEEDS), CopyRun::run, Map.of("copies.reads", 2_000L, "copies.staged", 250L, "copies.failed", 150L), List.of("copies.hiddenValues", "moves"));
-}
+    void targetOfACopyIsAlwaysWhole() {
+        check(
+                Seeds.of(8, FULL_SEEDS),
+                CopyRun::run,
+                Map.of("copies.reads", 2_000L, "copies.staged", 250L, "copies.failed", 150L),
+                List.of("copies.hiddenValues", "moves"));
+    }
 
-@Test
-void runsSeedTheSameWayTwice() {
+    @Test
+    void runsSeedTheSameWayTwice() {
         assertEquals(
                 SequentialRun.run(1, Safeguards.ALL).report(),
                 SequentialRun.run(1, Safeguards.ALL).report());
