@@ -1,7 +1,6 @@
 package io.murmur.leaderless.replica.message;
 
 import io.murmur.machine.Now;
-import java.util.concurrent.TimeUnit;
 
 /// The time of an operation that has [proved large][ReplicaReply.NeedsTime]. Mutable.
 ///
@@ -19,6 +18,8 @@ public final class ExtendedTime {
     /// A silence that no tick has reported for this long has ended.
     private static final long TICK_MILLIS_MAX = 1_000;
 
+    private static final long NANOS_PER_MILLI = 1_000_000;
+
     private final long deadlineNanos;
     private long silenceEndsNanos;
     private long giveUpNanos;
@@ -27,8 +28,7 @@ public final class ExtendedTime {
     /// @param earlierDeadlineNanos its deadline so far
     public ExtendedTime(long arrivedNanos, long earlierDeadlineNanos, Now now) {
         long leftNanos = Math.min(
-                TimeUnit.MILLISECONDS.toNanos(MILLIS),
-                TimeUnit.MILLISECONDS.toNanos(LIFETIME_MILLIS_MAX) - (now.nanos() - arrivedNanos));
+                MILLIS * NANOS_PER_MILLI, LIFETIME_MILLIS_MAX * NANOS_PER_MILLI - (now.nanos() - arrivedNanos));
         this.deadlineNanos = now.nanos() + Math.max(leftNanos, earlierDeadlineNanos - now.nanos());
         this.silenceEndsNanos = now.nanos();
     }
