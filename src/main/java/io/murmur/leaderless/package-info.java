@@ -16,6 +16,7 @@
 /// | `merkle` | the Merkle trees and sketches with which replicas are compared |
 /// | `handoff` | delivers the writes that a fallback node stored for unreachable replicas |
 /// | `purge` | removes deleted and expired keys from disk once all replicas agree |
+/// | `conversion` | moves the elements of an oversized collection into rows once all replicas agree |
 /// | `repair` | finds corrupt rows, and restores them from other replicas |
 /// | `audit` | checks that all replicas hold the same data, for `murmur verify` |
 /// | `outage` | records network partitions and their conflicts, for operators |

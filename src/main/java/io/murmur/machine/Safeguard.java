@@ -699,6 +699,16 @@ public enum Safeguard {
     PURGE_SPARES_COPY,
     /// A copy does not continue once some of its rows are freed. Protects: the target is whole, old or new.
     END_FREED_COPY,
+    /// Each step of a conversion reads and writes all replicas. Protects: a removed element does not return.
+    CONVERT_WITH_ALL,
+    /// A conversion drops the copies whose originals have changed. Protects: no write is undone.
+    SHOW_ONLY_CURRENT_COPIES,
+    /// A change of an element also changes its hidden copy. Protects: a removed element does not return.
+    CHANGE_HIDDEN_COPIES,
+    /// A node that lacks sealed copies does not change elements. Protects: a removed element does not return.
+    CHANGE_NEEDS_SEALED_COPIES,
+    /// A delete whose history lacks sealed copies is refused. Protects: G13.
+    REFUSE_HISTORY_WITHOUT_COPIES,
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
     /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.

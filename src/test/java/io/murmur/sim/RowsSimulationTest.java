@@ -22,6 +22,8 @@ class RowsSimulationTest {
             10_000L,
             "moves",
             25L,
+            "rows.conversions",
+            5L,
             "rows.reads",
             100L,
             "rows.transfers",

@@ -52,6 +52,8 @@ public final class ScriptedCluster {
     private final SimNetwork network;
     private final List<SimNode> nodes = new ArrayList<>();
     private final Shape shape;
+    private final RowLimits rows;
+    private boolean hasLateRows;
 
     public ScriptedCluster(World world, Shape shape, Safeguards safeguards) {
         this.world = world;
@@ -65,10 +67,11 @@ public final class ScriptedCluster {
                 fixed.conditions(),
                 (to, envelope, waitsMillis) -> nodes.get(to).receive(envelope, waitsMillis));
         this.cluster = shape.moves() ? fixed.moving(network::carry) : fixed;
-        var rows = new RowLimits(shape.hasRows() ? 1 + random.nextInt(2) : 0, random.nextBoolean() ? 4 : 64, 1_000);
+        this.rows = new RowLimits(shape.hasRows() ? 1 + random.nextInt(2) : 0, random.nextBoolean() ? 4 : 64, 1_000);
+        this.hasLateRows = rows.headElements() == 1 && random.nextInt(3) != 0;
         for (int node = 0; node < options.nodes(); node++) {
             nodes.add(new SimNode(cluster, network, node));
-            nodes.getLast().useRows(rows);
+            nodes.getLast().useRows(hasLateRows ? RowLimits.above(0) : rows);
         }
         nodes.forEach(SimNode::start);
         pass(DETECTION_MILLIS);
@@ -118,6 +121,26 @@ public final class ScriptedCluster {
                 /* sendsChanges= */ !shape.isPassive() && random.nextInt(3) == 0,
                 /* addsToElements= */ false,
                 /* hidesSkippedCounters= */ false);
+    }
+
+    /// Some clusters with rows get them only from this call on, so that they convert their collections.
+    public void startLateRows() {
+        if (hasLateRows) {
+            hasLateRows = false;
+            restartWithRows(rows.headElements());
+        }
+    }
+
+    /// Restarts the running nodes with another threshold for rows.
+    public void restartWithRows(int headElements) {
+        var limits = new RowLimits(headElements, rows.stepRows(), rows.wholeElements());
+        nodes.forEach(node -> node.restartWithRows(limits));
+        pass(DETECTION_MILLIS);
+    }
+
+    /// Returns the number of pages that conversions were about to show.
+    public long conversions() {
+        return cluster.history().verdicts().get("rows.conversions");
     }
 
     public Shape shape() {

@@ -11,6 +11,7 @@ import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.eviction.VictimChecks;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.CoordinatorMachine;
@@ -35,8 +36,10 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.PendingCollections;
 import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.ConvertHead;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Key;
@@ -93,6 +96,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private @Nullable Rebuild bootstrap;
     private EnvelopeCheck check;
     private RowLimits rowLimits = RowLimits.above(0);
+    private long conversionPauseMillis;
     private boolean alive;
     private boolean lostData;
     private boolean isOldCopy;
@@ -138,7 +142,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         LaneDecider decider =
                 new LaneDecider(this::namespaces, cluster.options().limits(rowLimits), cluster.safeguards());
         this.decider = decider;
-        var settings = new CoordinatorSettings(cluster.options().replicationLimits(), cluster.safeguards());
+        var settings = new CoordinatorSettings(
+                cluster.options().replicationLimits(),
+                cluster.safeguards(),
+                new ConversionSettings(rowLimits.headElements(), conversionPauseMillis));
         // The correlation ids of a real coordinator never look like those of a lane.
         long boot = cluster.limit() == null ? random.nextLong() : DialogueTable.requesterOf(random.nextLong(), 0);
         ActorId actor = new ActorId(self.node(), self.incarnation());
@@ -407,6 +414,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             switch (output) {
                 case Output.Send<Outcome>(var to, var message, var waitsMillis) -> {
                     requestWatcher.accept(to, message);
+                    countConversion(message);
                     send(to, message, waitsMillis);
                 }
                 case Output.Answer<Outcome>(var ticket, var outcome) -> answer(ticket, outcome);
@@ -739,8 +747,30 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return lanes;
     }
 
+    /// Sets the limits for the next start. Conversions pause so briefly that their steps overlap with commands.
     void useRows(RowLimits limits) {
         rowLimits = limits;
+        conversionPauseMillis = limits.stepRows() < 10 ? 20 : 150;
+    }
+
+    /// Restarts a running node with other limits.
+    void restartWithRows(RowLimits limits) {
+        useRows(limits);
+        if (alive) {
+            stop(true);
+            start();
+        }
+    }
+
+    /// Counts the steps of conversions that follow the sealing of a page.
+    private void countConversion(Message request) {
+        if (request instanceof ReplicaRequest.ExecuteWrite write
+                && write.mutation() instanceof ConvertHead step
+                && ConversionMark.allIn(disk.object(write.key())).stream()
+                        .anyMatch(mark -> mark.dot().counter() == step.confirmed()
+                                && ConversionMark.of(mark).isSealedBy(mark.dot().actor()))) {
+            cluster.history().judged("rows.conversions");
+        }
     }
 
     boolean usesRows() {

@@ -121,6 +121,7 @@ public final class Simulation {
     }
 
     private static final long FAULTS_NANOS = 6_000 * World.MILLI;
+    private static final long LATE_ROWS_NANOS = 900 * World.MILLI;
     private static final long SETTLING_NANOS = 4_000 * World.MILLI;
     private static final long HIDING_NANOS = 700 * World.MILLI;
     private static final String MOVING = ", with moves";
@@ -280,8 +281,17 @@ public final class Simulation {
         SplittableRandom random = simulation.random;
         var limits =
                 new RowLimits(1 + random.nextInt(3), random.nextBoolean() ? 4 : 64, random.nextBoolean() ? 0 : 1_000);
-        simulation.nodes.forEach(node -> node.useRows(limits));
+        simulation.useRows(limits, seed % 3 == 1);
         return simulation.run();
+    }
+
+    /// @param isLate whether the nodes begin without rows, so that they must convert their collections
+    private void useRows(RowLimits limits, boolean isLate) {
+        if (isLate) {
+            world.after(LATE_ROWS_NANOS, () -> nodes.forEach(node -> node.restartWithRows(limits)));
+        } else {
+            nodes.forEach(node -> node.useRows(limits));
+        }
     }
 
     /// Runs a sloppy namespace through repeated [Outages]. The seeds take turns with plain writes, programs and rows.
@@ -297,7 +307,7 @@ public final class Simulation {
         if (seed % 3 == 2) {
             var limits =
                     new RowLimits(1 + simulation.random.nextInt(3), 64, simulation.random.nextBoolean() ? 0 : 1_000);
-            simulation.nodes.forEach(node -> node.useRows(limits));
+            simulation.useRows(limits, seed % 2 == 1);
         }
         simulation.outages = new Outages(seed, simulation.cluster, simulation.network, simulation.nodes);
         return simulation.run();

@@ -133,6 +133,9 @@ public enum Feature {
     /// A copy of a leaderless collection is hidden until its last page, and gets its expiry time in the same write.
     STAGED_COPIES(19),
 
+    /// The elements of an oversized leaderless collection move into rows.
+    CONVERTED_HEADS(19),
+
     /// Readers derive when an addition to a leaderless key expires, so its writer need not copy that time.
     DERIVED_EXPIRY(19);
 

@@ -1,10 +1,12 @@
 package io.murmur.leaderless.operation;
 
+import io.murmur.leaderless.conversion.Conversions;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.DropExpired;
+import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import java.util.LinkedHashMap;
@@ -21,16 +23,24 @@ final class Cleanups {
     private static final int KEYS_MAX = 1_024;
 
     private final SequencedMap<Key, Long> dueNanos = new LinkedHashMap<>();
+    private final Conversions conversions;
 
-    /// Queues a key that a client's operation has left in this state, if that is necessary.
+    Cleanups(Conversions conversions) {
+        this.conversions = conversions;
+    }
+
+    /// Queues a key that a client's operation has left in this state, here or for a conversion, if that is necessary.
     void consider(Key key, StoredObject object, Ticket ticket, Now now) {
+        if (!ticket.isInternal()) {
+            conversions.consider(key, object, now);
+        }
         if (!ticket.isInternal() && dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
             dueNanos.putIfAbsent(key, now.nanosAfterMillis(GRACE_MILLIS));
         }
     }
 
     boolean isEmpty() {
-        return dueNanos.isEmpty();
+        return dueNanos.isEmpty() && conversions.isEmpty();
     }
 
     boolean isDue(Now now) {
@@ -39,12 +49,10 @@ final class Cleanups {
 
     /// Removes the next key that is due, and returns its write.
     ClientOperation.Put next(Now now) {
-        return new ClientOperation.Put(
-                dueNanos.pollFirstEntry().getKey(),
-                new DropExpired(now.wallMillis() - GRACE_MILLIS),
-                null,
-                OperationId.CLEANUP,
-                AttemptCount.ONLY,
-                0);
+        return putOf(dueNanos.pollFirstEntry().getKey(), new DropExpired(now.wallMillis() - GRACE_MILLIS));
+    }
+
+    static ClientOperation.Put putOf(Key key, Mutation write) {
+        return new ClientOperation.Put(key, write, null, OperationId.CLEANUP, AttemptCount.ONLY, 0);
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterMachine;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.conversion.Conversions;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -14,6 +15,7 @@ import io.murmur.leaderless.operation.quorum.ExecutionQuorums;
 import io.murmur.leaderless.operation.quorum.ForwardedOperations;
 import io.murmur.leaderless.operation.quorum.Level;
 import io.murmur.leaderless.operation.quorum.OwnWrites;
+import io.murmur.leaderless.operation.quorum.Quorum;
 import io.murmur.leaderless.operation.quorum.ReadRequest;
 import io.murmur.leaderless.operation.quorum.StaleReplicas;
 import io.murmur.leaderless.operation.quorum.Target;
@@ -38,6 +40,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /// Coordinates the operations of clients on leaderless keys. `actor.coordinator.CoordinatorActor` passes the inputs
 /// to this state machine and sends its outputs.
@@ -79,6 +82,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// The [Cleanups] in flight, which must not take up the capacity that clients need either.
     private final RequestTable cleanups;
 
+    private final Conversions conversions;
+    private @Nullable ExecuteMachine conversionStep;
     private final KeyRequests keyRequests;
     private final List<RequestTable> tables;
     private final ForwardedOperations forwards;
@@ -110,7 +115,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.scanReads = new RequestTable(SCAN_READS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 2));
         this.programKeys = new RequestTable(limits.inFlightMax(), bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 3));
         this.cleanups = new RequestTable(CLEANUPS_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 4));
-        this.keyRequests = new KeyRequests(programKeys, settings, () -> targets, resendTimeout);
+        long converter = bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 5);
+        this.conversions = new Conversions(settings.conversions(), namespaces, settings.safeguards(), converter);
+        this.keyRequests =
+                new KeyRequests(programKeys, new Cleanups(conversions), settings, () -> targets, resendTimeout);
         this.tables = List.of(requests, gapNotices, scanReads, programKeys, cleanups);
         this.forwards = new ForwardedOperations(settings.safeguards(), bootId);
     }
@@ -186,6 +194,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         cleanups.sweep(request -> tick(request, now));
         startCleanups(now);
         out.setTrace(null);
+        continueConversions(now);
+        out.setTrace(null);
         gapNotices.sweep(notice -> notice.tick(now, out));
     }
 
@@ -194,19 +204,41 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         while (!cleanups.isFull() && keyRequests.cleanups().isDue(now)) {
             ClientOperation.Put put = keyRequests.cleanups().next(now);
             Target target = targets.of(put, cleanups.nextCorrelation());
-            var quorums = ExecutionQuorums.ofCleanup(target, levelOf(put, target), settings.safeguards());
-            if (targets.mayCoordinate(target) && target.fallbacks().isEmpty() && quorums.areReachable(targets)) {
-                var ticket = new Ticket(
-                        null,
-                        Ticket.INTERNAL,
-                        now.nanosAfterMillis(CLEANUP_MILLIS),
-                        new OperationTrace(target.self(), now.nanos(), false));
-                beginTraceStep(ticket);
-                var task = new ExecuteMachine.Task(
-                        new LaneWork(put, null), VersionVector.EMPTY, ticket, keyRequests, settings.safeguards());
-                start(cleanups, target, new ExecuteMachine(task, target, quorums), now);
+            startInternal(
+                    put, target, ExecutionQuorums.ofCleanup(target, levelOf(put, target), settings.safeguards()), now);
+        }
+    }
+
+    private void continueConversions(Now now) {
+        if (conversionStep != null && conversionStep.isDone()) {
+            conversions.onStepEnded(conversionStep.ticket().result(), now);
+            conversionStep = null;
+        }
+        Conversions.Step step = cleanups.isFull() ? null : conversions.tick(targets.cluster(), now, out);
+        if (step != null) {
+            Target target = targets.of(targets.cluster().partitionOf(step.key()), cleanups.nextCorrelation());
+            var quorums = new ExecutionQuorums(new Quorum(target, step.quorum()), new Quorum(target, step.quorum()));
+            conversionStep = startInternal(Cleanups.putOf(step.key(), step.write()), target, quorums, now);
+            if (conversionStep == null) {
+                conversions.onStepEnded(null, now);
             }
         }
+    }
+
+    /// Starts a write that no client waits for. Returns null if its replicas are not available.
+    private @Nullable ExecuteMachine startInternal(
+            ClientOperation.Put put, Target target, ExecutionQuorums quorums, Now now) {
+        if (!targets.mayCoordinate(target) || !target.fallbacks().isEmpty() || !quorums.areReachable(targets)) {
+            return null;
+        }
+        var trace = new OperationTrace(target.self(), now.nanos(), false);
+        var ticket = new Ticket(null, Ticket.INTERNAL, now.nanosAfterMillis(CLEANUP_MILLIS), trace);
+        beginTraceStep(ticket);
+        var task = new ExecuteMachine.Task(
+                new LaneWork(put, null), VersionVector.EMPTY, ticket, keyRequests, settings.safeguards());
+        var write = new ExecuteMachine(task, target, quorums);
+        start(cleanups, target, write, now);
+        return write;
     }
 
     private void tick(RequestMachine request, Now now) {
@@ -641,6 +673,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 return;
             }
         }
+        conversions.onReply(replied.from(), replied.reply());
     }
 
     /// Passes a reply to its request, and then starts any follow-up work: reads for a scan, forwarding a refused

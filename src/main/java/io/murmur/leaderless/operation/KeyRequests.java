@@ -22,7 +22,7 @@ final class KeyRequests {
 
     private final RequestTable table;
     private final RowSyncs rows;
-    private final Cleanups cleanups = new Cleanups();
+    private final Cleanups cleanups;
     private final CoordinatorSettings settings;
     private final Supplier<Targets> targets;
     private final LongSupplier resendTimeout;
@@ -30,8 +30,13 @@ final class KeyRequests {
     /// @param targets supplies the selection of replicas in the current state of the cluster
     /// @param resendTimeout supplies the milliseconds to wait for a replica before an object is sent again
     KeyRequests(
-            RequestTable table, CoordinatorSettings settings, Supplier<Targets> targets, LongSupplier resendTimeout) {
+            RequestTable table,
+            Cleanups cleanups,
+            CoordinatorSettings settings,
+            Supplier<Targets> targets,
+            LongSupplier resendTimeout) {
         this.table = table;
+        this.cleanups = cleanups;
         this.rows = new RowSyncs(table, settings.limits(), targets, resendTimeout);
         this.settings = settings;
         this.targets = targets;

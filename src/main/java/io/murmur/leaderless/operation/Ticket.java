@@ -7,6 +7,7 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ExtendedTime;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -23,7 +24,7 @@ final class Ticket {
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final int OWN_WRITE_MILLIS_MAX = 1_000;
 
-    /// The request id of an operation that the coordinator has started by itself. Its outcome is dropped.
+    /// The request id of an operation that the coordinator has started by itself. Its outcome is not sent.
     static final long INTERNAL = Long.MIN_VALUE;
 
     /// The request that needs a read or a replication of one key.
@@ -34,8 +35,8 @@ final class Ticket {
     private long deadlineNanos;
     private final OperationTrace trace;
     private final @Nullable KeyOfParent parent;
-    private boolean isAnswered;
     private @Nullable ExtendedTime extension;
+    private @Nullable Outcome answer;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
     /// When the request stops waiting for an earlier write of this node, or null if it waits for none.
@@ -140,7 +141,13 @@ final class Ticket {
 
     /// Returns whether the outcome has been delivered, or the request that needed it has ended.
     boolean isOver() {
-        return isAnswered || (parent != null && parent.request().isDone());
+        return answer != null || (parent != null && parent.request().isDone());
+    }
+
+    /// Returns the result of a plain write that has succeeded, and otherwise null.
+    @Nullable
+    WriteResult result() {
+        return answer instanceof Outcome.Written written ? new WriteResult(written.existed(), written.number()) : null;
     }
 
     /// Returns whether there is time left to ask another node. A node that is asked after the deadline could execute
@@ -156,7 +163,7 @@ final class Ticket {
 
     /// Delivers the outcome to the parent, the client or the forwarding node.
     void answer(Outcome outcome, Outputs<Outcome> out) {
-        isAnswered = true;
+        answer = outcome;
         if (parent != null) {
             parent.request().onKeyDone(parent.key(), outcome, out);
             return;

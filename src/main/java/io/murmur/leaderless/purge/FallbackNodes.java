@@ -13,9 +13,9 @@ import java.util.List;
 /// what was deleted.
 ///
 /// @param areReachable whether all these nodes are reachable
-record FallbackNodes(List<NodeId> nodes, boolean areReachable, Namespaces namespaces) {
+public record FallbackNodes(List<NodeId> nodes, boolean areReachable, Namespaces namespaces) {
 
-    static FallbackNodes of(int partition, ClusterState cluster, Namespaces namespaces, Safeguards safeguards) {
+    public static FallbackNodes of(int partition, ClusterState cluster, Namespaces namespaces, Safeguards safeguards) {
         List<NodeId> nodes = namespaces.hasSloppyNamespace() && safeguards.has(Safeguard.PURGE_ASKS_FALLBACKS)
                 ? cluster.fallbacksOf(partition).stream()
                         .filter(node -> !cluster.isLost(node))
@@ -24,12 +24,12 @@ record FallbackNodes(List<NodeId> nodes, boolean areReachable, Namespaces namesp
         return new FallbackNodes(nodes, cluster.countReachable(nodes) == nodes.size(), namespaces);
     }
 
-    boolean mayHold(Key key) {
+    public boolean mayHold(Key key) {
         return !nodes.isEmpty() && namespaces.of(key).sloppy();
     }
 
     /// Returns whether the key cannot be purged until a node returns.
-    boolean blocks(Key key) {
+    public boolean blocks(Key key) {
         return !areReachable && mayHold(key);
     }
 }

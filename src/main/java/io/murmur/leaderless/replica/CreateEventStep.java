@@ -67,6 +67,9 @@ final class CreateEventStep {
                 context.derivesExpiry());
         Mutation mutation = request.mutation();
         Refusal refusal = refusalOf(replica, request, past);
+        if (refusal == null && mutation.replacesKey() && context.missesCopies(current, past)) {
+            refusal = Refusal.BEHIND;
+        }
         if (refusal == null
                 && RowEdit.isNeeded(
                         current, mutation, past, context.headElementsFor(mutation, current), now.wallMillis())) {

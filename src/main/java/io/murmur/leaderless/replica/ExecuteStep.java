@@ -12,6 +12,7 @@ import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.rows.ReadOnlyTree;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
@@ -59,6 +60,12 @@ final class ExecuteStep {
             return !batch.features().has(Feature.LEADERLESS_COMMANDS)
                     ? 0
                     : isUnbounded ? WriteBudget.ROWS_MAX : rows.headElements();
+        }
+
+        /// Returns whether a write must be refused, because the history on which it acts is older than a conversion.
+        boolean missesCopies(StoredObject head, CausalPast past) {
+            return ConversionMark.outdates(head, past.context())
+                    && rules.safeguards().has(Safeguard.REFUSE_HISTORY_WITHOUT_COPIES);
         }
 
         boolean derivesExpiry() {

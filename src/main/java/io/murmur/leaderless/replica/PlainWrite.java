@@ -5,6 +5,7 @@ import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.ConvertHead;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.Refusal;
@@ -48,7 +49,12 @@ final class PlainWrite {
     Refusal apply() {
         FirstRound first = request.firstRound();
         if (first != null) {
-            return complete(first, first.before(terms.merge()));
+            return draft.missesCopies(key, terms.past())
+                    ? Refusal.BEHIND
+                    : complete(first, first.before(terms.merge()));
+        } else if (mutation instanceof ConvertHead step) {
+            result = draft.convert(key, step);
+            return null;
         }
         StoredObject current = draft.current(key);
         result = WriteResult.of(mutation, current, terms);

@@ -1,9 +1,11 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ExecutedKey;
+import io.murmur.leaderless.rows.HeadConversion;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.RowEdit;
 import io.murmur.leaderless.rows.RowVersion;
@@ -12,12 +14,15 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.ConvertHead;
 import io.murmur.leaderless.value.change.CopiedPage;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.VersionVector;
@@ -105,6 +110,8 @@ final class WriteDraft implements RowEdit.Draft {
                 : context.batch().refusalFor(mutation);
         if (refusal != null) {
             return refusal;
+        } else if (mutation.replacesKey() ? missesCopies(key, past) : lacksCopies(key, mutation)) {
+            return Refusal.BEHIND;
         }
         return RowEdit.isNeeded(
                         current,
@@ -114,6 +121,30 @@ final class WriteDraft implements RowEdit.Draft {
                         context.now().wallMillis())
                 ? applyToRows(rows, mutation, past)
                 : applyToObject(key, mutation, past);
+    }
+
+    /// See [ExecuteStep.Context#missesCopies].
+    boolean missesCopies(Key key, CausalPast past) {
+        return context.missesCopies(current(key), past);
+    }
+
+    private boolean lacksCopies(Key key, Mutation mutation) {
+        return mutation instanceof ElementRule
+                && current(key).hasRows()
+                && context.rules().safeguards().has(Safeguard.CHANGE_NEEDS_SEALED_COPIES)
+                && HeadConversion.lacksCopies(
+                        current(key), () -> collectionOf(key).version().complete());
+    }
+
+    /// See [HeadConversion#apply].
+    WriteResult convert(Key key, ConvertHead step) {
+        if (!context.batch().features().has(Feature.CONVERTED_HEADS)
+                || context.rows().headElements() == 0) {
+            return HeadConversion.DONE;
+        }
+        hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
+        Terms terms = termsOf(Attempt.GENERAL, CausalPast.EMPTY);
+        return new HeadConversion(this, key, collectionOf(key).local(), context.rows(), terms).apply(step);
     }
 
     /// Corrects the events that `write` has created in an earlier batch, or returns why the replica may not.
@@ -144,7 +175,9 @@ final class WriteDraft implements RowEdit.Draft {
     Dot copy(Key key, CopiedPage page) {
         budget.admit(page.content());
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
-        if (page.start() == null && current(key).hasRows()) {
+        if (missesCopies(key, page.replaced())) {
+            return null;
+        } else if (page.start() == null && current(key).hasRows()) {
             collectionOf(key).local().holdSums(page.replaced().context());
         }
         return new StagedCopy(this, key, page, termsOf(Attempt.GENERAL, page.replaced())).apply();

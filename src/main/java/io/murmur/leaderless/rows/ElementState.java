@@ -23,8 +23,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The events of one element of a large collection. An element that was written before the collection became large
-/// stays in the head, because moving it under a new dot would undo a concurrent removal. After concurrent writes it can
-/// be in both places.
+/// is in the head, unless a [HeadConversion] has moved it. It can be in both places after concurrent writes, and during
+/// a conversion.
 ///
 /// @param inHead the head, reduced to this element and the expiry events
 /// @param row the element's row, after the [RowFilter]

@@ -93,6 +93,46 @@ public final class HeadMarks {
                         || (sibling.part() instanceof RowSpan && sibling.isWrittenBy(terms.self())));
     }
 
+    static @Nullable Sibling lastSpanOf(StoredObject head, ActorId writer) {
+        return head.rowSpans().stream()
+                .filter(span -> span.isWrittenBy(writer))
+                .reduce((_, later) -> later)
+                .orElse(null);
+    }
+
+    /// Returns the span for the copies of a conversion, or null if the writer's span has expired. It has
+    /// the timestamp of the newest element, so that it changes neither the type of the key nor its expiry time.
+    ///
+    /// @param from the counter of the first copy
+    static @Nullable Sibling spanForCopies(StoredObject head, KeyType type, long from, Terms terms) {
+        Sibling last = lastSpanOf(head, terms.self());
+        Sibling newest = head.siblings().stream()
+                .filter(value -> value.isValue()
+                        && Addition.typeOf(value) == type
+                        && (value.elementName() != null || value.equals(last))
+                        && head.expiryTimeOf(value) > terms.wallMillis())
+                .max(Sibling::compareByWriteOrder)
+                .orElse(null);
+        if (newest == null || (last != null && head.keyExpiryTimeOf(last) <= terms.wallMillis())) {
+            return null;
+        }
+        long since = last != null && last.part() instanceof RowSpan earlier ? earlier.since() : from;
+        return new Sibling(
+                new Dot(terms.self(), from),
+                newest.hybridTime(),
+                terms.operation(),
+                null,
+                last != null && last.isValue() ? last.expiry() : newest.expiry(),
+                new RowSpan(type, since, head.bytesWithRows()));
+    }
+
+    /// Replaces the writer's span with one from [#spanForCopies], after it has written the copies.
+    static StoredObject coverCopies(StoredObject head, Sibling span, NewEvents event, Terms terms) {
+        Sibling last = lastSpanOf(head, terms.self());
+        var written = new Sibling(event.first(), span.hybridTime(), span.operation(), null, span.expiry(), span.part());
+        return terms.merge().applyElementChange(head, sibling -> sibling.equals(last), List.of(written));
+    }
+
     /// Returns whether a writer may have two spans, which earlier releases would misread.
     static boolean keepsExpiredRows(Terms terms) {
         return terms.derivesExpiry() && terms.isEnabled(Safeguard.KEEP_EXPIRED_VALUES);

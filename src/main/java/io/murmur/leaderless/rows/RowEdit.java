@@ -3,6 +3,7 @@ package io.murmur.leaderless.rows;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
@@ -38,8 +39,10 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Objects;
+import java.util.SequencedMap;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -201,38 +204,67 @@ public final class RowEdit {
         List<ElementState> states = statesOf(change);
         boolean isIncrement = change instanceof AddToElement || change instanceof AddFractionToElement;
         boolean isRemoval = change instanceof RemoveElements;
+        List<Sibling> conversions = ConversionMark.allIn(head());
+        // A conversion must be able to finish with the fields that clients overwrite all the time.
+        boolean leavesHead = change instanceof PutElements && !conversions.isEmpty();
+        RowFilter withCopies = conversions.isEmpty() ? RowFilter.NONE : filterWithCopies();
         List<Integer> inHead = new ArrayList<>(0);
-        List<Integer> inRows = new ArrayList<>(states.size());
+        SequencedMap<Integer, StoredObject> inRows = new LinkedHashMap<>();
         for (int i = 0; i < states.size(); i++) {
             ElementState state = states.get(i);
-            boolean isInHead = isRemoval ? state.inHead().isAlive() : state.isInHead(terms.wallMillis());
+            boolean hasOriginal = isRemoval ? state.inHead().isAlive() : state.isInHead(terms.wallMillis());
+            boolean seesCopies = !conversions.isEmpty() && (hasOriginal || isRemoval || leavesHead);
+            StoredObject row = seesCopies ? rowOf(state.name(), withCopies) : state.row();
+            boolean isInHead = hasOriginal && !(isIncrement && countsInRow(state, row, conversions));
             if (isInHead) {
                 inHead.add(i);
             }
             if (isRemoval
                     ? draft.current(rowKeyOf(state)).isAlive()
-                    : !isInHead || (!isIncrement && state.row().isAlive())) {
-                inRows.add(i);
+                    : !isInHead || (!isIncrement && (row.isAlive() || !conversions.isEmpty()))) {
+                inRows.put(i, row);
             }
         }
-        if (!inHead.isEmpty()) {
+        if (!inHead.isEmpty() && !leavesHead) {
             applyTo(owner, head(), select(change, states, inHead, head()), List.of());
         }
         long firstCounter = draft.lastCounter() + 1;
-        for (int i : inRows) {
+        inRows.forEach((i, shown) -> {
             Key key = rowKeyOf(states.get(i));
-            List<Sibling> spared = sparedIn(key, states.get(i).row(), isIncrement);
+            List<Sibling> spared = sparedIn(key, shown, isIncrement);
             if (!(change instanceof PutElements)) {
-                expiredIn(key, states.get(i).row())
-                        .filter(event -> !spared.contains(event))
-                        .forEach(spared::add);
+                expiredIn(key, shown).filter(event -> !spared.contains(event)).forEach(spared::add);
             }
-            StoredObject row = without(spared, states.get(i).row());
+            StoredObject row = without(spared, shown);
             applyTo(key, row, select(change, states, List.of(i), row), spared);
-        }
+        });
         if (!inRows.isEmpty()) {
             mark(change, firstCounter, end);
         }
+        if (!inHead.isEmpty() && leavesHead) {
+            List<Value> names = inHead.stream().map(i -> states.get(i).name()).toList();
+            applyTo(owner, head(), new RemoveElements(change.type(), names), List.of());
+        }
+    }
+
+    /// The hidden copies of a conversion are part of their elements, because they may replace the originals
+    /// concurrently.
+    private RowFilter filterWithCopies() {
+        RowFilter filter = RowFilter.of(head(), terms.conflict(), terms.wallMillis());
+        return terms.isEnabled(Safeguard.CHANGE_HIDDEN_COPIES) ? filter.withCopies() : filter;
+    }
+
+    /// Returns whether an element of the head is incremented in its row. That begins when all replicas know of a
+    /// conversion, and so also write the lifetimes of fields to rows. The count must get the field's expiry time
+    /// there.
+    private boolean countsInRow(ElementState state, StoredObject row, List<Sibling> conversions) {
+        return !ConversionMark.sealedIn(conversions).isEmpty()
+                && fieldExpiryTimeIn(state.inHead(), state) == fieldExpiryTimeIn(row, state);
+    }
+
+    private long fieldExpiryTimeIn(StoredObject object, ElementState state) {
+        Sibling visible = CollectionView.find(object, state.element(), terms.wallMillis());
+        return visible == null ? Expiry.NEVER : object.fieldExpiryTimeOf(visible);
     }
 
     /// Returns the events of a row that a change must leave alone: the hidden values of a copy, and for an increment
@@ -353,14 +385,14 @@ public final class RowEdit {
 
     private List<ElementState> readStates(ElementRule change, StoredObject head) {
         RowFilter filter = RowFilter.of(head, terms.conflict(), terms.wallMillis());
-        return ElementState.of(
-                change.type(),
-                change.names(),
-                head,
-                name -> filter.apply(ElementRows.withoutDeleted(
-                        head,
-                        draft.withHeldSums(owner, draft.current(ElementRows.keyOf(owner, name))),
-                        terms.rules().safeguards())));
+        return ElementState.of(change.type(), change.names(), head, name -> rowOf(name, filter));
+    }
+
+    private StoredObject rowOf(Value name, RowFilter filter) {
+        return filter.apply(ElementRows.withoutDeleted(
+                head(),
+                draft.withHeldSums(owner, draft.current(ElementRows.keyOf(owner, name))),
+                terms.rules().safeguards()));
     }
 
     private Key rowKeyOf(ElementState state) {

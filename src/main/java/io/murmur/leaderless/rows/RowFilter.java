@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
@@ -25,9 +26,15 @@ import org.jspecify.annotations.Nullable;
 /// @param cutoffMillis events from before this time have expired
 /// @param expiredInHead a hash of the head's own elements that have expired with the key
 /// @param stages the [RowStage]s of the head. They are not stored, and [#showsSameAs] ignores them
+/// @param conversions the [ConversionMark]s of the head, which are not stored either
 record RowFilter(
-        @Nullable KeyType type, List<Writer> writers, long cutoffMillis, long expiredInHead, List<Sibling> stages) {
-    static final RowFilter NONE = new RowFilter(null, List.of(), 0, 0, List.of());
+        @Nullable KeyType type,
+        List<Writer> writers,
+        long cutoffMillis,
+        long expiredInHead,
+        List<Sibling> stages,
+        List<Sibling> conversions) {
+    static final RowFilter NONE = new RowFilter(null, List.of(), 0, 0, List.of(), List.of());
 
     /// A writer that has a span.
     ///
@@ -65,7 +72,17 @@ record RowFilter(
                 writers,
                 cutoffMillis,
                 hashOfExpired(head, wallMillis),
-                RowStage.allIn(head));
+                RowStage.allIn(head),
+                ConversionMark.allIn(head));
+    }
+
+    /// Returns this filter for writers, which also see the hidden copies of conversions.
+    RowFilter withCopies() {
+        return new RowFilter(type, writers, cutoffMillis, expiredInHead, stages, List.of());
+    }
+
+    boolean isAfterCutoff(Sibling event) {
+        return event.sinceMillis() >= cutoffMillis;
     }
 
     private static long hashOfExpired(StoredObject head, long wallMillis) {
@@ -97,8 +114,9 @@ record RowFilter(
     private boolean hides(Sibling sibling) {
         return sibling.elementName() != null
                 && (sibling.dot().counter() <= hiddenUpTo(sibling.dot().actor())
-                        || sibling.sinceMillis() < cutoffMillis
-                        || RowStage.hides(stages, sibling));
+                        || !isAfterCutoff(sibling)
+                        || RowStage.hides(stages, sibling)
+                        || ConversionMark.hides(conversions, sibling));
     }
 
     /// Returns whether this filter shows the same events as `earlier`. A new writer has no rows yet.
@@ -125,6 +143,7 @@ record RowFilter(
         for (int left = in.count(VersionVector.ACTORS_MAX); left > 0; left--) {
             writers.add(new Writer(ActorId.readFrom(in), in.varint()));
         }
-        return new RowFilter(type == 0 ? null : Element.typeOf(type), writers, in.i64(), in.i64(), List.of());
+        return new RowFilter(
+                type == 0 ? null : Element.typeOf(type), writers, in.i64(), in.i64(), List.of(), List.of());
     }
 }

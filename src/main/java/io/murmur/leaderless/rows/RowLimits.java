@@ -12,6 +12,18 @@ public record RowLimits(int headElements, int stepRows, int wholeElements) {
     /// The head also has a limit on its bytes, which is this much for each of [#headElements].
     static final long BYTES_PER_HEAD_ELEMENT = 64;
 
+    /// Returns the number of elements above which a head of this size is converted. Ordinary use stays below it.
+    static int oversizedAbove(int headElements, long valueBytes) {
+        return valueBytes > 16 * BYTES_PER_HEAD_ELEMENT * headElements
+                ? Math.max(1, headElements / 8)
+                : headElements + headElements / 2;
+    }
+
+    /// Returns the number of elements in one page of a conversion.
+    int conversionElements() {
+        return Math.min(2 * stepRows, 1_000);
+    }
+
     public static RowLimits above(int headElements) {
         return new RowLimits(headElements, 512, 10_000);
     }

@@ -6,6 +6,7 @@
 ///
 /// - `RowEdit` applies a write to the head and the rows.
 /// - `ElementRows` and `RowFilter` say what a head does to its rows.
+/// - `HeadConversion` moves the elements of an oversized head into rows.
 /// - `RowVersion` and `RowDelta` are what replicas compare and send.
 /// - `LocalCollection` keeps what each replica derives for itself: an index of events, and a tree for the engine.
 ///

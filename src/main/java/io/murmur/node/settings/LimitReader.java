@@ -9,6 +9,7 @@ import io.murmur.cluster.plan.PlacementSettings;
 import io.murmur.cluster.selfrepair.SelfRepairSettings;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.ReplicationLimits;
 import io.murmur.leaderless.repair.scrub.ScrubSettings;
@@ -168,7 +169,7 @@ final class LimitReader {
                 RowLimits.above(isLimited ? 0 : rowsAbove));
     }
 
-    CoordinatorSettings coordinator() {
+    CoordinatorSettings coordinator(ReplicaLimits replica) {
         ConfigReader coordinator = murmurConfig.at("coordinator");
         ReplicationLimits limits = new ReplicationLimits(
                 coordinator.integer("in-flight-max", 1, ReplicationLimits.IN_FLIGHT_MAX),
@@ -179,7 +180,7 @@ final class LimitReader {
                 coordinator.integer("void-attempts-max", 1, 100_000),
                 (int) coordinator.size("change-saves-min", 0, 16 * MIB),
                 coordinator.size("read-bytes-max", MIB, TIB));
-        return new CoordinatorSettings(limits, Safeguards.ALL);
+        return new CoordinatorSettings(limits, Safeguards.ALL, ConversionSettings.of(replica.rows()));
     }
 
     int coordinators() {

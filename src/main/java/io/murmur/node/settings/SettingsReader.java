@@ -129,7 +129,7 @@ final class SettingsReader {
         MembershipSettings membership = limits.membership();
         ReplicaLimits replica = limits.replica(membership);
         int coordinators = limits.coordinators();
-        CoordinatorSettings coordinator = limits.coordinator();
+        CoordinatorSettings coordinator = limits.coordinator(replica);
         ExchangeSettings exchange = limits.exchange(messageBytesMax);
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.antientropy.answer.Responder;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
@@ -82,7 +83,9 @@ final class ElementDescriptions {
     /// Describes what clients see of an element or a removal that has not been superseded.
     String effectOf(Sibling sibling, Element element) {
         Value name = element.name();
-        if (sibling.part() instanceof RowSpan) {
+        if (sibling.part() instanceof ConversionMark) {
+            return "changes nothing";
+        } else if (sibling.part() instanceof RowSpan) {
             return merged.expiryTimeOf(sibling) <= wallMillis
                     ? "expired"
                     : element.type() == type ? "in place" : describeHidden();

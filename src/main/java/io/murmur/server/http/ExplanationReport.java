@@ -5,6 +5,7 @@ import io.murmur.cluster.namespace.Namespace;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.rows.ElementRows;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Decimals;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
@@ -290,6 +291,10 @@ final class ExplanationReport {
     private String describeWrite(Sibling sibling) {
         if (sibling.part() instanceof RowStage || (sibling.part() instanceof RowSpan && !sibling.isValue())) {
             return "hidden rows of a copy that has not finished";
+        } else if (sibling.part() instanceof ConversionMark mark) {
+            return mark.hasCopies()
+                    ? "hidden copies of elements that are moving into rows"
+                    : "elements have moved into rows";
         } else if (sibling.part() instanceof RowSpan || sibling.part() instanceof RowNote) {
             return sibling.isValue() ? "this node's latest addition to the rows" : "latest removal from the rows";
         } else if (report.key().isElementRow() && !sibling.isValue()) {

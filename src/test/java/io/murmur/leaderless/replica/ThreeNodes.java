@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.leaderless.conversion.ConversionSettings;
 import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.CoordinatorMachine;
@@ -76,10 +77,14 @@ public final class ThreeNodes {
     /// @param key the key for which `k` stands in commands
     /// @param isLarge whether every element beyond the first gets a row
     public ThreeNodes(String key, boolean isLarge, Safeguards safeguards) {
+        this(key, isLarge, safeguards, ConversionSettings.DEFAULT);
+    }
+
+    ThreeNodes(String key, boolean isLarge, Safeguards safeguards, ConversionSettings conversions) {
         this.key = Key.of(key);
         for (NodeId id : IDS) {
 
-            var settings = new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards);
+            var settings = new CoordinatorSettings(ReplicationLimits.DEFAULT, safeguards, conversions);
             nodes.put(
                     id,
                     new Node(

@@ -56,9 +56,10 @@ final class Modules {
         protocol(
                 "leaderless.rows", "encoding", "cluster.namespace", "leaderless.version", "leaderless.value", "engine");
         leaderless("leaderless.replica");
-        leaderless("leaderless.operation", "machine.trace");
         leaderless("leaderless.antientropy");
         leaderless("leaderless.purge", "leaderless.antientropy");
+        leaderless("leaderless.conversion", "leaderless.purge");
+        leaderless("leaderless.operation", "machine.trace", "leaderless.conversion");
         leaderless("leaderless.handoff", "leaderless.antientropy");
         leaderless("leaderless.repair", "leaderless.antientropy");
         leaderless("leaderless.audit", "leaderless.antientropy");

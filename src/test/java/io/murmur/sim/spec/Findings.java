@@ -57,6 +57,7 @@ final class Findings {
     /// Adds what the cluster itself has recorded.
     void addFactsOf(ScriptedCluster cluster) {
         checked.add("moves", cluster.moves());
+        checked.add("conversions", cluster.conversions());
         cluster.violations().forEach(violation -> violate("a node has noticed a fault", List.of(violation)));
     }
 

@@ -80,6 +80,9 @@ final class OverlapRun {
         counters.add(new Counter(new TestedKey("scores", Family.SCORES, random), Verb.ZINCRBY));
         cluster.moveReplicas(BURSTS * ScriptedCluster.DETECTION_MILLIS / 2);
         for (int burst = 0; burst < BURSTS; burst++) {
+            if (burst == 1) {
+                cluster.startLateRows();
+            }
             changeFaults();
             if (burst >= BURSTS - 2) {
                 expiring.forEach(this::scheduleCommands);

@@ -79,6 +79,7 @@ final class PartitionRun {
             writeSome(() -> author);
         }
         boolean converges = exchange(_ -> true);
+        cluster.startLateRows();
         for (int round = 1 + random.nextInt(3); round > 0 && converges; round--) {
             playPartition();
             int absent = round == 1 || random.nextBoolean() ? -1 : random.nextInt(cluster.size());

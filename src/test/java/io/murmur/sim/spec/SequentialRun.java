@@ -67,6 +67,7 @@ final class SequentialRun {
             }
             writeAll(2, this::anyNode);
             clients.stream().filter(_ -> random.nextInt(3) != 0).forEach(client -> client.expire(anyNode()));
+            cluster.startLateRows();
             playOutage();
         }
         cluster.endFaults();

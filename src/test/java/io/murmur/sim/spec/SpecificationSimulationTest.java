@@ -29,7 +29,7 @@ class SpecificationSimulationTest {
 
     @Test
     void commandsWithoutOverlapBehaveAsOnOneRedis() {
-        List<String> rare = new ArrayList<>(List.of("lostDisks", "moves"));
+        List<String> rare = new ArrayList<>(List.of("lostDisks", "moves", "conversions"));
         for (Verb.Group missed : Verb.Group.values()) {
             Stream.of(Verb.Group.values()).forEach(next -> rare.add(SequentialClient.pairOf(missed, next)));
         }
@@ -42,7 +42,10 @@ class SpecificationSimulationTest {
                 Seeds.of(25, FULL_SEEDS),
                 PartitionRun::run,
                 Map.of("G12", 2_000L, "G14", 25_000L),
-                List.of("corner." + Choices.Corner.ROWS_OF_WRITER, "corner." + Choices.Corner.SERIES_OF_RENEWALS));
+                List.of(
+                        "conversions",
+                        "corner." + Choices.Corner.ROWS_OF_WRITER,
+                        "corner." + Choices.Corner.SERIES_OF_RENEWALS));
     }
 
     @Test
@@ -61,6 +64,15 @@ class SpecificationSimulationTest {
                 CopyRun::run,
                 Map.of("copies.reads", 2_000L, "copies.staged", 250L, "copies.failed", 150L),
                 List.of("copies.hiddenValues", "moves"));
+    }
+
+    @Test
+    void conversionsChangeNothingForClients() {
+        check(
+                Seeds.of(5, FULL_SEEDS),
+                ConversionRun::run,
+                Map.of("G11", 8_000L, "fields", 1_500L, "conversions", 300L),
+                List.of("lostDisks", "moves"));
     }
 
     @Test

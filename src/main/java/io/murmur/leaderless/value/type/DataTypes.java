@@ -2,6 +2,7 @@ package io.murmur.leaderless.value.type;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.ObjectCodec;
@@ -43,6 +44,7 @@ public final class DataTypes {
             case HyperLogLogAddition.KIND -> HyperLogLogAddition.read(event, in);
             case RowSpan.KIND -> RowSpan.read(event, in);
             case RowStage.KIND -> RowStage.read(event, in);
+            case ConversionMark.KIND -> ConversionMark.read(event, in);
             case RowNote.KIND -> RowNote.read(event, in);
             case OmittedElements.KIND -> OmittedElements.read(event, in);
             case FieldLifetime.KIND -> FieldLifetime.read(event, in);

@@ -1,0 +1,46 @@
+package io.murmur.leaderless.rows;
+
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.version.Dot;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/// The one plain value that can replace all events that an element has in the head ([HeadConversion]). The counts in
+/// its row stay, and readers add them to it.
+///
+/// @param visible the element as the head alone shows it
+/// @param fieldExpiryTime the expiry time of the field, or [Expiry#NEVER]
+record ElementCopy(ElementState state, Sibling visible, long fieldExpiryTime) {
+
+    /// Returns the copy of an element, or null if readers could tell one from the originals. That is so if the row has
+    /// a competing value, or if the events of the element do not all expire together with the rows.
+    ///
+    /// @param keyExpiryTime the time at which the rows of the converting replica expire with the key
+    static @Nullable ElementCopy of(ElementState state, long keyExpiryTime, long wallMillis) {
+        StoredObject inHead = state.inHead();
+        Sibling visible = CollectionView.find(inHead, state.element(), wallMillis);
+        boolean isUniform = inHead.siblings().stream()
+                .filter(Sibling::isValue)
+                .allMatch(value -> state.element().equals(value.element())
+                        && inHead.keyExpiryTimeOf(value) == keyExpiryTime
+                        && inHead.expiryTimeOf(value) > wallMillis);
+        boolean hasCompetitor = state.row().holdsExpiredAt(wallMillis)
+                || state.row().siblings().stream().anyMatch(event -> event.isValue() && event.elementTotal() == null);
+        return visible == null || !isUniform || hasCompetitor || state.changesAt(wallMillis) != Expiry.NEVER
+                ? null
+                : new ElementCopy(state, visible, inHead.fieldExpiryTimeOf(visible));
+    }
+
+    /// Returns the copy as an event. It keeps the timestamp, on which expiry and later conflicts depend.
+    Sibling withDot(Dot dot) {
+        return new Sibling(dot, visible.hybridTime(), visible.operation(), visible.value(), null, state.element());
+    }
+
+    /// Returns whether an event of `row` has the value and the expiry time of this copy.
+    boolean matches(Sibling event, StoredObject row) {
+        return Objects.equals(event, withDot(event.dot())) && row.fieldExpiryTimeOf(event) == fieldExpiryTime;
+    }
+}
