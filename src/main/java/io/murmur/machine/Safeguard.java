@@ -689,6 +689,8 @@ public enum Safeguard {
     REPEAT_CHANGE_ON_ROWS,
     /// A command first fetches the rows of writes that have arrived in part. Protects: a write is seen whole.
     AWAIT_WHOLE_WRITES,
+    /// A replica hides a write of which it has only a part, or refuses the command. Protects: a write is seen whole.
+    HIDE_PARTIAL_WRITES,
     /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
     FETCH_DELETED_SUMS,
     /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.

@@ -315,6 +315,7 @@ class ActiveReplicationSimulationTest {
                     END_ONLY_COMPLETE_COLLECTION,
                     REPEAT_CHANGE_ON_ROWS,
                     AWAIT_WHOLE_WRITES,
+                    HIDE_PARTIAL_WRITES,
                     FETCH_DELETED_SUMS,
                     HOLD_MOVED_SUMS,
                     NEW_COUNT_AFTER_DELETE,

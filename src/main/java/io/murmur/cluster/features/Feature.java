@@ -137,7 +137,10 @@ public enum Feature {
     CONVERTED_HEADS(19),
 
     /// Readers derive when an addition to a leaderless key expires, so its writer need not copy that time.
-    DERIVED_EXPIRY(19);
+    DERIVED_EXPIRY(19),
+
+    /// The tree of a large leaderless collection can lag behind rows that hold only a part of a write.
+    HIDDEN_WRITES(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 19;

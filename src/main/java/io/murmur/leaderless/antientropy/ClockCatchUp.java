@@ -7,6 +7,7 @@ import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Budget;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -236,7 +237,8 @@ public final class ClockCatchUp implements ExchangePhase {
                 progress.trustsArrivals = true;
                 nextClockReadNanos = now.nanos();
             }
-            context.stores().merge(group, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
+            VersionVector reached = group.size() > 1 ? reachedWith(page, progress) : VersionVector.EMPTY;
+            context.stores().merge(group, reached, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
             recordSiblings(progress, group);
         }
         context.budget().spend(bytes);
@@ -259,6 +261,23 @@ public final class ClockCatchUp implements ExchangePhase {
             phase = Phase.STORING;
             advance(now, out);
         }
+    }
+
+    /// Returns the events that the clock will have after the adoption, if this is the last page of the partition. A
+    /// large collection is then whole at once, and need not hide its new rows until the adoption.
+    private VersionVector reachedWith(SyncReply.MissingSent page, PartitionProgress progress) {
+        int partition = progress.localClock.partition();
+        for (SyncReply.Looked looked : page.replicas()) {
+            if (looked.partition() == partition
+                    && looked.complete()
+                    && copied == null
+                    && !context.stores().isIncomplete(partition)) {
+                PartitionClock reached = progress.known.copy();
+                reached.addAll(looked.dots());
+                return reached.withoutGaps();
+            }
+        }
+        return VersionVector.EMPTY;
     }
 
     /// Returns each object alone, except that the rows of a large collection stay with the head before them.

@@ -10,6 +10,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -77,21 +78,28 @@ final class FetchedObjects {
     }
 
     /// Sends one object, or a head and its rows.
-    void merge(List<KeyedObject> group, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
+    ///
+    /// @param reached the events that the replica has when this page is stored, if it is the partition's last
+    void merge(List<KeyedObject> group, VersionVector reached, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
         KeyedObject head = group.getFirst();
         if (group.size() == 1) {
             merge(head, epochsAtRequest, now, out);
             return;
         }
         Map<Key, StoredObject> rows = new LinkedHashMap<>();
-        group.subList(1, group.size()).forEach(row -> rows.put(row.key(), row.object()));
+        VersionVector newest = VersionVector.EMPTY;
+        for (KeyedObject row : group.subList(1, group.size())) {
+            rows.put(row.key(), row.object());
+            newest = newest.merge(row.object().context());
+        }
         out.send(
                 self,
                 new ReplicaRequest.MergeRows(
                         routing(head.partition(), epochsAtRequest.epoch(), now),
                         head.key(),
                         0,
-                        new RowDelta(head.object(), rows),
+                        new RowDelta(
+                                head.object(), rows, List.of(), VersionVector.EMPTY, reached.intersect(newest), false),
                         epochsAtRequest.purgeEpoch()));
     }
 

@@ -10,6 +10,7 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.merkle.MerkleTree;
+import io.murmur.leaderless.replica.PurgeRule;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.IntervalSet;
@@ -264,11 +265,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     }
 
     private boolean hasWriterEnded(ActorId actor) {
-        long incarnation = cluster.incarnationOf(actor.node());
-        return cluster.isLost(actor.node())
-                || (incarnation != ClusterState.UNKNOWN
-                        && !actor.hasSameIncarnationAs(new ActorId(actor.node(), incarnation)))
-                || !settings.safeguards().has(Safeguard.VOID_NEEDS_ENDED_WRITER);
+        return PurgeRule.hasEnded(actor, cluster) || !settings.safeguards().has(Safeguard.VOID_NEEDS_ENDED_WRITER);
     }
 
     private void startRound(

@@ -108,17 +108,29 @@ final class ExecuteStep {
         }
     }
 
-    /// Returns why the program must wait for one of its large collections, or null if it can run.
+    /// Returns why the program must wait for one of its large collections or go to another replica, or null if it can
+    /// run.
     private @Nullable ReplicaReply prepareCollections(
             ReplicaRequest.Execute request, WriteDraft write, Collection<Key> keys) {
         List<Key> lackingSums = new ArrayList<>(0);
         for (Key key : keys) {
             if (write.current(key).hasRows()) {
                 LargeCollection collection = write.collectionOf(key);
+                if (!request.needsWholeWrites() && collection.awaitsOnlyLostRows()) {
+                    collection.local().showParts();
+                }
                 if (!collection.prepareTree()) {
-                    return new ReplicaReply.Postponed(correlation);
-                } else if (request.needsWholeWrites() && collection.awaitsRows()) {
+                    return collection.local().hiddenCount() > WriteBudget.ROWS_MAX
+                            ? new ReplicaReply.Refused(correlation, Refusal.BEHIND)
+                            : new ReplicaReply.Postponed(correlation);
+                }
+                if (collection.local().isHidingParts() && request.isLocal()) {
+                    continue;
+                }
+                if (request.needsWholeWrites() && collection.awaitsRows()) {
                     return new ReplicaReply.NeedsRows(correlation);
+                } else if (collection.hasPartOfWrite()) {
+                    return new ReplicaReply.Refused(correlation, Refusal.BEHIND);
                 } else if (request.needsWholeWrites() && fetchesSums()) {
                     lackingSums.addAll(collection.local().rowsLackingSums(LACKING_SUMS_MAX));
                 }
@@ -239,8 +251,9 @@ final class ExecuteStep {
         public boolean lacksRows(Key key) {
             StoredObject head = objects.getOrDefault(key, StoredObject.ABSENT);
             return head.hasRows()
-                    && !HeadMarks.areRowsWithin(
-                            write.collectionOf(key).version().complete(), head);
+                    && (write.collectionOf(key).local().hiddenCount() > 0
+                            || !HeadMarks.areRowsWithin(
+                                    write.collectionOf(key).version().complete(), head));
         }
 
         @Override
@@ -265,6 +278,11 @@ final class ExecuteStep {
 
         @Override
         public boolean apply(Key key, Mutation mutation) {
+            if (refusal == null
+                    && write.current(key).hasRows()
+                    && write.collectionOf(key).wouldReplaceHidden(mutation)) {
+                refusal = Refusal.BEHIND;
+            }
             refusal = refusal == null ? write.apply(key, mutation, null) : refusal;
             // A copy can have expired on its way, and then needs no deadline.
             refusal = refusal == Refusal.NO_SUCH_KEY ? null : refusal;

@@ -1,6 +1,8 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
@@ -26,7 +28,11 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.ElementRule;
+import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.leaderless.version.VersionVector;
@@ -41,6 +47,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.BiFunction;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One large collection during a batch. It keeps the [LocalCollection] in step with the head and the rows, and collects
@@ -62,6 +69,7 @@ final class LargeCollection implements LocalCollection.Source {
     private final int partition;
     private final Namespace namespace;
     private final LocalCollection local;
+    private final boolean wasHiding;
 
     /// The events of the rows that were complete before this batch.
     private final VersionVector base;
@@ -90,6 +98,7 @@ final class LargeCollection implements LocalCollection.Source {
         this.local = new LocalCollection(context.batch().store(), partition, owner);
         RowVersion version = local.version(StoredObject.ABSENT, appliedInPartition());
         this.base = version.complete().intersect(version.newest());
+        this.wasHiding = local.isHidingParts();
     }
 
     LocalCollection local() {
@@ -98,7 +107,9 @@ final class LargeCollection implements LocalCollection.Source {
 
     /// Returns the size of the elements. The tree knows only some of them while it is rebuilt.
     long bytes() {
-        return local.isRebuilding() ? Math.max(local.bytes(), objectOf(owner).bytesWithRows()) : local.bytes();
+        return local.isRebuilding() || local.hiddenCount() > 0
+                ? Math.max(local.bytes(), objectOf(owner).bytesWithRows())
+                : local.bytes();
     }
 
     private boolean isReplica() {
@@ -185,9 +196,10 @@ final class LargeCollection implements LocalCollection.Source {
         long wallMillis = context.now().wallMillis();
         try {
             StoredObject head = objectOf(owner);
-            if (head != followedHead || local.isRebuilding()) {
+            if (head != followedHead || local.mustFollow()) {
                 followedHead = head;
-                local.follow(head, namespace.conflict(), wallMillis);
+                var progress = new LocalCollection.Progress(base, version().complete(), mayHideParts());
+                local.follow(head, progress, namespace.conflict(), wallMillis);
             }
             all.spend(rowsMax -> local.rebuild(this, rowsMax, context.rows().headElements()));
             local.updateTree(this, wallMillis);
@@ -197,14 +209,55 @@ final class LargeCollection implements LocalCollection.Source {
         return !local.isRebuilding();
     }
 
-    /// Returns whether a write may have arrived only in part.
+    /// Only commands that need no other replica can use an earlier state. Earlier releases would never reveal the
+    /// hidden elements.
+    boolean mayHideParts() {
+        return namespace.readQuorum() == 1
+                && keepsWritesWhole()
+                && context.batch().features().has(Feature.HIDDEN_WRITES)
+                && !context.batch().hasRefusal(Refusal.BOOTSTRAPPING);
+    }
+
+    /// A sloppy quorum promises availability instead, and a fallback node holds only some rows anyway.
+    private boolean keepsWritesWhole() {
+        return isReplica()
+                && !namespace.sloppy()
+                && context.rules().safeguards().has(Safeguard.HIDE_PARTIAL_WRITES);
+    }
+
+    /// Returns whether the rows may hold only a part of a write, as of the last [#prepareTree].
+    boolean hasPartOfWrite() {
+        return !local.awaited().isEmpty() && local.type() != null && keepsWritesWhole() && !awaitsOnlyLostRows();
+    }
+
+    /// Returns whether the writers of the awaited rows have lost their data, and all other replicas can be asked.
+    boolean awaitsOnlyLostRows() {
+        ClusterState cluster = context.batch().cluster();
+        VersionVector awaited = local.awaited();
+        List<ActorId> writers =
+                IntStream.range(0, awaited.size()).mapToObj(awaited::actorAt).toList();
+        return !writers.isEmpty()
+                && writers.stream().allMatch(writer -> PurgeRule.hasEnded(writer, cluster))
+                && cluster.replicasOf(partition).nodes().stream()
+                        .allMatch(node -> cluster.isReachable(node)
+                                || writers.stream().map(ActorId::node).anyMatch(node::equals));
+    }
+
+    /// Returns whether an effect of a program could replace a value that the program has not seen.
+    boolean wouldReplaceHidden(Mutation effect) {
+        return effect instanceof ElementRule change
+                ? !(change instanceof AddToElement) && change.names().stream().anyMatch(local::isHidden)
+                : effect.replacesKey() && hasPartOfWrite();
+    }
+
+    /// Returns whether the head knows of rows that have not arrived.
     @SuppressWarnings("ReferenceEquality") // Most reads of a batch find the same head.
     boolean awaitsRows() {
         if (!context.rules().safeguards().has(Safeguard.AWAIT_WHOLE_WRITES)) {
             return false;
         }
         StoredObject head = objectOf(owner);
-        if (head != wholeHead && HeadMarks.areWritesWithin(version().complete(), head)) {
+        if (head != wholeHead && version().complete().dominates(HeadMarks.lastRowsOf(head))) {
             wholeHead = head;
         }
         return head != wholeHead;
@@ -230,7 +283,7 @@ final class LargeCollection implements LocalCollection.Source {
                 namespace.synced() ? version.complete() : version.complete().intersect(version.newest());
         boolean isComplete = HeadMarks.areRowsWithin(arrived, head)
                 || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
-        if (!isComplete || !mayCreateEvents()) {
+        if (!isComplete || local.hiddenCount() > 0 || !mayCreateEvents()) {
             return false;
         }
         // The hidden rows of a copy must not keep an empty key in existence.
@@ -328,6 +381,11 @@ final class LargeCollection implements LocalCollection.Source {
             prepareTree();
         }
         rowsWithNewSums.forEach(this::announce);
+        if (wasHiding && !local.isHidingParts() && followedHead != null) {
+            // No row may have changed in this batch, but clients must drop what they have cached.
+            var unchanged = new RowChange(partition, owner, objectOf(owner), objectOf(owner));
+            draft.recordChange(unchanged, List.of(), 0, List.of(), namespace.synced());
+        }
         List<LocalRow> changes = local.save(isCorrect ? abandonedCopyWork() : PendingWork.NOW);
         if (!changes.isEmpty()) {
             draft.record(new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced(), changes));

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -130,5 +131,13 @@ public final class PurgeRule {
         purgedSiblings.forEach(sibling -> purged.add(sibling.dot()));
         remaining.removeIf(sibling -> purged.contains(sibling.dot()));
         return remaining.isEmpty() ? StoredObject.ABSENT : object.withSiblings(remaining);
+    }
+
+    /// Returns whether a writer's node was declared lost, or has lost its data since.
+    public static boolean hasEnded(ActorId writer, ClusterState cluster) {
+        long incarnation = cluster.incarnationOf(writer.node());
+        return cluster.isLost(writer.node())
+                || (incarnation != ClusterState.UNKNOWN
+                        && !writer.hasSameIncarnationAs(new ActorId(writer.node(), incarnation)));
     }
 }

@@ -34,11 +34,19 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
         }
     }
 
+    /// Keeps the other writes of the batch from being hidden together with a page.
+    private static void separateWrites(LargeCollection collection) {
+        if (collection.mayHideParts()) {
+            collection.prepareTree();
+        }
+    }
+
     /// Merges the head, and then the rows. A replica that has missed earlier rows merges them too, or it could never
     /// catch up with a busy collection. Its version then shows that it is not complete.
     void merge(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeRows request, boolean isReplica) {
         LargeCollection collection = collections.of(replica, request.key(), loaded.object());
         RowDelta delta = request.delta();
+        separateWrites(collection);
         StoredObject head = OmittedElements.expand(delta.head(), collection.objectOf(request.key()));
         Refusal refusal =
                 head == null ? Refusal.BEHIND : merge.mergeRows(replica, request, head, isReplica, context.now());
@@ -51,6 +59,7 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
         if (hasBase && !delta.hasMore()) {
             collection.local().markComplete(delta.reached());
         }
+        separateWrites(collection);
         long correlation = request.routing().correlation();
         draft.replyAfterDurable(
                 loaded.from(),

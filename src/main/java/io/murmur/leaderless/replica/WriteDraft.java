@@ -225,17 +225,20 @@ final class WriteDraft implements RowEdit.Draft {
 
     /// Returns the history of a key that this replica can show to a reader.
     ///
-    /// @param includesGaps whether it covers all rows that are shown, even those behind missing ones
+    /// @param includesGaps whether it covers all rows that are shown, even those behind missing ones, and the rest
+    ///     of their writes
     CausalPast pastOf(Key key, boolean includesGaps) {
         StoredObject head = current(key);
         if (!head.hasRows()) {
             return head.past();
         }
-        RowVersion stored = collectionOf(key).version();
+        LargeCollection collection = collectionOf(key);
+        RowVersion stored = collection.version();
+        VersionVector rest = collection.hasPartOfWrite() ? collection.local().awaited() : VersionVector.EMPTY;
         return HeadMarks.pastOf(
                 head,
                 stored.complete()
-                        .merge(includesGaps ? stored.newest() : VersionVector.EMPTY)
+                        .merge(includesGaps ? stored.newest().merge(rest) : VersionVector.EMPTY)
                         .raisedTo(replica.self(), lastCounter));
     }
 

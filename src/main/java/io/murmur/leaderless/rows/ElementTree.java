@@ -35,6 +35,9 @@ final class ElementTree implements StoredKeys {
     /// The marks of counts that lack a deleted sum are stored like changes at this time, which sorts after all others.
     private static final long LACKING_SUM = -2;
 
+    /// Likewise for the names that [PartialWrites] hides.
+    private static final long HIDDEN = -3;
+
     private static final int FLAG_ROOT = 1;
     private static final int FLAG_MAY_LACK_SUMS = 2;
 
@@ -136,6 +139,14 @@ final class ElementTree implements StoredKeys {
     /// No page is in database 0, so these rows come before the pages of their generation, and are freed with them.
     private BytesWriter changeKeyOf(long atMillis) {
         return startOf(generation).u8(0).i64(atMillis);
+    }
+
+    BytesWriter beginHiddenName() {
+        return changeKeyOf(HIDDEN);
+    }
+
+    byte[] endOfHiddenNames() {
+        return changeKeyOf(HIDDEN + 1).toByteArray();
     }
 
     boolean hasChangesDue(long wallMillis) {

@@ -57,7 +57,7 @@ public final class HeadMarks {
                 && head.visible(terms.conflict(), terms.wallMillis()).isEmpty();
         return Addition.apply(
                 head,
-                sibling -> sibling.part() instanceof RowNote
+                sibling -> isReplacedNote(sibling, terms)
                         || sibling.isDelete()
                         || (dropsValues && sibling.isPlainValue())
                         || (!keepsLast && sibling.equals(last)),
@@ -174,6 +174,7 @@ public final class HeadMarks {
                 event,
                 terms,
                 sibling -> sibling.part() instanceof RowSpan
+                        || sibling.part() instanceof RowNote
                         || sibling.part() instanceof RowStage
                         || (keyEnds && (pending.contains(sibling) || isAlive.test(sibling))));
     }
@@ -198,7 +199,7 @@ public final class HeadMarks {
         return terms.merge()
                 .applyElementChange(
                         head,
-                        sibling -> sibling.isRemoval() || sibling.part() instanceof RowNote || superseded.test(sibling),
+                        sibling -> sibling.isRemoval() || isReplacedNote(sibling, terms) || superseded.test(sibling),
                         List.of(markOf(head, mark, null, event, terms)));
     }
 
@@ -217,17 +218,26 @@ public final class HeadMarks {
                         events.counterOf(span.dot().actor()) >= span.dot().counter() - 1);
     }
 
-    /// Works like [#areRowsWithin], and also covers the rows of the last removal.
-    public static boolean areWritesWithin(VersionVector events, StoredObject head) {
+    /// Returns the last event that each writer has written to a row, be it an addition or a removal.
+    public static VersionVector lastRowsOf(StoredObject head) {
+        VersionVector last = VersionVector.EMPTY;
         for (Sibling mark : head.siblings()) {
-            if (mark.part() instanceof RowNote
-                    && !mark.operation()
-                            .equals(OperationId.ofCorrections(mark.dot().actor()))
-                    && events.counterOf(mark.dot().actor()) < mark.dot().counter() - 1) {
-                return false;
+            if (mark.part() instanceof RowSpan || isNoteOfRemoval(mark)) {
+                last = last.raisedTo(mark.dot().actor(), mark.dot().counter() - 1);
             }
         }
-        return areRowsWithin(events, head);
+        return last;
+    }
+
+    private static boolean isNoteOfRemoval(Sibling mark) {
+        return mark.part() instanceof RowNote && !mark.isCorrection();
+    }
+
+    /// The note of a removal stays until its writer's next mark, because it tells the replicas which rows to await.
+    private static boolean isReplacedNote(Sibling mark, Terms terms) {
+        return isNoteOfRemoval(mark)
+                ? mark.isWrittenBy(terms.self()) && !terms.operation().equals(OperationId.ofCorrections(terms.self()))
+                : mark.part() instanceof RowNote;
     }
 
     /// Returns the history that a reader of the collection has seen. It leaves out the rows that are still to arrive,

@@ -10,6 +10,7 @@ import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.Totals;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
@@ -35,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 /// 1. *Rebuild:* a new tree gets the surviving elements. Programs wait for this, but normally there are none.
 /// 2. *Sweep:* the deleted values are removed from the rows.
 /// 3. The pages of the old tree are freed.
+///
+/// The changes of a write that has arrived only in part wait in [PartialWrites].
 public final class LocalCollection {
     /// The bytes of a value that count as one row of work.
     static final int BYTES_PER_ROW = 2048;
@@ -51,12 +54,19 @@ public final class LocalCollection {
         void sweep(Key row);
     }
 
+    /// How far the rows of a replica have come.
+    ///
+    /// @param earlier the events that were [complete][RowVersion#complete] before this batch
+    /// @param mayHide whether it is useful to keep an earlier state while a write has arrived only in part
+    public record Progress(VersionVector earlier, VersionVector complete, boolean mayHide) {}
+
     private final Key owner;
     private final LocalRows rows;
     private final EventIndex index;
     private final ElementTree tree;
     private final StagedTree staged;
     private final HeldSums heldSums;
+    private final PartialWrites partial;
     private final Set<Value> changedNames = new LinkedHashSet<>();
     private final byte[] savedSummary;
     private final PendingWork savedWork;
@@ -90,6 +100,7 @@ public final class LocalCollection {
         this.tree = new ElementTree(rows, owner);
         this.staged = new StagedTree(rows, owner);
         this.heldSums = new HeldSums(rows);
+        this.partial = new PartialWrites(rows, owner, tree);
         byte[] saved = Value.EMPTY.bytes();
         try {
             BytesReader in = rows.getChecked(rows.beginKey(LocalRows.SUMMARY).toByteArray());
@@ -128,6 +139,7 @@ public final class LocalCollection {
         staleDots.forEach(index::remove);
         index.update(row, before, after);
         heldSums.onRowChanged(before, after);
+        partial.onRowChanged(before, after);
         newest = newest.merge(after.context());
         Value name = ElementRows.nameIn(after);
         name = name == null ? ElementRows.nameIn(before) : name;
@@ -146,6 +158,7 @@ public final class LocalCollection {
     /// @param changed the siblings that were added or removed
     public void onHeadChanged(StoredObject before, StoredObject after, List<Sibling> changed) {
         markChanged(changed);
+        partial.onHeadChanged(before, after, changed);
         changedNames.addAll(before.superseded()
                 .ofElements()
                 .namesThatDifferIn(after.superseded().ofElements()));
@@ -246,23 +259,62 @@ public final class LocalCollection {
     }
 
     /// Starts the work that the current head requires. Call this before the tree is used.
-    public void follow(StoredObject head, ConflictRule rule, long wallMillis) {
+    public void follow(StoredObject head, Progress progress, ConflictRule rule, long wallMillis) {
         newest = hasLostSummary ? newest.merge(head.context()) : newest;
         RowFilter next = RowFilter.of(head, rule, wallMillis);
-
-        if (!next.showsSameAs(filter) || isTreeInvalid || (!head.hasRows() && staged.isAheadOf(tree))) {
-            // The rebuild finds these elements again. They can be all elements of a large head.
-            changedNames.clear();
-            changedNames.addAll(Objects.requireNonNullElse(staged.restart(tree, next, wallMillis), List.of()));
-            isTreeInvalid = false;
-            rebuilt = next.type() == null ? null : VersionVector.EMPTY;
-            rebuiltInHead = rebuilt;
-        }
+        boolean restarts = !next.showsSameAs(filter) || isTreeInvalid || (!head.hasRows() && staged.isAheadOf(tree));
+        StoredObject small = filter.writers().isEmpty() && !isTreeInvalid ? partial.earlierHead() : null;
+        Set<Value> overwritten = partial.overwrittenNames(head);
+        boolean hasPart = partial.follow(head, progress, restarts && small == null);
         filter = next;
+        if (restarts && hasPart && progress.mayHide() && small != null && fits(small, rule, wallMillis)) {
+            restartWith(small, head, wallMillis);
+        } else if (restarts) {
+            restart(wallMillis);
+        } else if (!partial.isHiding() || !progress.mayHide() || rebuilt != null) {
+            partial.expose();
+        } else if (hasPart
+                || changedNames.stream().anyMatch(name -> !overwritten.contains(name) && partial.isHidden(name))) {
+            partial.hide(changedNames);
+            changedNames.clear();
+        } else {
+            partial.reveal(changedNames);
+        }
         if (tree.hasChangesDue(wallMillis)) {
-            changedNames.addAll(tree.takeChanges(wallMillis));
+            List<Value> due = tree.takeChanges(wallMillis);
+            due.stream().filter(name -> !partial.isHidden(name)).forEach(changedNames::add);
         }
         hasChangesDue = tree.hasChangesDue(wallMillis);
+    }
+
+    private void restart(long wallMillis) {
+        // The rebuild finds these elements again. They can be all elements of a large head.
+        changedNames.clear();
+        changedNames.addAll(Objects.requireNonNullElse(staged.restart(tree, filter, wallMillis), List.of()));
+        partial.onTreeCleared();
+        partial.expose();
+        isTreeInvalid = false;
+        rebuilt = filter.type() == null ? null : VersionVector.EMPTY;
+        rebuiltInHead = rebuilt;
+    }
+
+    private boolean fits(StoredObject small, ConflictRule rule, long wallMillis) {
+        KeyType type = small.typeAt(rule, wallMillis);
+        return filter.type() != null && (type == null || type == filter.type());
+    }
+
+    /// Gives a collection that a part of a write has made large a tree with its earlier elements.
+    private void restartWith(StoredObject small, StoredObject head, long wallMillis) {
+        KeyType type = Objects.requireNonNull(filter.type());
+        tree.clear(wallMillis);
+        partial.onTreeCleared();
+        Set<Value> earlier = CollectionView.namesOf(small, wallMillis);
+        tree.update(type, ElementState.of(type, earlier, small, _ -> StoredObject.ABSENT), wallMillis);
+        if (!small.expiries().equals(head.expiries())) {
+            markChanged(head.siblings());
+        }
+        partial.hide(changedNames);
+        changedNames.clear();
     }
 
     /// Writes the changed elements to the tree.
@@ -294,6 +346,11 @@ public final class LocalCollection {
     /// @param headElements the elements of the head that do not count. A collection from before rows existed can
     ///     have thousands more
     public int rebuild(Source source, int rowsMax, int headElements) {
+        if (partial.isRevealing()) {
+            List<Value> hidden = partial.takeHidden(rowsMax);
+            changedNames.addAll(hidden);
+            return hidden.size();
+        }
         int uncounted = rebuiltInHead != null && rebuiltInHead.isEmpty() ? headElements : 0;
         int used = Math.max(0, rebuildHead(source, Math.max(0, rowsMax) + uncounted) - uncounted);
         return rebuiltInHead == null ? used + rebuildRows(source, rowsMax - used) : used;
@@ -404,7 +461,36 @@ public final class LocalCollection {
     }
 
     public boolean isRebuilding() {
-        return rebuilt != null || isTreeInvalid || hasChangesDue;
+        return rebuilt != null || isTreeInvalid || hasChangesDue || partial.isRevealing();
+    }
+
+    /// Returns whether [#follow] has something to do even if the head is the same.
+    public boolean mustFollow() {
+        return isRebuilding() || changedRows > 0 || !partial.isUnused();
+    }
+
+    /// Returns the events up to which rows must arrive before all writes are whole. See [PartialWrites].
+    public VersionVector awaited() {
+        return partial.awaited();
+    }
+
+    /// Returns whether the tree shows an earlier state while rows are [#awaited].
+    public boolean isHidingParts() {
+        return partial.isHiding();
+    }
+
+    /// Stops hiding, because the [#awaited] rows may never arrive.
+    public void showParts() {
+        partial.expose();
+    }
+
+    /// Returns the number of elements that the tree has in an earlier state than the rows.
+    public long hiddenCount() {
+        return partial.hiddenCount();
+    }
+
+    public boolean isHidden(Value name) {
+        return partial.isHidden(name);
     }
 
     /// Returns whether the rows may hold values, even deleted ones.
@@ -450,7 +536,9 @@ public final class LocalCollection {
     ///
     /// @param otherWork when the lane must look at the collection again, even if nothing is left to do here
     public List<LocalRow> save(PendingWork otherWork) {
-        work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : otherWork;
+        // The clock alone can complete a hidden write.
+        PendingWork idle = otherWork == PendingWork.NONE && partial.hiddenCount() > 0 ? PendingWork.LATER : otherWork;
+        work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : idle;
         boolean isPending = work != PendingWork.NONE;
         if (work != savedWork || hasLostSummary) {
             byte[] marker = rows.beginKey(LocalRows.PENDING).toByteArray();
@@ -483,9 +571,10 @@ public final class LocalCollection {
         writePosition(swept, out);
         tree.writeTo(out);
         // The summaries of 0.6 end here.
-        if (!heldSums.isUnused() || !staged.isUnused(tree)) {
+        if (!heldSums.isUnused() || !staged.isUnused(tree) || !partial.isUnused()) {
             heldSums.writeTo(out);
             staged.writeTo(out);
+            partial.writeTo(out);
         }
         return out;
     }
@@ -510,6 +599,7 @@ public final class LocalCollection {
         if (!in.isAtEnd()) {
             heldSums.readFrom(in);
             staged.readFrom(in);
+            partial.readFrom(in);
         }
     }
 

@@ -7,7 +7,7 @@ import io.murmur.leaderless.version.VersionVector;
 import java.util.List;
 
 /// Tells the readers of a head that the collection has shrunk, or will end with its last field. Unlike a [RowSpan], it
-/// does not make the key exist. The next change of rows replaces it.
+/// does not make the key exist. The writer's next change of rows replaces it.
 ///
 /// @param bytes the size of the whole collection as the writer knew it
 /// @param endsAt the time at which the last field expires, or [Expiry#NEVER]

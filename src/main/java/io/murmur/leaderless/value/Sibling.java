@@ -88,6 +88,11 @@ public record Sibling(
         return operation.sequence() == 0 && operation.equals(OperationId.ofEvictions(dot.actor()));
     }
 
+    /// Returns whether a replica has created this event by itself, to correct a large collection.
+    public boolean isCorrection() {
+        return operation.equals(OperationId.ofCorrections(dot.actor()));
+    }
+
     /// Returns whether the operation that created this event decided on a value that it had read.
     public boolean isDecision() {
         return operation.isDecision();

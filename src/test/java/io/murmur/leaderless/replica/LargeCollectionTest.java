@@ -18,6 +18,7 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.RemoveElements;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -300,7 +301,13 @@ class LargeCollectionTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void aTransactionDeletesWhatItHasReadBehindAMissingRow(boolean isOn) {
-        start(Safeguard.DELETE_ELEMENTS_BEHIND_MISSING_ROWS, isOn);
+        // Only a sloppy namespace, or one that has lost the row, runs a transaction in this state.
+        Safeguard hiding = Safeguard.HIDE_PARTIAL_WRITES;
+        start(
+                SMALL,
+                isOn
+                        ? Safeguards.without(hiding)
+                        : Safeguards.without(hiding, Safeguard.DELETE_ELEMENTS_BEHIND_MISSING_ROWS));
         first.run("HSET k inHead old");
         share("HSET k inRow old");
         first.run("HSET k missed new");
@@ -401,9 +408,16 @@ class LargeCollectionTest {
                         true)));
         Map<Key, StoredObject> removals = new TreeMap<>();
         names.forEach(name -> removals.putAll(first.write("HDEL k " + name).rows()));
-        var missed = new RowDelta(first.object(0, KEY), removals);
+        var missed = new RowDelta(
+                first.object(0, KEY),
+                removals,
+                List.of(),
+                VersionVector.EMPTY,
+                first.version(KEY).newest(),
+                false);
         assertEquals(new ReplicaReply.Refused(1, Refusal.BEHIND), second.merge(KEY, missed));
         assertInstanceOf(ReplicaReply.RowsHeld.class, second.merge(KEY, missed));
+
         assertBoth(Reply.number(1), "HLEN k");
     }
 

@@ -289,6 +289,8 @@ class LargeCopyTest {
     /// Copies are begun, continued and abandoned between other writes. The replicas exchange rows in any order.
     @Test
     void treesMatchTheirRowsAfterRandomCopies() {
+        // The writes must also run beside rows that have arrived alone.
+        start(Safeguard.HIDE_PARTIAL_WRITES, false);
         var random = new Random(1);
         List<String> writes =
                 List.of("HSET k # 1", "HINCRBY k # 1", "HDEL k #", "HSET k # 2", "HINCRBY k # 2", "DEL k");

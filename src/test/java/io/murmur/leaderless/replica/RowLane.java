@@ -53,6 +53,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -87,7 +88,9 @@ public final class RowLane implements RowStore {
         var map = node == FALLBACK
                 ? TestCluster.map(1, replicas, List.of(new NodeId(1), new NodeId(2), new NodeId(FALLBACK)))
                 : TestCluster.map(1, replicas);
-        this.cluster = TestCluster.of(new NodeId(node), map, _ -> true);
+        TreeMap<NodeId, ClusterState.Member> members = new TreeMap<>();
+        map.nodes().forEach(member -> members.put(member, new ClusterState.Member(1, 1, true)));
+        this.cluster = ClusterState.of(new NodeId(node), map).withMembers(members);
         this.decider = new LaneDecider(NAMESPACES, limits, safeguards);
         this.state = new LaneState(new ActorId(new NodeId(node), 1), List.of(0), limits);
         this.runner = TestRunners.create(safeguards);
@@ -149,6 +152,11 @@ public final class RowLane implements RowStore {
     void becomeReplica() {
         NodeId self = cluster.self();
         cluster = TestCluster.of(self, TestCluster.map(1, List.of(new NodeId(1), new NodeId(2), self)), _ -> true);
+    }
+
+    /// Tells this replica that all nodes have a new incarnation.
+    void learnOfNewDisks(Predicate<NodeId> isReachable) {
+        cluster = TestCluster.of(cluster.self(), cluster.partitionMap(), isReachable);
     }
 
     /// Makes the row of an element unreadable until it is [restored][#restoreFrom].

@@ -9,6 +9,7 @@ import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -66,7 +67,11 @@ public final class DerivedRows {
         }
         RowFilter filter = RowFilter.of(head, rule, wallMillis);
         var local = new LocalCollection(store, 0, owner);
-        local.follow(head, rule, wallMillis);
+        VersionVector complete = head.context();
+        if (local.hiddenCount() > 0) {
+            flaws.add(local.hiddenCount() + " elements are still hidden");
+        }
+        local.follow(head, new LocalCollection.Progress(complete, complete, false), rule, wallMillis);
         KeyType type = filter.type();
         if (type != null && !local.isRebuilding()) {
             local.updateTree(

@@ -9,7 +9,7 @@ import io.murmur.sim.World;
 /// No later read may show one of those earlier writes.
 ///
 /// The exceptions are a delete and an expired value that some replicas have already purged. They hide nothing and are
-/// not shown.
+/// not shown. An `EXPIRE` whose time had passed may stay too, because it ends the additions that are still to arrive.
 public final class PlainWritesSupersede implements Checker {
 
     @Override
@@ -36,7 +36,9 @@ public final class PlainWritesSupersede implements Checker {
             StoredObject seen = read.seen();
             if (seen != null && read.key().equals(later.key()) && later.endedBefore(read)) {
                 VersionVector purged = history.purgedBefore(read.key(), read.endNanos());
+                long laterMillis = World.wallMillis(later.endNanos());
                 boolean shows = seen.siblings().stream()
+                        .filter(sibling -> !sibling.isExpiry() || sibling.storedExpiryTime() > laterMillis)
                         .filter(sibling -> !purged.covers(sibling.dot())
                                 || (sibling.isValue()
                                         && seen.expiryTimeOf(sibling) > World.wallMillis(read.startNanos())))

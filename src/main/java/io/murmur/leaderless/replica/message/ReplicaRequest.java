@@ -84,6 +84,11 @@ public sealed interface ReplicaRequest extends Message {
             return new Execute(routing, allKeys, program, operation, needsWholeWrites, events, mayAskForTime);
         }
 
+        /// Returns whether the program needs no event of another replica, as in `passive` without a session.
+        public boolean isLocal() {
+            return quorumEvents != null && quorumEvents.isEmpty();
+        }
+
         /// Returns whether the program only reads.
         public boolean isQuery() {
             return operation.equals(OperationId.NONE);
