@@ -138,6 +138,13 @@ public final class ScriptedCluster {
         pass(DETECTION_MILLIS);
     }
 
+    /// Restarts the running nodes, so that they repair all collections in pages of a few rows.
+    public void restartWithSmallPages() {
+        hasLateRows = false;
+        nodes.forEach(node -> node.restartWithRows(new RowLimits(rows.headElements(), 4, 0)));
+        pass(DETECTION_MILLIS);
+    }
+
     /// Returns the number of pages that conversions were about to show.
     public long conversions() {
         return cluster.history().verdicts().get("rows.conversions");
@@ -166,6 +173,10 @@ public final class ScriptedCluster {
     /// Returns the replica that executes increments and programs while all nodes are reachable.
     public int firstReplicaOf(Key key) {
         return cluster.indexOf(nodes.getFirst().known().firstContactOf(partitionOf(key)));
+    }
+
+    public List<Integer> replicasOf(Key key) {
+        return cluster.replicasOf(key);
     }
 
     /// Returns whether the node is a replica of the key, and lacks a write that another replica has.

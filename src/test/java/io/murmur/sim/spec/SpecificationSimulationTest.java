@@ -3,6 +3,7 @@ package io.murmur.sim.spec;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
 import io.murmur.testing.Seeds;
@@ -12,6 +13,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiFunction;
 import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -64,6 +66,18 @@ class SpecificationSimulationTest {
                 CopyRun::run,
                 Map.of("copies.reads", 2_000L, "copies.staged", 250L, "copies.failed", 150L),
                 List.of("copies.hiddenValues", "moves"));
+    }
+
+    @Test
+    void noReadShowsAPartOfAWrite() {
+        check(Seeds.of(6, FULL_SEEDS), WholeWriteRun::run, Map.of("wholeWrites.reads", 6_000L), List.of("moves"));
+    }
+
+    @Test
+    void findsPartsOfWritesIfReplicasDoNotHideThem() {
+        var off = Safeguards.without(Safeguard.HIDE_PARTIAL_WRITES);
+        assertTrue(LongStream.range(0, 40)
+                .anyMatch(seed -> !WholeWriteRun.run(seed, off).kinds().isEmpty()));
     }
 
     @Test
