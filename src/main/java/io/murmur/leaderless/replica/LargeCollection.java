@@ -18,6 +18,7 @@ import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.ConversionMark;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
@@ -85,6 +86,10 @@ final class LargeCollection implements LocalCollection.Source {
     private @Nullable StoredObject wholeHead;
     private ExecutedKey.@Nullable Rows result;
     private boolean mayFree;
+
+    /// Whether the head has a new [ConversionMark]. Its writer relies on this replica to remember the copies, even with
+    /// `durability = os`.
+    private boolean mustSync;
 
     LargeCollection(
             LargeCollections all, BatchDraft draft, ReplicaDraft replica, Key owner, ExecuteStep.Context context) {
@@ -168,6 +173,7 @@ final class LargeCollection implements LocalCollection.Source {
             List<Sibling> changed = new ArrayList<>(siblingsOf(row.before(), row.removedDots()));
             changed.addAll(siblingsOf(row.after(), row.addedDots()));
             local.onHeadChanged(row.before(), row.after(), changed);
+            mustSync |= changed.stream().anyMatch(sibling -> sibling.part() instanceof ConversionMark);
         }
         if (event instanceof ReplicaEvent.Purged && !isReplica()) {
             local.markIncomplete();
@@ -387,8 +393,9 @@ final class LargeCollection implements LocalCollection.Source {
             draft.recordChange(unchanged, List.of(), 0, List.of(), namespace.synced());
         }
         List<LocalRow> changes = local.save(isCorrect ? abandonedCopyWork() : PendingWork.NOW);
-        if (!changes.isEmpty()) {
-            draft.record(new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced(), changes));
+        if (!changes.isEmpty() || mustSync) {
+            draft.record(
+                    new Recorded(new ReplicaEvent.Voted(partition), null, namespace.synced() || mustSync, changes));
         }
     }
 

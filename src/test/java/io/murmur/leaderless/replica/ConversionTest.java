@@ -367,4 +367,23 @@ class ConversionTest {
             assertEquals("{x=11 y=2 z=3}", nodes.shownAt(node));
         }
     }
+
+    /// A replica that forgot its copies in a power failure could remove an original and leave the copy.
+    @Test
+    void replicasSyncEachStepEvenWithoutFsync() {
+        Key key = Key.of("os:k");
+        var converter = new RowLane(1, LIMITS, Safeguards.ALL);
+        var other = new RowLane(2, LIMITS, Safeguards.ALL);
+        converter.features = BEFORE_ROWS;
+        converter.run("HSET os:k a 1 b 2 c 3");
+        converter.features = CommonFeatures.ALL;
+        other.mergeFrom(converter, key);
+        assertFalse(other.hasSynced);
+
+        converter.handle(new ReplicaRequest.ExecuteWrite(
+                RowLane.ROUTING, key, new ConvertHead(0, Long.MAX_VALUE), null, OperationId.CLEANUP, null, false));
+
+        other.mergeFrom(converter, key);
+        assertTrue(other.hasSynced);
+    }
 }

@@ -3,7 +3,11 @@ package io.murmur.leaderless.replica;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.ReadRepair;
+import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
@@ -62,7 +66,18 @@ public final class RowLane implements RowStore {
     static final Routing ROUTING = new Routing(1, 0, 1);
     static final Namespaces NAMESPACES = new Namespaces(
             TestNamespace.active("default", 2, 2),
-            List.of(TestNamespace.active("sloppy", 2, 2, true), TestNamespace.passive("passive", 1)));
+            List.of(
+                    TestNamespace.active("sloppy", 2, 2, true),
+                    TestNamespace.passive("passive", 1),
+                    new Namespace(
+                            "os",
+                            1,
+                            1,
+                            ConflictRule.SIBLINGS,
+                            false,
+                            ReplicationProtocol.PASSIVE,
+                            ReadRepair.BLOCKING,
+                            false)));
 
     /// The node that is no replica, but a fallback node for the keys `sloppy:*`.
     static final long FALLBACK = 4;
@@ -70,6 +85,10 @@ public final class RowLane implements RowStore {
     final Map<Key, StoredObject> objects = new TreeMap<>();
     final NavigableMap<Value, Value> local = new TreeMap<>();
     int reads;
+
+    /// Whether the last batch had to be synced.
+    boolean hasSynced;
+
     CommonFeatures features = CommonFeatures.ALL;
     CommandRunner runner;
     private final Map<Key, Loaded.Damage> damaged = new TreeMap<>();
@@ -274,6 +293,7 @@ public final class RowLane implements RowStore {
                 new Now(0, wallMillis));
         writtenBytes = 0;
         decision.events().forEach(this::store);
+        hasSynced = decision.events().stream().anyMatch(Recorded::synced);
         return Stream.concat(decision.sendNow().stream(), decision.afterDurable().stream())
                 .flatMap(output -> output instanceof Output.Send<ReplicaReply>(_, ReplicaReply reply, _)
                         ? Stream.of(reply)

@@ -47,8 +47,13 @@ final class Lifetimes {
                 applyToFields(event, deadline);
             } else if (deadline != null) {
                 replace(current, deadline);
-                ofKey.forEach((unit, deadlines) ->
-                        apply(event, deadline, unit, deadlines, before.getOrDefault(unit, View.NEVER)));
+                // A unit whose passed time this event has removed is alive again, and so gets the new time.
+                ofKey.forEach((unit, deadlines) -> apply(
+                        event,
+                        deadline,
+                        unit,
+                        deadlines,
+                        Math.max(before.getOrDefault(unit, View.NEVER), latestOf(deadlines))));
             }
         }
     }
@@ -103,7 +108,7 @@ final class Lifetimes {
                 || (mayDropPassed && choices.deviates(Choices.Corner.REMOVED_PASSED_TIME));
     }
 
-    /// @param expiresAt the time that the unit had before the event
+    /// @param expiresAt the time that the unit had before the event, unless the event has removed it
     private boolean applies(Event event, Event.Deadline deadline, Datum.Unit unit, long expiresAt) {
         boolean isAlive = expiresAt > event.step().millis();
         if (unit.origin().equals(event.step()) || (!deadline.isOfSet() && has(event.shown(), unit))) {
