@@ -31,10 +31,11 @@ final class Cleanups {
 
     /// Queues a key that a client's operation has left in this state, here or for a conversion, if that is necessary.
     void consider(Key key, StoredObject object, Ticket ticket, Now now) {
-        if (!ticket.isInternal()) {
-            conversions.consider(key, object, now);
+        if (ticket.isInternal()) {
+            return;
         }
-        if (!ticket.isInternal() && dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
+        conversions.consider(key, object, now);
+        if (dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
             dueNanos.putIfAbsent(key, now.nanosAfterMillis(GRACE_MILLIS));
         }
     }

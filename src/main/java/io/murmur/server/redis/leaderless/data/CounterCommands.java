@@ -1,11 +1,9 @@
 package io.murmur.server.redis.leaderless.data;
 
-import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.command.Call;
-import io.murmur.server.redis.command.FailureReplies;
 
 /// Implements `INCR`, `DECR`, `INCRBY` and `DECRBY` for leaderless (`active` and `passive`) keys. Concurrent
 /// increments add up, even if they were made on different sides of a network partition.
@@ -39,11 +37,6 @@ final class CounterCommands {
     }
 
     private void add(Call call, long amount) {
-        call.submit(
-                dependencies.newWrite(dependencies.arguments().key(call, 1), new CounterAdd(amount)),
-                outcome -> call.answer(
-                        outcome instanceof Outcome.Written written
-                                ? Reply.number(written.number())
-                                : FailureReplies.of(outcome)));
+        dependencies.write(call, new CounterAdd(amount), written -> Reply.number(written.number()));
     }
 }

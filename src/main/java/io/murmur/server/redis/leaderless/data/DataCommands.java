@@ -1,5 +1,6 @@
 package io.murmur.server.redis.leaderless.data;
 
+import io.murmur.engine.keyspace.Expiry;
 import io.murmur.engine.text.SetOptions;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
@@ -57,10 +58,10 @@ public final class DataCommands {
 
     private void registerExpiryCommands(CommandRegistry registry, CommandHandler engine) {
         var expiryCommands = new ExpiryCommands(dependencies, engine);
-        registry.serve("EXPIRE", expiryCommands::expire)
-                .serve("PEXPIRE", expiryCommands::pexpire)
-                .serve("EXPIREAT", expiryCommands::expireAt)
-                .serve("PEXPIREAT", expiryCommands::pexpireAt)
+        registry.serve("EXPIRE", call -> expiryCommands.expire(call, Expiry.EX))
+                .serve("PEXPIRE", call -> expiryCommands.expire(call, Expiry.PX))
+                .serve("EXPIREAT", call -> expiryCommands.expire(call, Expiry.EXAT))
+                .serve("PEXPIREAT", call -> expiryCommands.expire(call, Expiry.PXAT))
                 .serveExclusively("PERSIST", expiryCommands::persist)
                 .serveExclusively("GETEX", expiryCommands::getEx)
                 .serve("TTL", expiryCommands::ttl)

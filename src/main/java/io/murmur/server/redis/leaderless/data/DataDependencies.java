@@ -23,6 +23,9 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The dependencies that the handlers for leaderless (`active` and `passive`) keys share. This record also has their
@@ -37,26 +40,52 @@ public record DataDependencies(
 
     /// Creates a write operation without a causal context. It supersedes all writes that were acknowledged before.
     /// The operation has a new id, and is marked as its only attempt.
-    public ClientOperation newWrite(Key key, Mutation mutation) {
+    public ClientOperation.Put newWrite(Key key, Mutation mutation) {
         return newWrite(key, mutation, null);
     }
 
     /// Creates a write operation that has a new id and is marked as its only attempt.
     ///
     /// @param past the events that the write supersedes; null for all writes that were acknowledged before
-    public ClientOperation newWrite(Key key, Mutation mutation, @Nullable CausalPast past) {
+    public ClientOperation.Put newWrite(Key key, Mutation mutation, @Nullable CausalPast past) {
         // The write quorum 0 selects the namespace's default.
         return new ClientOperation.Put(key, mutation, past, operationIds.next(), AttemptCount.ONLY, 0);
+    }
+
+    /// Writes the key at argument 1, and replies.
+    void write(Call call, Mutation mutation, Function<Outcome.Written, Reply> toReply) {
+        call.submit(
+                newWrite(arguments.key(call, 1), mutation),
+                outcome -> call.answer(
+                        outcome instanceof Outcome.Written written
+                                ? toReply.apply(written)
+                                : FailureReplies.of(outcome)));
+    }
+
+    /// Returns the arguments from `index` on as keys.
+    List<Key> keysFrom(Call call, int index) {
+        return IntStream.range(index, call.request().size())
+                .mapToObj(i -> arguments.key(call, i))
+                .toList();
+    }
+
+    /// Reads a key and passes on its object, or replies with an error.
+    static void read(Call call, Key key, Consumer<StoredObject> onRead) {
+        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+            if (outcome instanceof Outcome.Read(var object)) {
+                onRead.accept(object);
+            } else {
+                call.answer(FailureReplies.of(outcome));
+            }
+        });
     }
 
     /// Reads the key at argument 1, and passes on its value, which is null if the key does not exist. Replies with an
     /// error instead if the read fails, or if the key holds a collection.
     void readValue(Call call, BiConsumer<@Nullable Value, StoredObject> onValue) {
         Key key = arguments.key(call, 1);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (!(outcome instanceof Outcome.Read(var object))) {
-                call.answer(FailureReplies.of(outcome));
-            } else if (isCollection(key, object)) {
+        read(call, key, object -> {
+            if (isCollection(key, object)) {
                 call.answer(FailureReplies.of(Failure.WRONG_TYPE));
             } else {
                 onValue.accept(visibleValue(key, object), object);

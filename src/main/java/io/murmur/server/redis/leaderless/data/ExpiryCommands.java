@@ -43,24 +43,8 @@ final class ExpiryCommands {
         this.expiryOptions = dependencies.expiryOptions();
     }
 
-    void expire(Call call) {
-        expire(call, Expiry.EX);
-    }
-
-    void pexpire(Call call) {
-        expire(call, Expiry.PX);
-    }
-
-    void expireAt(Call call) {
-        expire(call, Expiry.EXAT);
-    }
-
-    void pexpireAt(Call call) {
-        expire(call, Expiry.PXAT);
-    }
-
     /// Sets the expiry time of a key. A time in the past deletes the key immediately.
-    private void expire(Call call, Expiry unit) {
+    void expire(Call call, Expiry unit) {
         Request request = call.request();
         if (request.size() > 3) {
             if (!isCondition(request, 3)) {
@@ -99,10 +83,8 @@ final class ExpiryCommands {
     /// Implements `PERSIST`. As in the engine, it writes nothing if the key does not expire.
     void persist(Call call) {
         Key key = arguments.key(call, 1);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (!(outcome instanceof Outcome.Read(var object))) {
-                call.answer(FailureReplies.of(outcome));
-            } else if (expires(key, object)) {
+        DataDependencies.read(call, key, object -> {
+            if (expires(key, object)) {
                 call.submit(newExpiryWrite(key, Lifetime.ENDLESS), written -> call.answer(toExpireReply(written)));
             } else {
                 call.answer(Replies.ZERO);
@@ -185,11 +167,7 @@ final class ExpiryCommands {
     /// exist, and with -1 if it does not expire.
     private void replyWithExpiry(Call call, LongUnaryOperator convert) {
         Key key = arguments.key(call, 1);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (!(outcome instanceof Outcome.Read(var object))) {
-                call.answer(FailureReplies.of(outcome));
-                return;
-            }
+        DataDependencies.read(call, key, object -> {
             long expiry = dependencies.expiryOf(key, object);
             call.answer(
                     // `expiryOf` returns PLAIN for a key that does not exist.

@@ -1,9 +1,9 @@
 package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.hyperloglog.HyperLogLog;
-import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogView;
 import io.murmur.machine.Key;
@@ -15,9 +15,9 @@ import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.FailureReplies;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /// Implements `PFADD` and `PFMERGE` for leaderless (`active` and `passive`) keys.
 final class HyperLogLogCommands {
@@ -55,70 +55,23 @@ final class HyperLogLogCommands {
 
     /// Merges the registers of `sketch` into the key at argument 1.
     private void mergeIntoKey(Call call, HyperLogLog sketch, Function<Outcome.Written, Reply> toReply) {
-        Key key = dependencies.arguments().key(call, 1);
-        call.submit(
-                dependencies.newWrite(key, new HyperLogLogAdd(sketch)),
-                outcome -> call.answer(
-                        outcome instanceof Outcome.Written written
-                                ? toReply.apply(written)
-                                : FailureReplies.of(outcome)));
+        dependencies.write(call, new HyperLogLogAdd(sketch), toReply);
     }
 
     /// Reads the source keys. Each is read by a separate operation, so the result is not an atomic snapshot.
     private void readSources(Call call, Consumer<List<HyperLogLog>> onDone) {
-        Request request = call.request();
-        List<Key> keys = new ArrayList<>(request.size() - 2);
-        for (int i = 2; i < request.size(); i++) {
-            keys.add(dependencies.arguments().key(call, i));
-        }
-        ReadCollector collector = new ReadCollector(call, keys.size(), onDone);
-        for (Key key : keys) {
-            call.submit(new ClientOperation.Get(key, 0), outcome -> collector.add(key, outcome));
-        }
-    }
-
-    /// Collects the HyperLogLogs of all keys of one command, and passes them on when every read has finished. If a
-    /// read failed, replies with the first error instead.
-    private final class ReadCollector {
-
-        private final Call call;
-        private final Consumer<List<HyperLogLog>> onDone;
-        private final List<HyperLogLog> sketches = new ArrayList<>();
-        private @Nullable Reply firstError;
-        private int pending;
-
-        ReadCollector(Call call, int count, Consumer<List<HyperLogLog>> onDone) {
-            this.call = call;
-            this.onDone = onDone;
-            this.pending = count;
-        }
-
-        void add(Key key, Outcome outcome) {
-            if (outcome instanceof Outcome.Read(var object)) {
-                HyperLogLog sketch = HyperLogLogView.of(
-                        object,
-                        dependencies.namespaces().of(key).conflict(),
-                        dependencies.expiryOptions().now());
-                if (sketch == null) {
-                    fail(FailureReplies.of(Failure.WRONG_TYPE));
-                } else {
-                    sketches.add(sketch);
-                }
-            } else {
-                fail(FailureReplies.of(outcome));
+        List<HyperLogLog> sketches = new ArrayList<>();
+        BiFunction<Key, StoredObject, Reply> addSketch = (key, object) -> {
+            HyperLogLog sketch = HyperLogLogView.of(
+                    object,
+                    dependencies.namespaces().of(key).conflict(),
+                    dependencies.expiryOptions().now());
+            if (sketch == null) {
+                return FailureReplies.of(Failure.WRONG_TYPE);
             }
-            pending--;
-            if (pending == 0) {
-                if (firstError == null) {
-                    onDone.accept(sketches);
-                } else {
-                    call.answer(firstError);
-                }
-            }
-        }
-
-        private void fail(Reply reply) {
-            firstError = firstError == null ? reply : firstError;
-        }
+            sketches.add(sketch);
+            return Replies.OK;
+        };
+        KeyResults.readAll(call, dependencies.keysFrom(call, 2), addSketch, _ -> onDone.accept(sketches));
     }
 }

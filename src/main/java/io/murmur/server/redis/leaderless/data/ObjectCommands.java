@@ -1,8 +1,6 @@
 package io.murmur.server.redis.leaderless.data;
 
 import io.murmur.encoding.KeyType;
-import io.murmur.leaderless.operation.message.ClientOperation;
-import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
@@ -11,7 +9,6 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
-import io.murmur.server.redis.command.FailureReplies;
 import java.util.function.BiFunction;
 
 /// Implements `OBJECT` and `MEMORY USAGE` for leaderless (`active` and `passive`) keys. These commands read a key and
@@ -56,13 +53,9 @@ final class ObjectCommands {
     /// Reads the key and replies with the result of `toReply`, or with null if the key does not exist.
     private void inspect(Call call, BiFunction<KeyType, StoredObject, Reply> toReply) {
         Key key = dependencies.arguments().key(call, KEY_INDEX);
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
-            if (outcome instanceof Outcome.Read(var object)) {
-                KeyType type = dependencies.typeOf(key, object);
-                call.answer(type == null ? Replies.NULL : toReply.apply(type, object));
-            } else {
-                call.answer(FailureReplies.of(outcome));
-            }
+        DataDependencies.read(call, key, object -> {
+            KeyType type = dependencies.typeOf(key, object);
+            call.answer(type == null ? Replies.NULL : toReply.apply(type, object));
         });
     }
 }

@@ -17,8 +17,10 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.FailureReplies;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.function.LongFunction;
-import org.jspecify.annotations.Nullable;
 
 /// Implements `SET`, `SETEX`, `PSETEX`, `MSET`, `MSETEX`, `DEL`, `UNLINK` and `DELEX` for leaderless (`active` and
 /// `passive`) keys. Commands on `raft` and `paxos` keys never reach this class:
@@ -38,6 +40,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// For the whole path of a write, see "A SET without a leader" in `src/docs/internals/architecture.md`.
 final class WriteCommands {
+    private static final Reply EXISTED = Reply.number(1);
+    private static final Reply UNKNOWN = FailureReplies.of(Failure.UNKNOWN);
 
     private final DataDependencies dependencies;
 
@@ -75,10 +79,8 @@ final class WriteCommands {
     /// @param expiry the expiry time in milliseconds since 1970, [Lifetime#PLAIN] for no expiry, or [Lifetime#KEPT]
     ///     to keep the key's current expiry time
     private void write(Call call, int valueIndex, long expiry) {
-        Key key = dependencies.arguments().key(call, 1);
-        call.submit(
-                dependencies.newWrite(key, new Mutation.Set(Arguments.value(call.request(), valueIndex), expiry)),
-                outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
+        dependencies.write(
+                call, new Mutation.Set(Arguments.value(call.request(), valueIndex), expiry), _ -> Replies.OK);
     }
 
     /// Returns the expiry time in the form that [#write] takes.
@@ -112,14 +114,14 @@ final class WriteCommands {
     }
 
     private void writePairs(Call call, int firstKeyIndex, int count, long expiry, Reply success) {
-        ClientOperation[] writes = new ClientOperation[count];
+        List<ClientOperation.Put> writes = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             int index = firstKeyIndex + 2 * i;
             Key key = dependencies.arguments().key(call, index);
-            writes[i] =
-                    dependencies.newWrite(key, new Mutation.Set(Arguments.value(call.request(), index + 1), expiry));
+            writes.add(
+                    dependencies.newWrite(key, new Mutation.Set(Arguments.value(call.request(), index + 1), expiry)));
         }
-        submitAll(writes, new WriteCollector(call, count, _ -> success));
+        submitAll(call, writes, _ -> success);
     }
 
     /// Implements `DELEX key`, which is a `DEL` unless it has a condition.
@@ -134,64 +136,36 @@ final class WriteCommands {
     /// Implements `DEL` and `UNLINK`. Each key is deleted by a separate operation. The reply is the number of keys
     /// that existed.
     void delete(Call call) {
-        Request request = call.request();
-        ClientOperation[] writes = new ClientOperation[request.size() - 1];
-        for (int i = 0; i < writes.length; i++) {
-            writes[i] =
-                    dependencies.newWrite(dependencies.arguments().key(call, i + 1), Mutation.of(null, Lifetime.PLAIN));
-        }
-        submitAll(writes, new WriteCollector(call, writes.length, Reply::number));
+        List<ClientOperation.Put> writes = dependencies.keysFrom(call, 1).stream()
+                .map(key -> dependencies.newWrite(key, new Mutation.Delete()))
+                .toList();
+        submitAll(call, writes, Reply::number);
     }
 
-    private static void submitAll(ClientOperation[] writes, WriteCollector collector) {
-        for (ClientOperation write : writes) {
-            collector.call.submit(write, collector::add);
-        }
-    }
-
-    /// Collects the outcomes of all writes of one `MSET` or `DEL`, and replies when the last write has finished.
+    /// Submits the writes of one `MSET` or `DEL`, and replies when the last one has finished.
     ///
     /// - If all writes succeeded, the reply is built from the number of keys that existed.
     /// - If only some succeeded, the reply is the error `UNKNOWN`.
     /// - If none succeeded, the reply is the error of one write. `UNKNOWN` takes precedence, because any other
     ///   error tells the client that nothing was executed.
-    private static final class WriteCollector {
-
-        private final Call call;
-        private final LongFunction<Reply> toSuccess;
-        private int pending;
-        private int succeeded;
-        private long existingKeys;
-        private @Nullable Outcome failed;
-
-        WriteCollector(Call call, int count, LongFunction<Reply> toSuccess) {
-            this.call = call;
-            this.toSuccess = toSuccess;
-            this.pending = count;
-        }
-
-        void add(Outcome outcome) {
-            if (outcome instanceof Outcome.Written written) {
-                succeeded++;
-                existingKeys += written.existed() ? 1 : 0;
-            } else if (failed == null || isUnknown(outcome)) {
-                failed = outcome;
-            }
-            pending--;
-            if (pending == 0) {
-                call.answer(reply());
-            }
-        }
-
-        private Reply reply() {
-            if (failed == null) {
-                return toSuccess.apply(existingKeys);
-            }
-            return succeeded > 0 ? FailureReplies.partlyWritten() : FailureReplies.of(failed);
-        }
-
-        private static boolean isUnknown(Outcome outcome) {
-            return outcome instanceof Outcome.Failed(var failure) && failure == Failure.UNKNOWN;
-        }
+    private static void submitAll(Call call, List<ClientOperation.Put> writes, LongFunction<Reply> toSuccess) {
+        KeyResults.collect(
+                call,
+                writes,
+                (_, outcome) -> outcome instanceof Outcome.Written written
+                        ? (written.existed() ? EXISTED : Replies.ZERO)
+                        : FailureReplies.of(outcome),
+                replies -> {
+                    List<Reply> failures = replies.stream()
+                            .filter(Reply.Failure.class::isInstance)
+                            .toList();
+                    if (failures.isEmpty()) {
+                        call.answer(toSuccess.apply(Collections.frequency(replies, EXISTED)));
+                    } else if (failures.size() < replies.size()) {
+                        call.answer(FailureReplies.partlyWritten());
+                    } else {
+                        call.answer(failures.contains(UNKNOWN) ? UNKNOWN : failures.getFirst());
+                    }
+                });
     }
 }
