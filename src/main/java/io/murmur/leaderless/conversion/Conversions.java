@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
 /// 1. In a sloppy namespace, all fallback nodes confirm that they do not hold the key.
 /// 2. The coordinator executes the [Step] on the general route, with all replicas as its read and write quorum.
 ///
-/// The queue is not durable. A key leaves it after some failures, and a later command on any replica adds it again.
+/// The queue is not durable. A key leaves it after some failures, and a later write on any replica adds it again.
 public final class Conversions {
     private static final int KEYS_MAX = 32;
     private static final int FAILURES_MAX = 3;

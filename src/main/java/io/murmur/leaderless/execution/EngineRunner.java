@@ -97,8 +97,10 @@ public final class EngineRunner implements CommandRunner {
             result = fail(keys, defect.reply());
         } catch (MalformedBytes malformed) {
             result = fail(keys, Reply.error(malformed.getMessage() + "; nothing was done"));
+        } finally {
+            // A program that the lane stops with an exception has used its time too.
+            batchNanos += dependencies.nanos().getAsLong() - startNanos;
         }
-        batchNanos += dependencies.nanos().getAsLong() - startNanos;
         return result;
     }
 

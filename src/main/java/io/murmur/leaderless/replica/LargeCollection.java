@@ -215,19 +215,19 @@ final class LargeCollection implements LocalCollection.Source {
         return !local.isRebuilding();
     }
 
-    /// Only commands that need no other replica can use an earlier state. Earlier releases would never reveal the
-    /// hidden elements.
+    /// Only commands that need no other replica can use an earlier state.
     boolean mayHideParts() {
         return namespace.readQuorum() == 1
                 && keepsWritesWhole()
-                && context.batch().features().has(Feature.HIDDEN_WRITES)
                 && !context.batch().hasRefusal(Refusal.BOOTSTRAPPING);
     }
 
-    /// A sloppy quorum promises availability instead, and a fallback node holds only some rows anyway.
+    /// A sloppy quorum promises availability instead, and a fallback node holds only some rows anyway. An earlier
+    /// release would never reveal the hidden elements.
     private boolean keepsWritesWhole() {
         return isReplica()
                 && !namespace.sloppy()
+                && context.batch().features().has(Feature.HIDDEN_WRITES)
                 && context.rules().safeguards().has(Safeguard.HIDE_PARTIAL_WRITES);
     }
 

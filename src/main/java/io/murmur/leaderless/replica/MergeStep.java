@@ -112,7 +112,12 @@ final class MergeStep {
                 ? collections.objectOf(
                         request.routing().partition(), request.key().owner())
                 : null;
-        Merged merged = merge(replica, request, draft.objectOf(request.key(), loaded), head, now);
+        StoredObject current = draft.objectOf(request.key(), loaded);
+        if (head != null && ElementRows.bringsRemovalAheadOf(head, current, request.object())) {
+            draft.refuse(loaded, Refusal.BEHIND);
+            return;
+        }
+        Merged merged = merge(replica, request, current, head, now);
         // If the key's index row is damaged, the merge must rewrite it even if the object does not change.
         boolean isIndexed = loaded.damage() == null || draft.hasChanged(request.key());
         Refusal refusal = refusalOf(merged, isIndexed);

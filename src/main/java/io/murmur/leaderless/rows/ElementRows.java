@@ -46,12 +46,21 @@ public final class ElementRows {
         return null;
     }
 
-    /// Returns whether a row has a value or a client's removal of which `head` does not know yet.
+    /// Returns whether a row has a value of which `head` does not know yet.
     public static boolean isAheadOf(StoredObject head, StoredObject row) {
         return row.siblings().stream()
-                .filter(event ->
-                        event.elementName() != null || (head.hasRows() && event.isRemoval() && !event.isCorrection()))
-                .anyMatch(event -> !head.context().covers(event.dot()));
+                .anyMatch(sibling ->
+                        sibling.elementName() != null && !head.context().covers(sibling.dot()));
+    }
+
+    /// Returns whether a row brings a client's removal of which `head` does not know yet. Only the head could tell that
+    /// the rest of that write is missing.
+    public static boolean bringsRemovalAheadOf(StoredObject head, StoredObject current, StoredObject row) {
+        return head.hasRows()
+                && row.siblings().stream()
+                        .filter(event -> event.isRemoval() && !event.isCorrection())
+                        .anyMatch(event -> !head.context().covers(event.dot())
+                                && !current.context().covers(event.dot()));
     }
 
     /// Returns a row without the values that `head` has deleted. Each replica does this by itself, without an

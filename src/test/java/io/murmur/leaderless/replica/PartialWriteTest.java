@@ -31,6 +31,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.testing.Seeds;
 import java.util.List;
+import java.util.Map;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -217,7 +218,21 @@ class PartialWriteTest {
         shareLargeHash(PASSIVE);
         runAlone(writer, PASSIVE, "HSET KEY c 2 d 2");
         deliver(PASSIVE, "c");
-        assertEquals("refused", read(reader, PASSIVE, "c d"));
+        assertEquals("2 1", read(reader, PASSIVE, "c d"));
+    }
+
+    /// The removals of a key's earlier life can outlast its head, and must not block a new replica.
+    @Test
+    void transferAcceptsARemovalThatTheHeadDoesNotCover() {
+        shareLargeHash(ACTIVE);
+        runAlone(writer, ACTIVE, "HDEL KEY c");
+        Key row = ElementRows.keyOf(ACTIVE, Value.of("c"));
+        var recreator = new RowLane(3, SMALL, Safeguards.ALL);
+        runAlone(recreator, ACTIVE, "HSET KEY x 1 y 1 z 1");
+        var newReplica = new RowLane(2, SMALL, Safeguards.ALL);
+        var page = new RowDelta(recreator.object(0, ACTIVE), Map.of(row, writer.object(0, row)));
+        assertInstanceOf(ReplicaReply.RowsHeld.class, newReplica.merge(ACTIVE, page));
+        assertInstanceOf(ReplicaReply.Stored.class, newReplica.mergeFrom(writer, row));
     }
 
     /// Each write changes all fields of one group alike. Three replicas write, and exchange single objects at random.

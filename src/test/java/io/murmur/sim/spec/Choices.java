@@ -31,7 +31,10 @@ final class Choices {
         REMOVED_EXPIRED_DATA,
 
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
-        ROWS_OF_WRITER
+        ROWS_OF_WRITER,
+
+        /// A renewal that keeps some of these rows keeps them all. Separating them would take work for each row.
+        RENEWED_ROWS
     }
 
     private final List<Boolean> decisions = new ArrayList<>();

@@ -63,8 +63,25 @@ final class Replica {
         long own = lifetimes.keyTimeOf(datum);
         Datum rows = datum.isRows() ? null : rowsOf(datum, events);
         long ofRows = rows == null ? own : lifetimes.keyTimeOf(rows);
+        long ofEarlierRows = rows == null ? own : latestTimeOfEarlier(rows, events);
+        if (ofEarlierRows > Math.max(millis, Math.max(own, ofRows)) && choices.deviates(Choices.Corner.RENEWED_ROWS)) {
+            return ofEarlierRows;
+        }
         boolean differs = ofRows != own && Math.max(own, ofRows) > millis;
         return differs && choices.deviates(Choices.Corner.ROWS_OF_WRITER) ? ofRows : own;
+    }
+
+    /// Returns the latest time of those rows of the same writer that were still shown when it added `rows`.
+    private long latestTimeOfEarlier(Datum rows, List<Event> events) {
+        return events.stream()
+                .filter(event -> event.added().contains(rows))
+                .flatMap(event -> event.shown().stream())
+                .filter(earlier -> earlier.isRows()
+                        && earlier.step().replica() == rows.step().replica()
+                        && data.contains(earlier))
+                .mapToLong(lifetimes::keyTimeOf)
+                .max()
+                .orElse(0);
     }
 
     /// Returns the datum that stands for the latest addition of the writer at which `datum` was still shown.
