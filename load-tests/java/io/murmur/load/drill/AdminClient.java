@@ -71,13 +71,19 @@ public record AdminClient(
     ///
     /// @return a line for the report
     public String awaitAgreement(int node) throws IOException {
-        int[] comparisons = {0};
-        long millis = await("node " + node + " finds all replicas equal", () -> {
-            comparisons[0]++;
-            return command(node, "verify").exit() == 0;
-        });
-        return "node " + node + " found all replicas equal after " + millis + " ms and " + comparisons[0]
-                + " comparisons";
+        List<Commands.Ended> comparisons = new ArrayList<>();
+        try {
+            long millis = await("node " + node + " finds all replicas equal", () -> {
+                comparisons.add(command(node, "verify"));
+                return comparisons.getLast().exit() == 0;
+            });
+            return "node " + node + " found all replicas equal after " + millis + " ms and " + comparisons.size()
+                    + " comparisons";
+        } catch (IOException failed) {
+            throw comparisons.isEmpty()
+                    ? failed
+                    : new IOException("murmur verify ended with " + comparisons.getLast(), failed);
+        }
     }
 
     /// Returns whether a node reports that it is ready.

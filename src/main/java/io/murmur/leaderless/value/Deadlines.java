@@ -4,6 +4,7 @@ import io.murmur.leaderless.version.Dot;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -105,6 +106,11 @@ public final class Deadlines {
         return deadlines.isEmpty() ? value.storedExpiryTime() : expiryTimeOf(subjectOf(value));
     }
 
+    /// Returns the event by which an [Expiry.View] names a value. That stays the same while a sum is continued.
+    public Dot firstEventOf(Sibling value) {
+        return Objects.requireNonNull(subjectOf(value).firstDot);
+    }
+
     private Subject subjectOf(Sibling value) {
         Dot dot = value.dot();
         Dot firstDot = value.part() instanceof RunningTotal total
@@ -163,7 +169,7 @@ public final class Deadlines {
                     > deadline.sinceMillis;
         }
         boolean wasSeen = value.firstDot == null || deadline.hasSeen(value.firstDot);
-        if (wasSeen && value.madeMillis >= view.floorMillis()) {
+        if (wasSeen && view.showed(value.madeMillis, value.firstDot)) {
             return true;
         } else if (earlier.isEmpty()) {
             return !wasSeen && value.ownMillis > deadline.sinceMillis;

@@ -1,6 +1,8 @@
 package io.murmur.leaderless.value;
 
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /// A time at which values expire. It is either part of a value, as after `SET EX`, or a separate *expiry event*, as
@@ -25,7 +27,20 @@ public record Expiry(
     ///
     /// @param floorMillis the values that it had seen had expired if they were made before this time
     /// @param longestMillis the latest expiry time of the series, including this event
-    public record View(long floorMillis, long longestMillis) {}
+    /// @param alsoExpired the first events of further values that had expired, although an older one was alive
+    public record View(long floorMillis, long longestMillis, List<Dot> alsoExpired) {
+        /// The most events in [#alsoExpired].
+        public static final int EXCEPTIONS_MAX = 64;
+
+        public View {
+            alsoExpired = List.copyOf(alsoExpired);
+        }
+
+        /// Returns whether a value that the writer had seen was alive for it.
+        boolean showed(long madeMillis, @Nullable Dot firstEvent) {
+            return madeMillis >= floorMillis && (firstEvent == null || !alsoExpired.contains(firstEvent));
+        }
+    }
 
     /// Creates an expiry without a [View].
     public Expiry(long atMillis, long issuedMillis, @Nullable VersionVector appliesTo) {

@@ -80,7 +80,10 @@ public final class ObjectCodec {
                     .i64(expiry.atMillis())
                     .i64(expiry.issuedMillis()));
             if (view != null) {
-                out.varint(view.floorMillis()).varint(view.longestMillis() - expiry.atMillis());
+                out.varint(view.floorMillis())
+                        .varint(view.longestMillis() - expiry.atMillis())
+                        .varint(view.alsoExpired().size());
+                view.alsoExpired().forEach(dot -> dot.writeTo(out));
             }
         } else {
             out.u8(SIBLING_DELETE);
@@ -169,7 +172,15 @@ public final class ObjectCodec {
                 atMillis,
                 in.i64(),
                 VersionVector.readFrom(in),
-                kind == SIBLING_EXPIRY ? null : new Expiry.View(in.varint(), atMillis + in.varint()));
+                kind == SIBLING_EXPIRY ? null : new Expiry.View(in.varint(), atMillis + in.varint(), readDots(in)));
+    }
+
+    private static List<Dot> readDots(BytesReader in) {
+        List<Dot> dots = new ArrayList<>(0);
+        for (int left = in.count(Expiry.View.EXCEPTIONS_MAX); left > 0; left--) {
+            dots.add(Dot.readFrom(in));
+        }
+        return dots;
     }
 
     private static int estimateSize(StoredObject object) {

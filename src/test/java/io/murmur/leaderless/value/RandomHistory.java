@@ -120,8 +120,9 @@ public final class RandomHistory {
         ActorId actor = actors.get(replica);
         Dot dot = new Dot(actor, counters.merge(actor, 1L, Long::sum));
         long atMillis = 1L + random.nextInt(9);
-        Expiry.View view =
-                random.nextBoolean() ? null : new Expiry.View(random.nextInt(9), atMillis + random.nextInt(3));
+        Expiry.View view = random.nextBoolean()
+                ? null
+                : new Expiry.View(random.nextInt(9), atMillis + random.nextInt(3), List.of());
         Expiry expiry = new Expiry(atMillis, random.nextInt(9), current.object().context(), view);
         OperationId operation = new OperationId(1 + random.nextInt(3), random.nextInt(8));
         TreeSet<Dot> superseded = new TreeSet<>(current.known());

@@ -66,6 +66,7 @@ final class CopyRun {
     }
 
     private Findings run() {
+        cluster.startLateRows();
         cluster.moveReplicas(COPIES * ScriptedCluster.DETECTION_MILLIS / 2);
         for (int number = 0; number < COPIES && !target.isRetired(); number++) {
             copy(number);

@@ -160,7 +160,12 @@ final class RandomMessages {
         Expiry expiry = random.nextInt(3) > 0
                 ? null
                 : value == null
-                        ? new Expiry(number(), number(), context(), maybe(() -> new Expiry.View(number(), number())))
+                        ? new Expiry(
+                                number(),
+                                number(),
+                                context(),
+                                maybe(() -> new Expiry.View(
+                                        number(), number(), random.nextBoolean() ? List.of() : List.of(dot()))))
                         : Expiry.at(number());
         if (random.nextInt(4) == 0) {
             Expiry partExpiry = random.nextBoolean() ? null : Expiry.at(number());

@@ -4,6 +4,7 @@ import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
@@ -100,7 +101,7 @@ final class WholeKey {
                 seriesStart(pending, terms),
                 current.context().merge(terms.past().context()),
                 terms.derivesExpiry() && terms.isEnabled(Safeguard.EXPIRE_SPARES_EXPIRED)
-                        ? new Expiry.View(floorOf(current, wallMillis), longest)
+                        ? viewOf(current, wallMillis, longest)
                         : null);
         StoredObject after = Addition.supersede(
                 current,
@@ -125,8 +126,21 @@ final class WholeKey {
         return object.holdsExpiredAt(wallMillis) && sibling.isValue() && object.keyExpiryTimeOf(sibling) <= wallMillis;
     }
 
-    /// Returns a time before which the expired values were made, and from which the live ones were. After a concurrent
-    /// renewal, an expired value can be newer than a live one. It is then above the floor, and is dropped.
+    /// After concurrent writes, an expired value can be newer than a live one. The view names such values up to its
+    /// limit. Further ones are dropped.
+    private static Expiry.View viewOf(StoredObject current, long wallMillis, long longestMillis) {
+        long floorMillis = floorOf(current, wallMillis);
+        List<Dot> alsoExpired = !current.holdsExpiredAt(wallMillis)
+                ? List.of()
+                : current.siblings().stream()
+                        .filter(value -> hasEnded(value, current, wallMillis) && value.sinceMillis() >= floorMillis)
+                        .map(current.deadlines()::firstEventOf)
+                        .limit(Expiry.View.EXCEPTIONS_MAX)
+                        .toList();
+        return new Expiry.View(floorMillis, longestMillis, alsoExpired);
+    }
+
+    /// Returns a time before which only expired values were made.
     private static long floorOf(StoredObject current, long wallMillis) {
         long afterExpired = 0;
         long oldestAlive = Expiry.NEVER;
