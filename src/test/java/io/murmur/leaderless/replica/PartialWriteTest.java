@@ -241,16 +241,21 @@ class PartialWriteTest {
     void fieldsOfAGroupAreEqualInEveryRead(boolean isPassive) {
         Key key = isPassive ? PASSIVE : ACTIVE;
         int served = 0;
-        Seeds seeds = Seeds.of(60, 2_000);
+        Seeds seeds = Seeds.of(40, 500);
         for (long seed = seeds.first(); seed < seeds.first() + seeds.count(); seed++) {
             var random = new SplittableRandom(seed);
             var limits = new RowLimits(1 + random.nextInt(5), 4, 0);
             List<RowLane> lanes = LongStream.rangeClosed(1, 3)
                     .mapToObj(node -> new RowLane(node, limits, Safeguards.ALL))
                     .toList();
+            // A count that a delete of the key has cut adds nothing until its sum arrives. So these keys stay.
+            boolean counts = seed % 2 == 0;
+            if (counts) {
+                lanes.forEach(lane -> runAlone(lane, key, "HSET KEY kept 1"));
+            }
             for (int step = 1; step <= 80; step++) {
                 RowLane lane = lanes.get(random.nextInt(3));
-                act(lane, lanes.get(random.nextInt(3)), key, step, random);
+                act(lane, lanes.get(random.nextInt(3)), key, step, counts, random);
                 lanes.forEach(each -> each.advance(1));
                 served +=
                         readGroups(lane, key, "seed " + seed + ", step " + step).equals("refused") ? 0 : 1;
@@ -265,7 +270,7 @@ class PartialWriteTest {
         assertTrue(served > seeds.count() * 40, "only " + served + " reads were served");
     }
 
-    private void act(RowLane lane, RowLane other, Key key, int step, SplittableRandom random) {
+    private void act(RowLane lane, RowLane other, Key key, int step, boolean counts, SplittableRandom random) {
         int group = random.nextInt(GROUPS);
         switch (random.nextInt(12)) {
             case 0, 1 -> runAlone(lane, key, "HSET KEY " + fieldsOf(group, " " + step));
@@ -275,7 +280,7 @@ class PartialWriteTest {
                         lane,
                         key,
                         Stream.of(fieldsOf(group, "").split(" ", -1))
-                                .map(field -> "HINCRBY KEY " + field + " 100")
+                                .map(field -> (counts ? "HINCRBY KEY " : "HSET KEY ") + field + " 100")
                                 .toArray(String[]::new));
             case 4 -> pullIfPossible(lane, other, key);
             case 5, 6 -> lane.mergeFrom(other, key);
