@@ -110,7 +110,10 @@ public record WriteContent(Content content, long end) implements Mutation {
             return new Mutation.Set(text(), end).applyTo(current, events, terms);
         }
         StoredObject deleted = new Mutation.Delete().applyTo(current, events, terms);
-        long hybridTime = events.notBefore(terms.wallMillis()).hybridTime();
+        // The last writer decides the type, also against a value that the write's history does not cover.
+        long hybridTime = events.laterThan(deleted, Sibling::isValue)
+                .notBefore(terms.wallMillis())
+                .hybridTime();
         Expiry expiry = end == Lifetime.PLAIN ? null : end == Lifetime.KEPT ? terms.expiryOf(current) : Expiry.at(end);
         List<Sibling> written = new ArrayList<>(entries.size());
         entries.forEach((name, value) -> written.add(new Sibling(
