@@ -41,6 +41,9 @@ final class ExecuteStep {
     /// The most rows of a collection that one program waits to have read from a quorum.
     private static final int LACKING_SUMS_MAX = 256;
 
+    /// The most hidden elements for whose return to the tree a program waits. Another replica is faster for more.
+    private static final int REVEALED_ROWS_MAX = 1_000;
+
     private final BatchDraft draft;
     private final LargeCollections collections;
     private final ReplicaDraft replica;
@@ -120,7 +123,7 @@ final class ExecuteStep {
                     collection.local().showParts();
                 }
                 if (!collection.prepareTree()) {
-                    return collection.local().hiddenCount() > WriteBudget.ROWS_MAX
+                    return collection.local().hiddenCount() > REVEALED_ROWS_MAX
                             ? new ReplicaReply.Refused(correlation, Refusal.BEHIND)
                             : new ReplicaReply.Postponed(correlation);
                 }
