@@ -76,7 +76,7 @@ final class UpgradeDrill {
     private final Path released;
     private final Plan plan;
     private final Consumer<String> progress;
-    private final Findings findings = new Findings();
+    private final Findings findings;
     private final List<Integer> all = new ArrayList<>(FIRST);
     private final Backups backups;
     private final OldCollections collections;
@@ -101,6 +101,7 @@ final class UpgradeDrill {
         this.questions = questions;
         this.plan = plan;
         this.progress = progress;
+        this.findings = new Findings(progress);
         this.released = released;
         this.backups = new Backups(questions, findings);
         this.collections = new OldCollections(questions, findings);
