@@ -79,6 +79,7 @@ final class LeaderlessCommands {
     private final long limitMillis;
     private final Findings findings;
     private int rounds;
+    private boolean hasFailed;
 
     /// @param prefixes the prefix of the keys of each namespace
     /// @param limitMillis the timeout for a write to become visible on all nodes
@@ -171,7 +172,7 @@ final class LeaderlessCommands {
             steps.forEach(step -> judge(node, step, ask(node, step), pattern));
         }
 
-        /// A read of a `passive` key may be stale for a while. After a fault, nothing waits any more.
+        /// A read of a `passive` key may be stale for a while. After a wrong reply, nothing waits any more.
         void awaitEverywhere(List<Step> reads) {
             long endNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limitMillis);
             for (int reader : all) {
@@ -181,7 +182,7 @@ final class LeaderlessCommands {
 
         private void await(int reader, Step read, long endNanos) {
             String reply = ask(reader, read);
-            while (!reply.equals(read.reply()) && findings.allKept() && System.nanoTime() - endNanos < 0) {
+            while (!reply.equals(read.reply()) && !hasFailed && System.nanoTime() - endNanos < 0) {
                 Pause.millis(PAUSE_MILLIS);
                 reply = ask(reader, read);
             }
@@ -203,6 +204,7 @@ final class LeaderlessCommands {
 
         private void judge(int asked, Step step, String reply, String pattern) {
             if (!reply.matches(pattern)) {
+                hasFailed = true;
                 findings.fault(
                         "node " + asked + " answers " + textOf(step) + " with " + reply + " instead of " + pattern);
             }
