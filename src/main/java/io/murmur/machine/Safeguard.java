@@ -48,6 +48,9 @@ public enum Safeguard {
     READ_RENEWALS_BEFORE_CLEANUP,
     /// An expiry event does not extend values that had expired, here or elsewhere. Protects: G14.
     EXPIRE_SPARES_EXPIRED,
+    /// An expiry event names the expired values that are newer than a live one, instead of dropping them. Protects:
+    /// G14.
+    NAME_EXPIRED_VALUES,
     /// A delete or an expiry event keeps the last deadline that has passed. Protects: expired values do not come back.
     KEEP_PASSED_DEADLINE,
     /// An addition drops the deadlines of an earlier life of its key. Protects: a new key does not expire.
@@ -691,6 +694,8 @@ public enum Safeguard {
     AWAIT_WHOLE_WRITES,
     /// A replica hides a write of which it has only a part, or refuses the command. Protects: a write is seen whole.
     HIDE_PARTIAL_WRITES,
+    /// A replica refuses the row of a removal that its head does not cover. Protects: a write is seen whole.
+    REMOVAL_NEEDS_HEAD,
     /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
     FETCH_DELETED_SUMS,
     /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.
@@ -703,6 +708,9 @@ public enum Safeguard {
     END_FREED_COPY,
     /// Each step of a conversion reads and writes all replicas. Protects: a removed element does not return.
     CONVERT_WITH_ALL,
+    /// Replicas sync each step of a conversion, even with `durability = os`. Protects: a removed element does not
+    /// return.
+    SYNC_CONVERSION_STEPS,
     /// A conversion drops the copies whose originals have changed. Protects: no write is undone.
     SHOW_ONLY_CURRENT_COPIES,
     /// A change of an element also changes its hidden copy. Protects: a removed element does not return.

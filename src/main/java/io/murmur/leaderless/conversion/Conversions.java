@@ -30,10 +30,13 @@ import org.jspecify.annotations.Nullable;
 /// 1. In a sloppy namespace, all fallback nodes confirm that they do not hold the key.
 /// 2. The coordinator executes the [Step] on the general route, with all replicas as its read and write quorum.
 ///
-/// The queue is not durable. A key leaves it after some failures, and a later write on any replica adds it again.
+/// The queue is not durable. A key leaves it after some failures, and later commands on any replica add it again.
 public final class Conversions {
     private static final int KEYS_MAX = 32;
     private static final int FAILURES_MAX = 3;
+
+    /// A prime, so that a client's cycle of reads does not always skip the same key.
+    private static final int READS_PER_CHECK = 61;
 
     /// The number of pauses without a step after which another replica may take over.
     private static final int PAUSES_UNTIL_ABANDONED = 3;
@@ -57,6 +60,7 @@ public final class Conversions {
     private final Safeguards safeguards;
     private final SequencedMap<Key, Progress> keys = new LinkedHashMap<>();
     private long correlation;
+    private long reads;
     private @Nullable Running running;
 
     /// @param requester identifies this instance in its correlation ids
@@ -67,12 +71,20 @@ public final class Conversions {
         this.correlation = DialogueTable.prefixOf(requester);
     }
 
-    /// Queues a key that a command has left in this state, if that is necessary.
+    /// Queues a key that a write has left in this state, if that is necessary.
     public void consider(Key key, StoredObject head, Now now) {
         if (keys.size() < KEYS_MAX
                 && (keys.isEmpty() || !keys.containsKey(key))
                 && HeadConversion.isDue(head, settings.headElements(), abandonedBefore(now))) {
             keys.put(key, new Progress(now.nanosAfterMillis(settings.pauseMillis()), 0, 0, 0));
+        }
+    }
+
+    /// Works like [#consider] for a sample of all reads. One read may belong to a `RENAME`, which a conversion would
+    /// disturb.
+    public void considerRead(Key key, StoredObject head, Now now) {
+        if (++reads % READS_PER_CHECK == 0) {
+            consider(key, head, now);
         }
     }
 

@@ -34,9 +34,10 @@ final class Cleanups {
         if (ticket.isInternal()) {
             return;
         }
-        // A read must not start a conversion, which would disturb the `RENAME` that it may belong to.
         if (ticket.operation().isWrite()) {
             conversions.consider(key, object, now);
+        } else {
+            conversions.considerRead(key, object, now);
         }
         if (dueNanos.size() < KEYS_MAX && DropExpired.isDue(object, now.wallMillis())) {
             dueNanos.putIfAbsent(key, now.nanosAfterMillis(GRACE_MILLIS));

@@ -695,6 +695,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             readUncertainKeys(scanMachine, now);
         } else if (machine instanceof ReadMachine read && read.isDone()) {
             staleReplicas.observe(read.replies(), now);
+            conversions.considerRead(read.key(), read.replies().merged(), now);
         } else if (machine instanceof WriteMachine write && ticket != null && machine.isDone()) {
             ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
             recordOwnWrite(write, now);

@@ -14,6 +14,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
@@ -361,6 +362,10 @@ final class ReadMachine implements RequestMachine {
     @Override
     public boolean isDone() {
         return successor != null || ticket.isOver();
+    }
+
+    Key key() {
+        return request.key();
     }
 
     /// Returns the current round, with the replies received so far.

@@ -173,7 +173,8 @@ final class LargeCollection implements LocalCollection.Source {
             List<Sibling> changed = new ArrayList<>(siblingsOf(row.before(), row.removedDots()));
             changed.addAll(siblingsOf(row.after(), row.addedDots()));
             local.onHeadChanged(row.before(), row.after(), changed);
-            mustSync |= changed.stream().anyMatch(sibling -> sibling.part() instanceof ConversionMark);
+            mustSync |= changed.stream().anyMatch(sibling -> sibling.part() instanceof ConversionMark)
+                    && context.rules().safeguards().has(Safeguard.SYNC_CONVERSION_STEPS);
         }
         if (event instanceof ReplicaEvent.Purged && !isReplica()) {
             local.markIncomplete();

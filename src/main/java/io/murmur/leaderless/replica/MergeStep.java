@@ -113,7 +113,9 @@ final class MergeStep {
                         request.routing().partition(), request.key().owner())
                 : null;
         StoredObject current = draft.objectOf(request.key(), loaded);
-        if (head != null && ElementRows.bringsRemovalAheadOf(head, current, request.object())) {
+        if (head != null
+                && ElementRows.bringsRemovalAheadOf(head, current, request.object())
+                && safeguards.has(Safeguard.REMOVAL_NEEDS_HEAD)) {
             draft.refuse(loaded, Refusal.BEHIND);
             return;
         }

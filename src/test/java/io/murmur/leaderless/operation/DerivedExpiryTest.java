@@ -51,7 +51,7 @@ class DerivedExpiryTest {
         a late write erases no renewed hash | a HSET k milk 2 tea 1;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b HSET k jam 1;b PEXPIREAT k @900 | {jam=1 milk=2 tea=1} @900 | KEEP_EXPIRED_VALUES
         nor a renewed count | a INCRBY k 5;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a INCRBY k 1 | 6 @900 | KEEP_EXPIRED_VALUES
         nor a renewed HyperLogLog | a PFADD k x;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b PFADD k y | about 2 @900 | KEEP_EXPIRED_VALUES
-        nor does EXPIRE erase a newer sibling | '' | b SET k old;wait 5;a SET k new PXAT @50;heal;a PEXPIREAT k @900;wait 100;b PEXPIREAT k @500;b PEXPIREAT k @400 | new @900 |
+        nor does EXPIRE erase a newer sibling | '' | b SET k old;wait 5;a SET k new PXAT @50;heal;a PEXPIREAT k @900;wait 100;b PEXPIREAT k @500;b PEXPIREAT k @400 | new @900 | NAME_EXPIRED_VALUES
         a delete does erase it | a SADD k x y;a PEXPIREAT k @50 | a PEXPIREAT k @900;wait 100;b DEL k | none |
         expired members do not return | '' | a SADD k old older;a PEXPIREAT k @50;wait 100;b SADD k new newer;b PEXPIREAT k @900 | {new newer} @900 | EXPIRE_SPARES_EXPIRED
         an expired count does not return | '' | a INCRBY k 50;a PEXPIREAT k @50;wait 100;b INCRBY k 1;b PEXPIREAT k @900 | 1 @900 | EXPIRE_SPARES_EXPIRED

@@ -368,12 +368,27 @@ class ConversionTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"k, 3, false", "k, 100, true", "passive:k, 100, true"})
+    void onlyFrequentReadsStartConversion(String key, int reads, boolean isConverted) {
+        var nodes = new ThreeNodes(key, true, Safeguards.ALL, new ConversionSettings(1, 10));
+        nodes.useFeatures(BEFORE_ROWS);
+        nodes.run("b HSET k x 1 y 2 z 3; wait 100; wait 100; heal");
+        nodes.useFeatures(CommonFeatures.ALL);
+
+        nodes.run("a READ k; ".repeat(reads) + "wait 10; ".repeat(20));
+
+        assertEquals(isConverted, nodes.objectAt("c").valueBytes() == 0);
+        assertEquals("{x=1 y=2 z=3}", nodes.shown());
+    }
+
     /// A replica that forgot its copies in a power failure could remove an original and leave the copy.
-    @Test
-    void replicasSyncEachStepEvenWithoutFsync() {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void replicasSyncEachStepEvenWithoutFsync(boolean isOn) {
         Key key = Key.of("os:k");
         var converter = new RowLane(1, LIMITS, Safeguards.ALL);
-        var other = new RowLane(2, LIMITS, Safeguards.ALL);
+        var other = new RowLane(2, LIMITS, with(Safeguard.SYNC_CONVERSION_STEPS, isOn));
         converter.features = BEFORE_ROWS;
         converter.run("HSET os:k a 1 b 2 c 3");
         converter.features = CommonFeatures.ALL;
@@ -384,6 +399,6 @@ class ConversionTest {
                 RowLane.ROUTING, key, new ConvertHead(0, Long.MAX_VALUE), null, OperationId.CLEANUP, null, false));
 
         other.mergeFrom(converter, key);
-        assertTrue(other.hasSynced);
+        assertEquals(isOn, other.hasSynced);
     }
 }

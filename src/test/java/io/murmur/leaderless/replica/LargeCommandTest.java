@@ -114,6 +114,15 @@ class LargeCommandTest {
     }
 
     @Test
+    void commandThatAsksForTimeCountsAgainstTheTimeOfItsBatch() {
+        var nanos = new AtomicLong();
+        lane.runner = TestRunners.create(Safeguards.ALL, () -> nanos.getAndSet(TimeUnit.MILLISECONDS.toNanos(100)));
+
+        assertEquals(new ReplicaReply.NeedsTime(1), execute(true, expand("SADD k NAMES")));
+        assertEquals(new ReplicaReply.Postponed(1), execute(true, "SADD k one"));
+    }
+
+    @Test
     void replicaAsksForNoTimeDuringAnUpgrade() {
         lane.features = feature -> feature != Feature.EXTENDED_TIME;
 

@@ -32,6 +32,7 @@ import io.murmur.resp.Request;
 import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -171,6 +172,43 @@ class PartialWriteTest {
         assertEquals("2 1", read(reader, ACTIVE, "c d"));
     }
 
+    /// No row changes at that moment, but a client may have cached the earlier elements.
+    @Test
+    void reportsAChangeWhenHiddenElementsShow() {
+        shareLargeHash(PASSIVE);
+        runAlone(writer, PASSIVE, "HSET KEY c 2 d 2");
+        deliver(PASSIVE, "c");
+        assertEquals("1 1", read(reader, PASSIVE, "c d"));
+        assertEquals(Set.of(), reader.changedKeys);
+
+        reader.learnOfNewDisks(_ -> true);
+
+        assertEquals("2 1", read(reader, PASSIVE, "c d"));
+        assertEquals(Set.of(PASSIVE), reader.changedKeys);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 1 1", "false, - 1"})
+    void removalThatArrivesBeforeItsHeadDoesNotShow(boolean isOn, String shown) {
+        reader = new RowLane(2, SMALL, isOn ? Safeguards.ALL : Safeguards.without(Safeguard.REMOVAL_NEEDS_HEAD));
+        shareLargeHash(PASSIVE);
+        runAlone(writer, PASSIVE, "HDEL KEY c d");
+        reader.mergeFrom(writer, ElementRows.keyOf(PASSIVE, Value.of("c")));
+        assertEquals(shown, read(reader, PASSIVE, "c d"));
+    }
+
+    /// The coordinator forwards a refused command to another replica.
+    @Test
+    void commandDoesNotWaitWhileManyHiddenElementsReturnToTheTree() {
+        shareLargeHash(PASSIVE);
+        String[] fields = IntStream.range(0, 1_100).mapToObj(i -> "f" + i).toArray(String[]::new);
+        runAlone(writer, PASSIVE, "HSET KEY " + String.join(" 2 ", fields) + " 2");
+        deliver(PASSIVE, fields);
+        assertEquals("refused", read(reader, PASSIVE, "f0 f1099"));
+        reader.maintain();
+        assertEquals("2 2", read(reader, PASSIVE, "f0 f1099"));
+    }
+
     @Test
     void otherWritesShowWhileOneIsHidden() {
         shareLargeHash(PASSIVE);
@@ -241,7 +279,7 @@ class PartialWriteTest {
     void fieldsOfAGroupAreEqualInEveryRead(boolean isPassive) {
         Key key = isPassive ? PASSIVE : ACTIVE;
         int served = 0;
-        Seeds seeds = Seeds.of(40, 500);
+        Seeds seeds = Seeds.of(40, 2_000);
         for (long seed = seeds.first(); seed < seeds.first() + seeds.count(); seed++) {
             var random = new SplittableRandom(seed);
             var limits = new RowLimits(1 + random.nextInt(5), 4, 0);

@@ -73,6 +73,9 @@ final class PlainCommands {
                 case Mutation _ -> Long.toString(written.number());
             };
         }
+        if (outcome instanceof Outcome.Read) {
+            return "OK";
+        }
         return outcome instanceof Outcome.Executed executed
                 ? textOf(ProgramResult.decode(executed.result()).reply())
                 : ((Outcome.Failed) outcome).failure().name();

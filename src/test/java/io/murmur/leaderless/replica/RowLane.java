@@ -56,6 +56,7 @@ import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.BiPredicate;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -88,6 +89,9 @@ public final class RowLane implements RowStore {
 
     /// Whether the last batch had to be synced.
     boolean hasSynced;
+
+    /// The keys that the last batch has reported as changed, for example to client-side caches.
+    final Set<Key> changedKeys = new TreeSet<>();
 
     CommonFeatures features = CommonFeatures.ALL;
     CommandRunner runner;
@@ -292,6 +296,7 @@ public final class RowLane implements RowStore {
                 new LaneCommand.Handle(cluster, List.of(loaded), closed, List.of(), false, runner, this, features),
                 new Now(0, wallMillis));
         writtenBytes = 0;
+        changedKeys.clear();
         decision.events().forEach(this::store);
         hasSynced = decision.events().stream().anyMatch(Recorded::synced);
         return Stream.concat(decision.sendNow().stream(), decision.afterDurable().stream())
@@ -317,6 +322,7 @@ public final class RowLane implements RowStore {
         decider.evolve(state, recorded);
         RowChange row = recorded.row();
         if (row != null) {
+            changedKeys.add(row.key());
             damaged.remove(row.key());
             objects.compute(
                     row.key(),

@@ -53,6 +53,7 @@ import org.jspecify.annotations.Nullable;
 /// | step | meaning |
 /// |---|---|
 /// | `a SADD k x` | `a` gets this command, and all messages are delivered. `@50` is 50 ms after the start. |
+/// | `a READ k` | `a` reads the object on the fast route. |
 /// | `cut a` | The messages between `a` and the other nodes are lost. |
 /// | `join` | No more messages are lost. |
 /// | `heal` | The same, and all replicas exchange what they have. |
@@ -142,15 +143,19 @@ public final class ThreeNodes {
         submitted.add(
                 mutation != null
                         ? new ClientOperation.Put(key, mutation, null, id, AttemptCount.ONLY, 0)
-                        : new ClientOperation.Execute(
-                                List.of(key),
-                                TestRunners.programOf(requestOf(words)).encode(),
-                                id));
+                        : operationOf(words, id));
         step(
                 idOf(step),
                 new CoordinatorInput.Submitted(
                         submitted.size(), submitted.getLast(), 1_000, new OperationTrace(idOf(step), 0, false)));
         return submitted.size();
+    }
+
+    private ClientOperation operationOf(List<String> words, OperationId id) {
+        return words.getFirst().equals("READ")
+                ? new ClientOperation.Get(key, 0)
+                : new ClientOperation.Execute(
+                        List.of(key), TestRunners.programOf(requestOf(words)).encode(), id);
     }
 
     private List<String> wordsOf(String command) {

@@ -101,7 +101,7 @@ final class WholeKey {
                 seriesStart(pending, terms),
                 current.context().merge(terms.past().context()),
                 terms.derivesExpiry() && terms.isEnabled(Safeguard.EXPIRE_SPARES_EXPIRED)
-                        ? viewOf(current, wallMillis, longest)
+                        ? viewOf(current, terms, longest)
                         : null);
         StoredObject after = Addition.supersede(
                 current,
@@ -128,9 +128,10 @@ final class WholeKey {
 
     /// After concurrent writes, an expired value can be newer than a live one. The view names such values up to its
     /// limit. Further ones are dropped.
-    private static Expiry.View viewOf(StoredObject current, long wallMillis, long longestMillis) {
+    private static Expiry.View viewOf(StoredObject current, Terms terms, long longestMillis) {
+        long wallMillis = terms.wallMillis();
         long floorMillis = floorOf(current, wallMillis);
-        List<Dot> alsoExpired = !current.holdsExpiredAt(wallMillis)
+        List<Dot> alsoExpired = !current.holdsExpiredAt(wallMillis) || !terms.isEnabled(Safeguard.NAME_EXPIRED_VALUES)
                 ? List.of()
                 : current.siblings().stream()
                         .filter(value -> hasEnded(value, current, wallMillis) && value.sinceMillis() >= floorMillis)
