@@ -119,7 +119,7 @@ final class ExecuteStep {
         for (Key key : keys) {
             if (write.current(key).hasRows()) {
                 LargeCollection collection = write.collectionOf(key);
-                if (!request.needsWholeWrites() && collection.awaitsOnlyLostRows()) {
+                if (!request.needsWholeWrites() && collection.wholeWrites().awaitsOnlyLostRows()) {
                     collection.local().showParts();
                 }
                 if (!collection.prepareTree()) {
@@ -130,9 +130,9 @@ final class ExecuteStep {
                 if (collection.local().isHidingParts() && request.isLocal()) {
                     continue;
                 }
-                if (request.needsWholeWrites() && collection.awaitsRows()) {
+                if (request.needsWholeWrites() && collection.wholeWrites().awaitsRows()) {
                     return new ReplicaReply.NeedsRows(correlation);
-                } else if (collection.hasPartOfWrite()) {
+                } else if (collection.wholeWrites().hasPartOfWrite()) {
                     return new ReplicaReply.Refused(correlation, Refusal.BEHIND);
                 } else if (request.needsWholeWrites() && fetchesSums()) {
                     lackingSums.addAll(collection.local().rowsLackingSums(LACKING_SUMS_MAX));
@@ -283,7 +283,7 @@ final class ExecuteStep {
         public boolean apply(Key key, Mutation mutation) {
             if (refusal == null
                     && write.current(key).hasRows()
-                    && write.collectionOf(key).wouldReplaceHidden(mutation)) {
+                    && write.collectionOf(key).wholeWrites().wouldReplaceHidden(mutation)) {
                 refusal = Refusal.BEHIND;
             }
             refusal = refusal == null ? write.apply(key, mutation, null) : refusal;

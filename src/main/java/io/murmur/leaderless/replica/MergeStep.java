@@ -205,7 +205,7 @@ final class MergeStep {
                         now);
                 if (row.key().isElementRow()
                         && ElementRows.correctsCount(row.after(), Objects.requireNonNull(received.get(row.key())))) {
-                    collections.of(replica, request.key()).announce(row.key());
+                    collections.of(replica, request.key()).corrections().announce(row.key());
                 }
             }
         }
@@ -338,7 +338,7 @@ final class MergeStep {
         LargeCollection collection =
                 uncoveredDots.isEmpty() || request.key().isElementRow() ? null : collections.of(replica, request.key());
         KeyType orphaned = collection == null ? null : collection.local().typeOfValuesBeyond(after);
-        if (collection != null && orphaned != null && !collection.mayCreateEvents()) {
+        if (collection != null && orphaned != null && !collection.corrections().mayCreateEvents()) {
             draft.refuse(loaded, Refusal.ROTTEN);
             return;
         }
@@ -355,10 +355,10 @@ final class MergeStep {
             recordLostEvents(partition, request.key(), uncoveredDots, now);
         }
         if (collection != null && orphaned != null) {
-            collection.replaceLostSpan(orphaned, uncoveredDots);
+            collection.corrections().replaceLostSpan(orphaned, uncoveredDots);
         }
         if (request.key().isElementRow() && ElementRows.correctsCount(after, request.object())) {
-            collections.of(replica, request.key().owner()).announce(request.key());
+            collections.of(replica, request.key().owner()).corrections().announce(request.key());
         }
         draft.replyStored(loaded, StoredObject.ABSENT);
     }

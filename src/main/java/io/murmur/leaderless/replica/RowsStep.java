@@ -36,7 +36,7 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
 
     /// Keeps the other writes of the batch from being hidden together with a page.
     private static void separateWrites(LargeCollection collection) {
-        if (collection.mayHideParts()) {
+        if (collection.wholeWrites().mayHideParts()) {
             collection.prepareTree();
         }
     }

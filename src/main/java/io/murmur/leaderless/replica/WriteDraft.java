@@ -234,7 +234,8 @@ final class WriteDraft implements RowEdit.Draft {
         }
         LargeCollection collection = collectionOf(key);
         RowVersion stored = collection.version();
-        VersionVector rest = collection.hasPartOfWrite() ? collection.local().awaited() : VersionVector.EMPTY;
+        VersionVector rest =
+                collection.wholeWrites().hasPartOfWrite() ? collection.local().awaited() : VersionVector.EMPTY;
         return HeadMarks.pastOf(
                 head,
                 stored.complete()
@@ -369,7 +370,7 @@ final class WriteDraft implements RowEdit.Draft {
             LargeCollection collection = collectionOf(key);
             // The next command of the batch must find the key gone if this one has removed its last element.
             if (hasRemoved) {
-                collection.correctHead();
+                collection.corrections().correctHead();
             }
         }
         return () -> keys.stream()

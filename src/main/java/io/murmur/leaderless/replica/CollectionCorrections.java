@@ -1,0 +1,177 @@
+package io.murmur.leaderless.replica;
+
+import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.replica.event.RowChange;
+import io.murmur.leaderless.rows.AbandonedCopy;
+import io.murmur.leaderless.rows.HeadMarks;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.PendingWork;
+import io.murmur.leaderless.rows.RowStore;
+import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RowNote;
+import io.murmur.leaderless.value.RowStage;
+import io.murmur.leaderless.value.Sibling;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.Attempt;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.NewEvents;
+import io.murmur.leaderless.value.change.Terms;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.HybridTime;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.BiFunction;
+
+/// Creates the events that a replica adds to a [LargeCollection] without a command.
+///
+/// Most of them correct the head, from which `EXISTS`, `SCAN`, purging and size limits learn about the collection.
+/// After concurrent removals, no writer may have known that the collection is empty, or how large it is.
+final class CollectionCorrections {
+    /// The stated size is corrected if it is wrong by more than this fraction.
+    private static final int SIZE_TOLERANCE_DIVISOR = 16;
+
+    private static final long SIZE_TOLERANCE_BYTES = 1024;
+
+    private final LargeCollection collection;
+    private final LocalCollection local;
+    private final BatchDraft draft;
+    private final ReplicaDraft replica;
+    private final int partition;
+    private final ExecuteStep.Context context;
+
+    CollectionCorrections(
+            LargeCollection collection, BatchDraft draft, ReplicaDraft replica, ExecuteStep.Context context) {
+        this.collection = collection;
+        this.local = collection.local();
+        this.draft = draft;
+        this.replica = replica;
+        this.partition = replica.state().partition();
+        this.context = context;
+    }
+
+    /// Makes the head agree with the tree, and returns false if that must be tried again.
+    boolean correctHead() {
+        KeyType type = collection.prepareTree() ? local.type() : null;
+        if (type == null || !collection.isReplica()) {
+            return true;
+        }
+        StoredObject head = collection.head();
+        boolean endsEarlier = local.endsAt() != Expiry.NEVER
+                && head.rowSpans().stream()
+                        .anyMatch(span -> new Element(type, null).equals(span.element())
+                                && head.fieldExpiryTimeOf(span) > local.endsAt());
+        if (!endsEarlier && !hasWrongSize(head)) {
+            return true;
+        }
+        RowVersion version = collection.version();
+        // Without syncs, a power failure makes counters void whose rows other replicas still hold.
+        VersionVector arrived = collection.namespace().synced()
+                ? version.complete()
+                : version.complete().intersect(version.newest());
+        boolean isComplete = HeadMarks.areRowsWithin(arrived, head)
+                || !context.rules().safeguards().has(Safeguard.END_ONLY_COMPLETE_COLLECTION);
+        if (!isComplete || local.hiddenCount() > 0 || !mayCreateEvents()) {
+            return false;
+        }
+        // The hidden rows of a copy must not keep an empty key in existence.
+        if (local.count() == 0
+                && (!collection.mayHaveHiddenValues(head)
+                        || !RowStage.allIn(head).isEmpty())) {
+            createEvent(collection.owner(), (event, terms) -> HeadMarks.endRows(head, type, event, terms));
+        } else {
+            var note = new RowNote(
+                    type,
+                    local.bytes(),
+                    local.endsAt(),
+                    local.endsAt() == Expiry.NEVER ? VersionVector.EMPTY : head.context());
+            createEvent(collection.owner(), (event, terms) -> HeadMarks.note(head, note, event, terms));
+        }
+        return true;
+    }
+
+    /// Only the first replica corrects the size, because replicas count expired fields differently.
+    private boolean hasWrongSize(StoredObject head) {
+        return Math.abs(head.statedBytes() - local.bytes())
+                        > SIZE_TOLERANCE_BYTES + local.bytes() / SIZE_TOLERANCE_DIVISOR
+                && context.batch()
+                        .cluster()
+                        .replicasOf(partition)
+                        .nodes()
+                        .getFirst()
+                        .equals(replica.self().node());
+    }
+
+    boolean mayCreateEvents() {
+        return collection.isReplica() && context.batch().refusalFor(new Mutation.Delete()) == null;
+    }
+
+    /// Adds an empty event to a row, so that the other replicas fetch it. Clocks do not show the sums of deleted
+    /// counts.
+    void announce(Key row) {
+        if (mayCreateEvents()) {
+            createEvent(
+                    row,
+                    (event, terms) -> terms.merge()
+                            .applyElementChange(
+                                    collection.objectOf(row), Sibling::isRemoval, List.of(event.asMarker(terms))));
+        }
+    }
+
+    /// See [HeadMarks#replaceLostSpan].
+    void replaceLostSpan(KeyType type, List<Dot> lost) {
+        createEvent(
+                collection.owner(),
+                (event, terms) -> HeadMarks.replaceLostSpan(collection.head(), type, lost, event, terms));
+    }
+
+    private void createEvent(Key key, BiFunction<NewEvents, Terms, StoredObject> change) {
+        Now now = context.now();
+        replica.hybridTime(HybridTime.next(replica.hybridTime(), now.ownMillis()));
+        var event = new NewEvents(List.of(replica.nextDot()), replica.hybridTime());
+        OperationId operation = OperationId.ofCorrections(replica.self());
+        var terms = new Terms(
+                context.rules(),
+                collection.namespace().conflict(),
+                replica.self(),
+                operation,
+                Attempt.GENERAL,
+                CausalPast.EMPTY,
+                now.wallMillis(),
+                context.derivesExpiry());
+        new DotAssignment(draft, context.namespaces())
+                .recordRow(
+                        new RowChange(partition, key, collection.objectOf(key), change.apply(event, terms)),
+                        event,
+                        operation,
+                        now);
+    }
+
+    PendingWork abandonedCopyWork() {
+        StoredObject head;
+        try {
+            head = collection.head();
+        } catch (RowStore.Damaged _) {
+            return PendingWork.NONE;
+        }
+        if (!head.hasRows() || AbandonedCopy.unfreedIn(head, replica.self()) == null || !collection.isReplica()) {
+            return PendingWork.NONE;
+        }
+        return AbandonedCopy.isDueIn(head, context.now().wallMillis()) && mayCreateEvents()
+                ? PendingWork.NOW
+                : PendingWork.LATER;
+    }
+
+    int freeAbandonedCopy(int rowsMax) {
+        Sibling stage = Objects.requireNonNull(AbandonedCopy.unfreedIn(collection.head(), replica.self()));
+        return new AbandonedCopy(collection.owner(), stage, local, collection::objectOf, this::createEvent)
+                .free(rowsMax);
+    }
+}
