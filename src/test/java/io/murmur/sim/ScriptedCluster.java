@@ -259,6 +259,11 @@ public final class ScriptedCluster {
         }
     }
 
+    public boolean hasPlan() {
+        SimEpochs epochs = cluster.epochs();
+        return epochs != null && epochs.isBusy();
+    }
+
     /// Returns the number of moves that reached their joint stage.
     public int moves() {
         SimEpochs epochs = cluster.epochs();

@@ -143,6 +143,7 @@ public final class LocalCollection {
         newest = newest.merge(after.context());
         Value name = ElementRows.nameIn(after);
         name = name == null ? ElementRows.nameIn(before) : name;
+        name = name == null ? partial.hiddenNameOf(row) : name;
         if (name != null) {
             changedNames.add(name);
             staged.onRowChanged(name);

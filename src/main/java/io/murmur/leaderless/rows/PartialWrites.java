@@ -185,6 +185,13 @@ final class PartialWrites {
         }
     }
 
+    /// Returns the name of the hidden element in a row, or null if there is none. The row of a removal lacks it.
+    @Nullable
+    Value hiddenNameOf(Key row) {
+        BytesReader name = hiddenCount == 0 ? null : rows.getChecked(keyOfRow(row));
+        return name == null ? null : Value.ofOwned(name.bytes());
+    }
+
     boolean isHidden(Value name) {
         return hiddenCount > 0 && rows.getChecked(keyOf(name)) != null;
     }
@@ -211,9 +218,11 @@ final class PartialWrites {
     }
 
     private byte[] keyOf(Value name) {
-        return tree.beginHiddenName()
-                .raw(ElementRows.keyOf(owner, name).elementId())
-                .toByteArray();
+        return keyOfRow(ElementRows.keyOf(owner, name));
+    }
+
+    private byte[] keyOfRow(Key row) {
+        return tree.beginHiddenName().raw(row.elementId()).toByteArray();
     }
 
     boolean isRevealing() {

@@ -204,11 +204,13 @@ public final class RowEdit {
         List<ElementState> states = statesOf(change);
         boolean isIncrement = change instanceof AddToElement || change instanceof AddFractionToElement;
         boolean isRemoval = change instanceof RemoveElements;
+        boolean isPut = change instanceof PutElements;
         List<Sibling> conversions = ConversionMark.allIn(head());
         // A conversion must be able to finish with the fields that clients overwrite all the time.
-        boolean leavesHead = change instanceof PutElements && !conversions.isEmpty();
+        boolean leavesHead = isPut && !conversions.isEmpty();
         RowFilter withCopies = conversions.isEmpty() ? RowFilter.NONE : filterWithCopies();
         List<Integer> inHead = new ArrayList<>(0);
+        List<Value> leaving = new ArrayList<>(0);
         SequencedMap<Integer, StoredObject> inRows = new LinkedHashMap<>();
         for (int i = 0; i < states.size(); i++) {
             ElementState state = states.get(i);
@@ -216,7 +218,10 @@ public final class RowEdit {
             boolean seesCopies = !conversions.isEmpty() && (hasOriginal || isRemoval || leavesHead);
             StoredObject row = seesCopies ? rowOf(state.name(), withCopies) : state.row();
             boolean isInHead = hasOriginal && !(isIncrement && countsInRow(state, row, conversions));
-            if (isInHead) {
+            // A new value also replaces an original that has expired, which a concurrent renewal could bring back.
+            if (isInHead && leavesHead) {
+                leaving.add(state.name());
+            } else if (isInHead || (isPut && state.inHead().isAlive())) {
                 inHead.add(i);
             }
             if (isRemoval
@@ -225,25 +230,29 @@ public final class RowEdit {
                 inRows.put(i, row);
             }
         }
-        if (!inHead.isEmpty() && !leavesHead) {
+        if (!inHead.isEmpty()) {
             applyTo(owner, head(), select(change, states, inHead, head()), List.of());
         }
         long firstCounter = draft.lastCounter() + 1;
         inRows.forEach((i, shown) -> {
             Key key = rowKeyOf(states.get(i));
             List<Sibling> spared = sparedIn(key, shown, isIncrement);
-            if (!(change instanceof PutElements)) {
-                expiredIn(key, shown).filter(event -> !spared.contains(event)).forEach(spared::add);
-            }
+            List<Sibling> expired = expiredIn(key, shown)
+                    .filter(event -> !spared.contains(event))
+                    .toList();
             StoredObject row = without(spared, shown);
+            if (isPut) {
+                row = withExpiredCounts(row, expired, states.get(i).element());
+            } else {
+                spared.addAll(expired);
+            }
             applyTo(key, row, select(change, states, List.of(i), row), spared);
         });
         if (!inRows.isEmpty()) {
             mark(change, firstCounter, end);
         }
-        if (!inHead.isEmpty() && leavesHead) {
-            List<Value> names = inHead.stream().map(i -> states.get(i).name()).toList();
-            applyTo(owner, head(), new RemoveElements(change.type(), names), List.of());
+        if (!leaving.isEmpty()) {
+            applyTo(owner, head(), new RemoveElements(change.type(), leaving), List.of());
         }
     }
 
@@ -292,6 +301,19 @@ public final class RowEdit {
                                 > RowSpan.deletedUpTo(head(), event.dot().actor()))
                 .sorted(Sibling::compareByWriteOrder)
                 .limit(HeadMarks.keepsExpiredRows(terms) ? Addition.EXPIRED_LIVES_MAX : 0);
+    }
+
+    /// A new value must record the totals that it replaces, because their writers may have continued the counts.
+    private static StoredObject withExpiredCounts(StoredObject row, List<Sibling> expired, Element element) {
+        return expired.isEmpty()
+                ? row
+                : row.withSiblings(Stream.concat(
+                                row.siblings().stream(),
+                                expired.stream()
+                                        .filter(event ->
+                                                event.elementTotal() != null && element.equals(event.element())))
+                        .sorted(Comparator.comparing(Sibling::dot))
+                        .toList());
     }
 
     private static StoredObject without(List<Sibling> spared, StoredObject row) {

@@ -112,14 +112,10 @@ public final class Deadlines {
     }
 
     private Subject subjectOf(Sibling value) {
-        Dot dot = value.dot();
-        Dot firstDot = value.part() instanceof RunningTotal total
-                ? new Dot(dot.actor(), total.since())
-                : value.part() instanceof RowSpan span ? new Dot(dot.actor(), span.since()) : dot;
         // Having seen a part that is deleted says nothing about the rest.
         return new Subject(
-                dot,
-                superseded.hasCut(value) ? dot : firstDot,
+                value.dot(),
+                superseded.firstKeptEventOf(value),
                 value.sinceMillis(),
                 value.storedExpiryTime(),
                 value.part());

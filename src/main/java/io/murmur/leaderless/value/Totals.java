@@ -64,11 +64,18 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return superseded != null && superseded.dot.counter() >= event.counter();
     }
 
-    /// Returns whether a write has superseded the first events of a sum or a span, which its writer has continued.
-    boolean hasCut(Sibling value) {
-        return value.part() instanceof RowSpan span
-                ? ofElements.supersededPart(RowSpan.RECORDED_AS, value.dot().actor(), span.since()) != null
-                : value.part() instanceof RunningTotal && supersededPartOf(value) != null;
+    /// Returns the earliest event that can belong to what is left of a value. A write may have superseded the first
+    /// events of a sum or a span, which its writer has continued.
+    Dot firstKeptEventOf(Sibling value) {
+        Dot last = value.dot();
+        if (value.part() instanceof RowSpan span) {
+            boolean isCut = ofElements.supersededPart(RowSpan.RECORDED_AS, last.actor(), span.since()) != null;
+            return isCut ? last : new Dot(last.actor(), span.since());
+        } else if (value.part() instanceof RunningTotal sum) {
+            Entry cut = supersededPartOf(value);
+            return new Dot(last.actor(), cut == null ? sum.since() : Math.min(cut.dot.counter() + 1, last.counter()));
+        }
+        return last;
     }
 
     /// Returns whether the increments of a sum that have not been superseded add up to 0.

@@ -63,6 +63,10 @@ class DerivedExpiryTest {
         and with the hash | a SET k old;b HSET k f 1 g 1 | a HDEL k f;a HDEL k g | none | END_KEY_WITH_LAST_ELEMENT
         removing the newest element uncovers nothing | '' | a SADD k x;wait 5;b SET k old;wait 5;a SADD k y;heal;a SREM k y | {x} | END_KEY_WITH_LAST_ELEMENT
         expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
+        a late value replaces an expired count | a HINCRBY k f 4;a HSET k g 1 h 1 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
+        also in a row | a HSET k g 1 h 1;a HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
+        also if that count goes on | b HSET k g 1 h 1;b HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
+        the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |
         a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
         nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
         a cleanup keeps the deadline that bridges two others | a HSET k a 1;a PEXPIREAT k @50 | a PEXPIREAT k @300;wait 100;b HSET k b 1 c 1;b PEXPIREAT k @9000;heal;b HPEXPIREAT k @200 FIELDS 1 c;wait 300;b HSET k b 2;wait 1500;wait 100 | {a=1 b=2} @9000 |

@@ -197,6 +197,19 @@ class PartialWriteTest {
         assertEquals(shown, read(reader, PASSIVE, "c d"));
     }
 
+    @Test
+    void wholeRemovalStaysHiddenWithAConcurrentOneThatHasArrivedInPart() {
+        var other = new RowLane(3, SMALL, Safeguards.ALL);
+        shareLargeHash(PASSIVE);
+        other.pull(writer, PASSIVE);
+        runAlone(writer, PASSIVE, "HDEL KEY c d");
+        deliver(PASSIVE, "c");
+        reader.merge(PASSIVE, other.write("HDEL passive:k c d"));
+        assertEquals("1 1", read(reader, PASSIVE, "c d"));
+        reader.pull(writer, PASSIVE);
+        assertEquals("- -", read(reader, PASSIVE, "c d"));
+    }
+
     /// The coordinator forwards a refused command to another replica.
     @Test
     void commandDoesNotWaitWhileManyHiddenElementsReturnToTheTree() {

@@ -25,6 +25,7 @@ final class ConversionRun {
     private static final int HEAD_ELEMENTS = 1;
     private static final int FAULTS = 3;
     private static final int SETTLING_ROUNDS = 12;
+    private static final int PLAN_ROUNDS_MAX = 40;
     private static final long LIFETIME_MILLIS = 500_000;
     private static final List<Verb> VERBS =
             List.of(Verb.HINCRBY, Verb.HINCRBY, Verb.HINCRBY, Verb.HSET, Verb.HDEL, Verb.HPEXPIREAT, Verb.HPERSIST);
@@ -65,6 +66,10 @@ final class ConversionRun {
             isKnown.keySet().stream().skip(1).forEach(field -> writeLater(field, 100L << random.nextInt(6)));
             IntStream.range(0, FAULTS).forEach(_ -> playFault());
             cluster.endFaults();
+            // A conversion waits while replicas move.
+            for (int round = 0; round < PLAN_ROUNDS_MAX && cluster.hasPlan(); round++) {
+                cluster.pass(ScriptedCluster.DETECTION_MILLIS);
+            }
             for (int round = 0; round < SETTLING_ROUNDS && !isConverted(); round++) {
                 cluster.pass(ScriptedCluster.DETECTION_MILLIS);
             }

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /// - The time of a field applies only to the values that its replica showed.
 final class Lifetimes {
     private final Choices choices;
+    private final List<Datum> data;
 
     /// The deadlines that apply to each unit.
     private final Map<Datum.Unit, List<Event.Deadline>> ofKey = new LinkedHashMap<>();
@@ -30,13 +31,14 @@ final class Lifetimes {
     /// @param data the data whose times are needed
     Lifetimes(List<Event> events, List<Datum> data, Choices choices) {
         this.choices = choices;
+        this.data = data;
         for (Event event : events) {
             long millis = event.step().millis();
             Map<Datum.Unit, Long> before = new LinkedHashMap<>();
             ofKey.forEach((unit, deadlines) -> before.put(unit, latestOf(deadlines)));
             if (event.clearing() != Event.Clearing.NONE) {
                 current.removeIf(deadline -> event.mayClear(deadline));
-                ofKey.values().forEach(deadlines -> deadlines.removeIf(deadline -> clears(event, deadline)));
+                ofKey.values().forEach(deadlines -> clear(event, deadlines));
             }
             data.stream()
                     .map(Datum::unit)
@@ -98,6 +100,14 @@ final class Lifetimes {
                         .collect(Collectors.toCollection(ArrayList::new)));
     }
 
+    /// A time that has passed goes with the pending one to which it had lost.
+    private void clear(Event event, List<Event.Deadline> deadlines) {
+        boolean clearsPending = deadlines.stream()
+                .anyMatch(deadline -> event.mayClear(deadline)
+                        && deadline.atMillis() > event.step().millis());
+        deadlines.removeIf(deadline -> clearsPending ? event.mayClear(deadline) : clears(event, deadline));
+    }
+
     private boolean clears(Event event, Event.Deadline deadline) {
         if (!event.mayClear(deadline)) {
             return false;
@@ -128,8 +138,9 @@ final class Lifetimes {
                 || !(deadline.isOfSet() || verb.type().equals("string"));
     }
 
-    private static boolean has(List<Datum> data, Datum.Unit unit) {
-        return data.stream().anyMatch(datum -> datum.unit().equals(unit));
+    /// The deleted increments of a sum do not stand for the rest of it.
+    private boolean has(List<Datum> seen, Datum.Unit unit) {
+        return seen.stream().anyMatch(datum -> datum.unit().equals(unit) && data.contains(datum));
     }
 
     private static void replace(List<Event.Deadline> deadlines, Event.Deadline next) {
