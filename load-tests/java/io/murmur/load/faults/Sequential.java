@@ -59,8 +59,9 @@ final class Sequential implements Scenario {
     @Option(names = "--rows-above", description = "The setting murmur.replica.rows-above.")
     private int rowsAbove = 64;
 
+    /// After a restart, the replicas agree only after about ten exchanges, each of which waits for `--repair-after`.
     @Mixin
-    private Timing timing = new Timing(4, 8, 120);
+    private Timing timing = new Timing(4, 8, 300);
 
     @Override
     public Timing timing() {
