@@ -67,7 +67,8 @@ public record Invocation(Request request, Workspace workspace, Client client, in
         if (workspace.environment().mayUseKeysOfSlot()) {
             return "of database " + key.database()
                     + " is in another slot, namespace or database than the script's KEYS."
-                    + " Keys with the same {tag} share a slot. In the namespace " + namespace
+                    + " Keys with the same {tag} share a slot, and the prefix of a key selects its namespace."
+                    + " In the namespace " + namespace
                     + ", other keys need protocol = raft";
         } else if (!workspace.environment().canCommitAcrossGroupsWith(key)
                 && !workspace.environment().abortsForForeignKey()) {

@@ -266,7 +266,14 @@ public final class ClusterRules {
             });
         }
         values.put(name, after);
-        return rulesOf(values, databaseValuesOf(rules), rules.replicas(), rules);
+        try {
+            return rulesOf(values, databaseValuesOf(rules), rules.replicas(), rules);
+        } catch (PlanRefused refused) {
+            throw before != null
+                    ? refused
+                    : new PlanRefused(
+                            "there is no namespace " + name + ", and it cannot be added: " + refused.getMessage());
+        }
     }
 
     /// Returns the rules without a namespace.

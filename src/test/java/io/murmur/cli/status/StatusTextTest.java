@@ -163,7 +163,7 @@ final class StatusTextTest {
                         "namespace default has refused EVAL and LPOP, most recently 3 s ago, and programs may hide"
                                 + " these errors. Either keep these keys in a namespace with protocol = raft, or accept"
                                 + " that two clients can both win and run murmur plan namespace default"
-                                + " conditions=best-effort",
+                                + " conditions=best-effort, and then murmur plan commit",
                         "namespace default has refused SMOVE, most recently 8 s ago, and programs may hide these"
                                 + " errors. Keep all keys of these commands in one namespace with protocol = raft and"
                                 + " together = on"),

@@ -93,6 +93,14 @@ final class ConditionsSettingTest {
     }
 
     @Test
+    void errorSaysIfTheNamespaceIsMisspelled() {
+        Rules raft = changed(plain, "default", "protocol=raft");
+        String error = assertThrows(PlanRefused.class, () -> changed(raft, "actve", ON))
+                .getMessage();
+        assertTrue(error.startsWith("there is no namespace actve"), error);
+    }
+
+    @Test
     void namesTheAllowedValues() {
         String error = assertThrows(PlanRefused.class, () -> changed(plain, "default", "conditions=on"))
                 .getMessage();

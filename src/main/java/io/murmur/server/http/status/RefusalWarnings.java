@@ -46,7 +46,8 @@ public final class RefusalWarnings {
     private static String advice(String needs, String namespace) {
         if (needs.equals(Remedy.CONDITIONS.word())) {
             return "Either keep these keys in a namespace with protocol = raft, or accept that two clients can both"
-                    + " win and run murmur plan namespace " + namespace + " conditions=best-effort";
+                    + " win and run murmur plan namespace " + namespace
+                    + " conditions=best-effort, and then murmur plan commit";
         }
         return needs.equals(Remedy.RAFT.word())
                 ? "Keep these keys in a namespace with protocol = raft"

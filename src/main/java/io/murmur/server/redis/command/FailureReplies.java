@@ -36,9 +36,9 @@ public final class FailureReplies {
             error("WRONGTYPE", "Operation against a key holding the wrong kind of value");
     private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
-            "the key would exceed murmur.replica.elements-max, which limits lists to 10000 elements, or the command"
-                    + " would change more than 50000 elements or 24 MiB; nothing was done. Trim the list, or split"
-                    + " the command");
+            "the command would change more than 50000 elements or 24 MiB, or a list would exceed"
+                    + " murmur.replica.elements-max (10000 by default); nothing was done. Split the command, or trim"
+                    + " the list");
     private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");

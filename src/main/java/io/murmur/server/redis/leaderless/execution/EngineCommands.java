@@ -156,7 +156,7 @@ public final class EngineCommands {
                         + " needs keys of a namespace with protocol = raft, or with conditions = best-effort: it"
                         + " decides on a value that it has read, and without a leader two clients can both win."
                         + " Nothing was written. To accept that risk, use: murmur plan namespace " + namespace.name()
-                        + " conditions=best-effort. " + namespace.errorSuffix());
+                        + " conditions=best-effort, and then murmur plan commit. " + namespace.errorSuffix());
     }
 
     ExecutionDependencies dependencies() {
