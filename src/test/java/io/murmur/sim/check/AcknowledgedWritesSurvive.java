@@ -1,10 +1,12 @@
 package io.murmur.sim.check;
 
+import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.sim.History;
 import java.util.List;
+import java.util.Objects;
 
 /// Checks durability, quorum reads and conflict handling. A read that begins after a write of its key was
 /// acknowledged must return that write, or a write that knew it.
@@ -81,7 +83,9 @@ public final class AcknowledgedWritesSurvive implements Checker {
 
     private boolean survives(History history, History.Creating creating, StoredObject seen) {
         for (Sibling sibling : seen.siblings()) {
-            if (sibling.operation().equals(creating.operation()) || wasSuperseded(history, creating, sibling, seen)) {
+            if (sibling.operation().equals(creating.operation())
+                    || continuesCount(sibling, creating)
+                    || wasSuperseded(history, creating, sibling, seen)) {
                 return true;
             }
         }
@@ -89,6 +93,15 @@ public final class AcknowledgedWritesSurvive implements Checker {
         return history.creationsOf(creating.key()).stream()
                 .filter(later -> later.tryNanos() > creating.tryNanos() && supersedes(later, creating))
                 .anyMatch(later -> seen.context().covers(later.dot()) && survives(history, later, seen));
+    }
+
+    /// The withdrawal of an earlier increment rewrites the count that has this one. Other checks judge its total.
+    private static boolean continuesCount(Sibling sibling, History.Creating creating) {
+        Sibling created = creating.object().find(creating.dot());
+        return created != null
+                && created.part() instanceof RunningTotal
+                && sibling.includes(creating.dot())
+                && Objects.equals(created.element(), sibling.element());
     }
 
     private static boolean supersedes(History.Creating later, History.Creating creating) {

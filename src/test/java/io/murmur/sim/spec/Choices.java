@@ -27,7 +27,7 @@ final class Choices {
         /// A `SET` has seen a time that had passed, or a delete has seen such a time of a `SET`.
         REMOVED_PASSED_TIME,
 
-        /// A removal or a delete finds only data that had expired at its replica.
+        /// A removal or a delete finds only data that had expired at its replica, or the last removal leaves such data.
         REMOVED_EXPIRED_DATA,
 
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.

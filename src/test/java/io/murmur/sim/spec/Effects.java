@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 /// Decides the [Event] of a command that succeeds at a replica.
 ///
 /// - `SET`, `DEL` and the removal of the last element remove all data that the replica has, even expired and hidden
-///   ones.
+///   ones. That removal may also leave the expired ones to a concurrent renewal.
 /// - A write of an element replaces the data of that name, and no others.
 /// - A removal of other elements also removes the hidden data that would show otherwise.
 /// - A `PERSIST` that replies 0 does nothing.
@@ -114,7 +114,15 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
                 && replica.shown().stream()
                         .filter(datum -> datum.type().equals(step.verb().type()) && !datum.isRows())
                         .allMatch(removed::contains);
-        return empties ? delete() : event(List.of(), withUncovered(removed), Event.Clearing.NONE, null);
+        if (!empties) {
+            return event(List.of(), withUncovered(removed), Event.Clearing.NONE, null);
+        }
+        List<Datum> visible = replica.data().stream()
+                .filter(datum -> replica.shown().contains(datum) || removed.contains(datum))
+                .toList();
+        return visible.size() < replica.data().size() && choices.deviates(Choices.Corner.REMOVED_EXPIRED_DATA)
+                ? event(List.of(), visible, Event.Clearing.DELETE, null)
+                : delete();
     }
 
     /// Adds the hidden data, if they would otherwise be newer than the elements that are left.

@@ -126,9 +126,16 @@ final class Lifetimes {
         } else if (!reachesUnseen(deadline, unit)) {
             return false;
         } else if (!deadline.isOfSet() && has(event.expired(), unit)) {
-            return isAlive && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
+            return (isAlive || hasSeenFieldExpire(event, unit)) && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
         }
         return isAlive || (expiresAt > deadline.seriesMillis() && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+    }
+
+    /// Such a field shows only if a concurrent command has renewed it.
+    private boolean hasSeenFieldExpire(Event event, Datum.Unit unit) {
+        return ofField.getOrDefault(unit, List.of()).stream()
+                .anyMatch(time -> event.step().hasSeen(time.step())
+                        && time.atMillis() <= event.step().millis());
     }
 
     private static boolean reachesUnseen(Event.Deadline deadline, Datum.Unit unit) {
