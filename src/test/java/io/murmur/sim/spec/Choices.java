@@ -30,6 +30,10 @@ final class Choices {
         /// A removal or a delete finds only data that had expired at its replica, or the last removal leaves such data.
         REMOVED_EXPIRED_DATA,
 
+        /// An `HEXPIRE` drops a concurrent value of its field that had expired, although another `HEXPIRE` has renewed
+        /// it.
+        EXPIRED_VALUE_OF_FIELD,
+
         /// The rows of one writer since its last expiry count like one value that was made at its latest addition.
         ROWS_OF_WRITER,
 

@@ -71,7 +71,13 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
 
     private Event expire(long atMillis) {
         var deadline = new Event.Deadline(step, atMillis, replica.lifetimes().seriesMillisAt(step.millis()));
-        return event(List.of(), List.of(), Event.Clearing.NONE, deadline);
+        List<Datum> expired = named(replica.data(), step.command().names()).stream()
+                .filter(datum -> deadline.isOfFields()
+                        && replica.view().entries().containsKey(datum.name())
+                        && replica.lifetimes().fieldTimeOf(datum) <= step.millis())
+                .toList();
+        boolean drops = !expired.isEmpty() && choices.deviates(Choices.Corner.EXPIRED_VALUE_OF_FIELD);
+        return event(List.of(), drops ? expired : List.of(), Event.Clearing.NONE, deadline);
     }
 
     private Datum increment(String name) {
