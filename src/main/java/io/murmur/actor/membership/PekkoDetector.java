@@ -10,6 +10,9 @@ import org.apache.pekko.remote.PhiAccrualFailureDetector;
 import scala.concurrent.duration.FiniteDuration;
 
 /// Pekko's phi accrual failure detector, on a clock that only its caller advances. Not thread-safe.
+///
+/// Pekko does not learn an interval that has exceeded its timeout, so it would repeat a false alarm for ever. It
+/// therefore gets the longest timeout as its acceptable pause, and [#phi] adds the difference to each silence.
 public final class PekkoDetector implements AccrualDetector {
 
     /// The standard deviation with which [#deviationsAtThreshold] measures. It sets the precision.
@@ -26,14 +29,24 @@ public final class PekkoDetector implements AccrualDetector {
 
     private final ManualClock clock = new ManualClock();
     private final PhiAccrualFailureDetector detector;
+    private final long intervalMillisMax;
+    private final long addedMillis;
     private long lastHeartbeatMillis;
 
-    private PekkoDetector(DetectorSettings settings, long intervalMillis, long deviationMillis, long pauseMillis) {
+    /// @param intervalMillisMax the longest interval that is learned. A longer one is an outage
+    private PekkoDetector(
+            DetectorSettings settings,
+            long intervalMillis,
+            long deviationMillis,
+            long pauseMillis,
+            long intervalMillisMax) {
+        this.intervalMillisMax = intervalMillisMax;
+        this.addedMillis = intervalMillisMax - pauseMillis;
         detector = new PhiAccrualFailureDetector(
                 settings.threshold(),
                 settings.samples(),
                 duration(deviationMillis),
-                duration(pauseMillis),
+                duration(intervalMillisMax),
                 duration(intervalMillis),
                 clock);
         detector.heartbeat();
@@ -50,12 +63,13 @@ public final class PekkoDetector implements AccrualDetector {
         long steadyMillis = Math.max(settings.deviationMillisMin(), limits.heartbeatMillis() / 4);
         long deviationMillis = Math.clamp((long) (marginMillis / deviations), 1, steadyMillis);
         long pauseMillis = Math.max(0, (long) (marginMillis - deviations * deviationMillis));
-        return () -> new PekkoDetector(settings, limits.heartbeatMillis(), deviationMillis, pauseMillis);
+        return () -> new PekkoDetector(
+                settings, limits.heartbeatMillis(), deviationMillis, pauseMillis, limits.timeoutMillisMax());
     }
 
     /// Returns by how many standard deviations a heartbeat is late when phi reaches the threshold.
     private static double deviationsAtThreshold(DetectorSettings settings) {
-        PekkoDetector unit = new PekkoDetector(settings, UNIT_MILLIS, UNIT_MILLIS, 0);
+        PekkoDetector unit = new PekkoDetector(settings, UNIT_MILLIS, UNIT_MILLIS, 0, 0);
         long lateMillis = 1;
         while (unit.phi(UNIT_MILLIS + lateMillis) < settings.threshold()) {
             lateMillis++;
@@ -69,14 +83,16 @@ public final class PekkoDetector implements AccrualDetector {
 
     @Override
     public void addInterval(long millis) {
-        lastHeartbeatMillis += millis;
-        clock.millis = lastHeartbeatMillis;
-        detector.heartbeat();
+        if (millis <= intervalMillisMax) {
+            lastHeartbeatMillis += millis;
+            clock.millis = lastHeartbeatMillis;
+            detector.heartbeat();
+        }
     }
 
     @Override
     public double phi(long silentMillis) {
-        clock.millis = lastHeartbeatMillis + silentMillis;
+        clock.millis = lastHeartbeatMillis + silentMillis + addedMillis;
         return detector.phi();
     }
 }

@@ -59,7 +59,7 @@ public record MembershipLimits(
     }
 
     /// Returns the silence after which a watched member counts as unreachable, whatever its link or this node do.
-    long timeoutMillisMax() {
+    public long timeoutMillisMax() {
         return detector.timeoutFactorMax() * unreachableMillis;
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.actor.membership;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.membership.AccrualDetector;
 import io.murmur.cluster.membership.DetectorSettings;
@@ -9,6 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PekkoDetectorTest {
 
@@ -32,6 +34,24 @@ class PekkoDetectorTest {
                 (double) unreachable,
                 (double) timeoutMillis(interval, unreachable, threshold, interval),
                 unreachable / 100.0);
+    }
+
+    /// Returns the intervals of a link that stalls once after this many regular heartbeats.
+    private static long[] stalling(long stallMillis, int regular) {
+        return LongStream.rangeClosed(0, regular)
+                .map(i -> i == 0 ? stallMillis : 250)
+                .toArray();
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1_600, 2_000, 5_900})
+    void learnsFromRepeatedFalseAlarms(long stallMillis) {
+        assertTrue(timeoutMillis(250, 1_500, 8, stalling(stallMillis, 32)) > stallMillis);
+    }
+
+    @Test
+    void outageDoesNotExtendTheTimeout() {
+        assertEquals(timeoutMillis(250, 1_500, 8, 250), timeoutMillis(250, 1_500, 8, stalling(6_100, 32)));
     }
 
     /// The mean rises by 300 ms, and the deviation exceeds its minimum by 200 ms.

@@ -136,11 +136,12 @@ class ReachabilityTest {
     @Test
     void publishesOneViewPerChangeOfAFlappingMember() {
         Member a = knowing("b");
-        a.pass(1_550);
+        // The detector would learn to tolerate a shorter silence.
+        a.pass(6_050);
         a.hear(Member.heartbeat("b", 20));
         long version = a.view().version();
         for (int i = 1; i <= 5; i++) {
-            a.pass(1_550);
+            a.pass(6_050);
             assertFalse(a.sees("b"));
             assertEquals(version + 2L * i - 1, a.view().version());
             a.sent();
