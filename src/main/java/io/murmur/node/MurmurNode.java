@@ -528,4 +528,8 @@ public final class MurmurNode implements AutoCloseable {
             server.stop(HTTP_DRAIN_MILLIS);
         }
     }
+
+    ActorSystem<?> system() {
+        return system;
+    }
 }

@@ -29,7 +29,6 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.membership.LinkMeter;
-import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
@@ -79,6 +78,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.ActorSystem;
 import org.apache.pekko.actor.typed.DispatcherSelector;
@@ -301,22 +301,8 @@ final class NodeActors {
         return Objects.requireNonNull(currentEpoch);
     }
 
-    /// Switches to a later epoch, and removes former members from the Pekko cluster.
+    /// Switches to a later epoch.
     void applyEpoch(FormedCluster nextEpoch) {
-        for (FormedCluster.Member member : formed().members()) {
-            // A node that has itself left the cluster removes no other node.
-            if (nextEpoch.nameOf(member.node()) == null && nextEpoch.nameOf(self.node()) != null) {
-                // A replacement at the same address may be in the Pekko cluster already, and must stay there.
-                addresses
-                        .current()
-                        .addressOf(member.name())
-                        .map(NodeAddress::target)
-                        .filter(target -> nextEpoch.members().stream()
-                                .map(FormedCluster.Member::address)
-                                .noneMatch(target::equalsIgnoreCase))
-                        .ifPresent(transport::remove);
-            }
-        }
         currentEpoch = nextEpoch;
         addresses.applyEpoch(nextEpoch);
         localIdentity.setCluster(nextEpoch);
@@ -386,7 +372,6 @@ final class NodeActors {
                     features.update(view);
                     epochs.update(view);
                     stuck.setUnreachablePorts(portsOfUnreachable(view));
-                    view.members().forEach(this::reportProcess);
                 },
                 report -> {
                     probes.setWatched(report.watched());
@@ -561,24 +546,18 @@ final class NodeActors {
                 .collect(Collectors.toSet());
     }
 
-    private void reportProcess(MemberView member) {
-        Introduction process = member.peer();
-        if (process != null) {
-            addresses
-                    .current()
-                    .addressOf(member.name())
-                    .ifPresent(address -> transport.setProcess(member.name(), process.boot(), address.target()));
+    private void onTransportNotice(TransportNotice notice) {
+        switch (notice) {
+            case TransportNotice.JoinTransport(var names) -> transport.join(targetsOf(names.stream()));
+            case TransportNotice.MayFormTransport() -> transport.formCluster();
+            case TransportNotice.RemoveProcesses(var boots) ->
+                transport.remove(boots, targetsOf(formed().members().stream().map(FormedCluster.Member::name)));
         }
     }
 
-    private void onTransportNotice(TransportNotice notice) {
-        switch (notice) {
-            case TransportNotice.JoinTransport(var names) ->
-                transport.join(names.stream()
-                        .flatMap(name -> addresses.current().addressOf(name).stream())
-                        .map(NodeAddress::target)
-                        .toList());
-            case TransportNotice.MayFormTransport() -> transport.formCluster();
-        }
+    private List<String> targetsOf(Stream<String> names) {
+        return names.flatMap(name -> addresses.current().addressOf(name).stream())
+                .map(NodeAddress::target)
+                .toList();
     }
 }

@@ -3,14 +3,18 @@ package io.murmur.actor.membership;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.membership.MemberStage;
 import io.murmur.cluster.membership.MembershipInput;
+import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import org.apache.pekko.cluster.ClusterEvent;
 import org.apache.pekko.cluster.Member;
 import org.apache.pekko.cluster.MemberStatus;
+import org.apache.pekko.cluster.UniqueAddress;
 
 /// Translates the events of Pekko Cluster into inputs of the membership. Not thread-safe.
 ///
@@ -23,6 +27,9 @@ public final class PekkoEvents {
 
     private final long ownBoot;
     private final Set<Long> unreachable = new TreeSet<>();
+
+    /// The boot numbers of the processes for which Pekko Cluster waits.
+    private final Map<UniqueAddress, Long> listed = new HashMap<>();
 
     PekkoEvents(long ownBoot) {
         this.ownBoot = ownBoot;
@@ -38,9 +45,15 @@ public final class PekkoEvents {
             case ClusterEvent.ReachabilityEvent changed -> changed.member();
             default -> null;
         };
-        long boot = member == null ? Contact.NO_BOOT : bootOf(member);
-        if (member == null || boot == Contact.NO_BOOT) {
+        if (member == null) {
             return List.of();
+        }
+        List<MembershipInput> inputs = new ArrayList<>();
+        long boot = bootOf(member);
+        listed.compute(member.uniqueAddress(), (_, _) -> isAwaited(member) ? boot : null);
+        inputs.add(new MembershipInput.ProcessesListed(List.copyOf(listed.values())));
+        if (boot == Contact.NO_BOOT) {
+            return inputs;
         }
         boolean isRemoved = event instanceof ClusterEvent.MemberRemoved;
         if (event instanceof ClusterEvent.UnreachableMember) {
@@ -48,8 +61,17 @@ public final class PekkoEvents {
         } else if (event instanceof ClusterEvent.ReachableMember || isRemoved) {
             unreachable.remove(boot);
         }
-        MembershipInput stage = new MembershipInput.StageChanged(boot, stageOf(member.status(), boot));
-        return boot == ownBoot ? List.of(stage, new MembershipInput.TransportChanged(!isRemoved)) : List.of(stage);
+        inputs.add(new MembershipInput.StageChanged(boot, stageOf(member.status(), boot)));
+        if (boot == ownBoot) {
+            inputs.add(new MembershipInput.TransportChanged(!isRemoved));
+        }
+        return inputs;
+    }
+
+    /// Returns whether Pekko Cluster makes no progress while this process is unreachable.
+    public static boolean isAwaited(Member member) {
+        return !List.of(MemberStatus.exiting(), MemberStatus.down(), MemberStatus.removed())
+                .contains(member.status());
     }
 
     private MemberStage stageOf(MemberStatus status, long boot) {
@@ -60,7 +82,7 @@ public final class PekkoEvents {
     }
 
     /// Returns [Contact#NO_BOOT] for a process of an earlier release.
-    private static long bootOf(Member member) {
+    public static long bootOf(Member member) {
         return member.getRoles().stream()
                 .filter(ROLE.asMatchPredicate())
                 .mapToLong(role -> HexFormat.fromHexDigitsToLong(role.substring(ROLE_PREFIX.length())))

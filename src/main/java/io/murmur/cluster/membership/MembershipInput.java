@@ -46,6 +46,13 @@ public sealed interface MembershipInput {
     /// Pekko Cluster reports a new stage for the process with this boot number, which may be this process.
     record StageChanged(long boot, MemberStage stage) implements MembershipInput {}
 
+    /// Pekko Cluster now waits for the processes with these boot numbers.
+    record ProcessesListed(List<Long> boots) implements MembershipInput {
+        public ProcessesListed {
+            boots = List.copyOf(boots);
+        }
+    }
+
     /// This node has sent a request or a reply to a member. Repeated once a second while that continues.
     record TrafficSent(NodeId node) implements MembershipInput {}
 

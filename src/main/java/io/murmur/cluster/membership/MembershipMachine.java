@@ -66,6 +66,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
     private final Watchlist watchlist;
     private final SuspicionGossip gossip;
     private final PekkoView pekko;
+    private final StrayProcesses strays;
     private final ViewPublisher views = new ViewPublisher();
 
     private FormedCluster formed;
@@ -120,6 +121,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         this.watchlist = new Watchlist(self.node(), formed, limits.neighbours(), this::peerOf);
         this.gossip = new SuspicionGossip(self.node(), limits, peers);
         this.pekko = new PekkoView(self.boot());
+        this.strays = new StrayProcesses(self.boot());
     }
 
     @Override
@@ -140,6 +142,7 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
                 pekko.setStage(boot, stage);
                 peers.values().stream().filter(peer -> peer.boot() == boot).forEach(peer -> update(peer, now));
             }
+            case MembershipInput.ProcessesListed(var boots) -> strays.setListed(boots);
             case MembershipInput.TrafficSent(var node) -> onTrafficSent(node, now, out);
             case MembershipInput.AnnouncementsChanged(var isAllowed) -> {
                 mayWatchFew = isAllowed;
@@ -156,7 +159,8 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         List.copyOf(undecided).forEach(peer -> update(peer, now));
         confirmStartIfPossible(now);
         announceIfChanged(now, out);
-        pekko.checkMayFound(hasLowestName(), peers.values(), now, out);
+        pekko.checkMustJoin(peers.values(), now, out);
+        pekko.checkMayFound(hasLowestName(), formed.epoch(), peers.values(), now, out);
         views.publishIfChanged(clockGuard.verdict(), medianClock.time(), isConfirmed, out);
     }
 
@@ -170,11 +174,6 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         nextHeartbeatNanos = now.nanosAfterMillis(limits.heartbeatGapMillisMin());
         addNewMembers(now, out);
         publishReport(now, out);
-        if (!peers.isEmpty()) {
-            List<String> names =
-                    peers.values().stream().map(peer -> peer.member().name()).toList();
-            out.publish(new TransportNotice.JoinTransport(names));
-        }
     }
 
     /// Compensates for a pause of this process. After a pause, the queued messages are older than they look. The
@@ -332,6 +331,9 @@ public final class MembershipMachine implements Machine<MembershipInput, Void> {
         dataDirectory = ownProgress;
         List.copyOf(watchlist.watched()).forEach(peer -> update(peer, now));
         compareClocks(now);
+        if (strays.check(peers.values(), formed.epoch(), now, out)) {
+            probeAll(now);
+        }
         if (now.hasReached(nextHeartbeatNanos)) {
             boolean isFounding = hasLowestName() && pekko.needsFounding(peers.values());
             watchlist.setWatchesAll(!mayWatchFew || !isConfirmed || isFounding, peers.values(), now);

@@ -201,6 +201,15 @@ final class PeerState {
                 && !hasJoinedPekkoCluster();
     }
 
+    /// Returns whether the known process has received a heartbeat that was sent at this time or later.
+    boolean hasConfirmedSince(long nanos) {
+        HeartbeatExtension extension = extension();
+        return lastHeartbeat != null
+                && extension != null
+                && hearsUs(lastHeartbeat)
+                && extension.echoedNanos() - nanos >= 0;
+    }
+
     boolean hasJoinedPekkoCluster() {
         return lastHeartbeat != null && lastHeartbeat.contact().joined();
     }

@@ -3,11 +3,15 @@ package io.murmur.cluster.membership;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.Collection;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// What [MembershipMachine] knows of the Pekko cluster: whether this process is in it, and the stages of processes.
 final class PekkoView {
+
+    private static final long JOIN_AGAIN_MILLIS = 5_000;
 
     private final long ownBoot;
 
@@ -16,6 +20,7 @@ final class PekkoView {
 
     private boolean isJoined;
     private boolean mayFound;
+    private @Nullable Long joinAgainNanos;
 
     PekkoView(long ownBoot) {
         this.ownBoot = ownBoot;
@@ -54,13 +59,29 @@ final class PekkoView {
         return !isJoined && peers.stream().noneMatch(PeerState::hasJoinedPekkoCluster);
     }
 
+    /// Publishes a notice when this node should try to join. Only members that accept its heartbeats may let it in, so
+    /// a node that was removed stays outside, and a member never joins the Pekko cluster of removed nodes.
+    void checkMustJoin(Collection<PeerState> peers, Now now, Outputs<Void> out) {
+        if (isJoined || isStopping() || (joinAgainNanos != null && !now.hasReached(joinAgainNanos))) {
+            return;
+        }
+        List<String> names = peers.stream()
+                .filter(peer -> peer.reachability().isReachable() && peer.hasJoinedPekkoCluster())
+                .map(peer -> peer.member().name())
+                .toList();
+        if (!names.isEmpty()) {
+            joinAgainNanos = now.nanosAfterMillis(JOIN_AGAIN_MILLIS);
+            out.publish(new TransportNotice.JoinTransport(names));
+        }
+    }
+
     /// Publishes a notice when this node may found the Pekko cluster. Only the node with the lowest name may do so,
-    /// and only while no other member is in a Pekko cluster. This rules out a second Pekko cluster.
-    void checkMayFound(boolean hasLowestName, Collection<PeerState> peers, Now now, Outputs<Void> out) {
+    /// and only while all members are in its epoch and in no Pekko cluster. This rules out a second Pekko cluster.
+    void checkMayFound(boolean hasLowestName, long epoch, Collection<PeerState> peers, Now now, Outputs<Void> out) {
         boolean mayFoundNow = hasLowestName
                 && !isJoined
                 && !isStopping()
-                && peers.stream().allMatch(peer -> peer.isOutsidePekkoCluster(now));
+                && peers.stream().allMatch(peer -> peer.isOutsidePekkoCluster(now) && peer.epoch() == epoch);
         if (mayFoundNow && !mayFound) {
             out.publish(new TransportNotice.MayFormTransport());
         }

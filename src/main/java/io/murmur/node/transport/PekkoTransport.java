@@ -6,8 +6,7 @@ import io.murmur.actor.membership.PekkoEvents;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Set;
 import org.apache.pekko.actor.Address;
 import org.apache.pekko.actor.AddressFromURIString;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -19,19 +18,19 @@ import org.apache.pekko.cluster.typed.Down;
 import org.apache.pekko.cluster.typed.Join;
 import org.apache.pekko.cluster.typed.JoinSeedNodes;
 import org.apache.pekko.cluster.typed.Subscribe;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Manages this node's membership in the Pekko cluster. Only steps that can wait depend on it, because a restarted node
 /// cannot join while another one is down. Thread-safe.
 public final class PekkoTransport {
 
+    private static final Logger LOG = LoggerFactory.getLogger(PekkoTransport.class);
     private static final String ROLES = "pekko.cluster.roles";
 
     private final ActorSystem<?> system;
     private final Cluster cluster;
     private final PeerAddresses peers;
-
-    /// The boot number of each member's last known process.
-    private final Map<String, Long> boots = new ConcurrentHashMap<>();
 
     public PekkoTransport(ActorSystem<?> system, PeerAddresses peers) {
         this.peers = peers;
@@ -48,21 +47,19 @@ public final class PekkoTransport {
         cluster.manager().tell(new JoinSeedNodes(addresses));
     }
 
-    /// Removes a node from the Pekko cluster after it has left the Murmur cluster.
-    public void remove(String target) {
-        cluster.manager().tell(new Down(addressOf(target)));
-    }
-
-    /// Records the current process of a member, and removes its previous one if that had another address. Pekko Cluster
-    /// itself replaces a process only at the same address, and would otherwise wait for it forever.
-    public void setProcess(String name, long boot, String target) {
-        Long previous = boots.put(name, boot);
-        if (previous == null || previous == boot) {
-            return;
-        }
+    /// Removes the processes with these boot numbers from the Pekko cluster.
+    ///
+    /// @param targets the addresses of all members. Pekko Cluster replaces a process there by itself. It also
+    ///     removes only by address, so a late removal could hit the successor
+    public void remove(Set<Long> boots, List<String> targets) {
+        List<Address> inUse = targets.stream().map(this::addressOf).toList();
         for (Member member : cluster.state().getMembers()) {
-            if (member.hasRole(PekkoEvents.roleOf(previous))
-                    && !member.address().equals(addressOf(target))) {
+            if (boots.contains(PekkoEvents.bootOf(member))
+                    && PekkoEvents.isAwaited(member)
+                    && !inUse.contains(member.address())) {
+                LOG.info(
+                        "Removing the process at {} from Pekko Cluster, because it is no member's",
+                        member.address().hostPort());
                 cluster.manager().tell(new Down(member.address()));
             }
         }

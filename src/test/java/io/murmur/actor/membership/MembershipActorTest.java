@@ -163,14 +163,10 @@ class MembershipActorTest {
         start("bee", 20);
         start("cat", 30);
         probe.awaitAssert(PATIENCE, INTERVAL, () -> {
-            assertEquals(
-                    List.of(
-                            new TransportNotice.JoinTransport(List.of("bee", "cat")),
-                            new TransportNotice.MayFormTransport()),
-                    transport.get("ant"));
+            assertEquals(List.of(new TransportNotice.MayFormTransport()), transport.get("ant"));
             return true;
         });
-        assertEquals(List.of(new TransportNotice.JoinTransport(List.of("ant", "cat"))), transport.get("bee"));
+        assertEquals(List.of(), transport.get("bee"));
 
         subscribers.get("ant").tell(new ClusterEvent.MemberUp(pekkoMember(10, MemberStatus.up())));
         await("cat", "ant", MemberView::joined, true);
