@@ -8,14 +8,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /// The result of `murmur status --can-restart`: whether the cluster has recovered, so that one node may be restarted.
 ///
 /// @param obstacles the findings of Murmur's own checks, which no option skips
 /// @param pekkoObstacles the members that Pekko Cluster does not list as up
-record RestartCheck(boolean canRestart, List<String> obstacles, List<String> pekkoObstacles) {
+/// @param failingNamespaces the namespaces that lack a quorum while any one node is down. No waiting changes that
+record RestartCheck(
+        boolean canRestart, List<String> obstacles, List<String> pekkoObstacles, List<String> failingNamespaces) {
 
-    static RestartCheck of(ClusterOverview overview, boolean ignoresPekko) {
+    static RestartCheck of(ClusterOverview overview, boolean ignoresPekko, boolean allowsDowntime) {
         Set<String> obstacles = new LinkedHashSet<>();
         Map<String, String> inPekko = new TreeMap<>();
         if (!overview.isHealthy()) {
@@ -43,10 +46,28 @@ record RestartCheck(boolean canRestart, List<String> obstacles, List<String> pek
                 > 1) {
             obstacles.add("the nodes are not in the same epoch of one cluster");
         }
+        List<String> failing = overview.statuses().stream()
+                .flatMap(RestartCheck::failingWithoutOneNode)
+                .distinct()
+                .toList();
         return new RestartCheck(
-                overview.isHealthy() && obstacles.isEmpty() && (ignoresPekko || inPekko.isEmpty()),
+                overview.isHealthy()
+                        && obstacles.isEmpty()
+                        && (ignoresPekko || inPekko.isEmpty())
+                        && (allowsDowntime || failing.isEmpty()),
                 List.copyOf(obstacles),
-                List.copyOf(inPekko.values()));
+                List.copyOf(inPekko.values()),
+                failing);
+    }
+
+    private static Stream<String> failingWithoutOneNode(NodeStatus status) {
+        NodeStatus.Cluster cluster = status.cluster();
+        return cluster == null
+                ? Stream.empty()
+                : cluster.namespaces().stream()
+                        .filter(namespace -> namespace.lacksQuorumWith(
+                                cluster.owners() - 1, status.members().size() - 1))
+                        .map(NodeStatus.Namespace::name);
     }
 
     private static void addObstacles(NodeStatus status, Set<String> obstacles) {
@@ -67,9 +88,15 @@ record RestartCheck(boolean canRestart, List<String> obstacles, List<String> pek
         }
     }
 
-    String text() {
+    String text(boolean allowsDowntime) {
+        String downtime =
+                "While a node is down, requests fail in these namespaces, because too few replicas remain for their"
+                        + " quorums: "
+                        + String.join(", ", failingNamespaces) + ".\n";
         if (canRestart) {
-            return "You may restart one node.\n";
+            return "You may restart one node.\n" + (failingNamespaces.isEmpty() ? "" : downtime);
+        } else if (obstacles.isEmpty() && !failingNamespaces.isEmpty() && !allowsDowntime) {
+            return downtime + "To restart a node anyway, add --allow-downtime.\n";
         }
         StringBuilder text = new StringBuilder("Do not restart a node yet:\n");
         (obstacles.isEmpty() ? pekkoObstacles : obstacles)

@@ -69,8 +69,10 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--can-restart",
-            description = "Only check whether one node may be restarted now, and exit with 0 if so. All nodes must be"
-                    + " ready, reach each other, have caught up, and be up in Pekko Cluster.")
+            description =
+                    "Only check whether one node may be restarted now, and exit with 0 if so. All nodes must be ready,"
+                        + " reach each other, have caught up, and be up in Pekko Cluster. Each namespace must keep its"
+                        + " quorums without one node.")
     private boolean checksRestart;
 
     @Option(
@@ -85,6 +87,11 @@ public final class StatusCommand implements Callable<Integer> {
             description = "With --can-restart: skip the view of Pekko Cluster, and no other check.")
     private boolean ignoresPekko;
 
+    @Option(
+            names = "--allow-downtime",
+            description = "With --can-restart: accept that requests fail while the node is down, as with two nodes.")
+    private boolean allowsDowntime;
+
     @Mixin
     private final LoginOptions login;
 
@@ -95,9 +102,10 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws CommandFailed {
-        if (!checksRestart && (ignoresPekko || wait != null)) {
+        if (!checksRestart && (ignoresPekko || allowsDowntime || wait != null)) {
             throw new ParameterException(
-                    Objects.requireNonNull(spec).commandLine(), "--wait and --ignore-pekko need --can-restart");
+                    Objects.requireNonNull(spec).commandLine(),
+                    "--wait, --ignore-pekko and --allow-downtime need --can-restart");
         }
         boolean usesDefaults = addresses.isEmpty();
         LoginOptions.Target target = login.resolveTarget(addresses);
@@ -117,8 +125,8 @@ public final class StatusCommand implements Callable<Integer> {
         }
         PrintWriter out = Objects.requireNonNull(spec).commandLine().getOut();
         if (checksRestart) {
-            RestartCheck check = RestartCheck.of(overview, ignoresPekko);
-            out.print(isJson ? Json.format(check) : check.text());
+            RestartCheck check = RestartCheck.of(overview, ignoresPekko, allowsDowntime);
+            out.print(isJson ? Json.format(check) : check.text(allowsDowntime));
             out.flush();
             return check.canRestart() ? 0 : 1;
         }
@@ -132,7 +140,7 @@ public final class StatusCommand implements Callable<Integer> {
         ClusterOverview overview = query.get();
         while (wait != null
                 && System.nanoTime() - startNanos < wait.toNanos()
-                && !RestartCheck.of(overview, ignoresPekko).canRestart()) {
+                && !RestartCheck.of(overview, ignoresPekko, true).canRestart()) {
             LockSupport.parkNanos(CHECK_INTERVAL.toNanos());
             overview = query.get();
         }

@@ -192,21 +192,15 @@ final class HealthReport {
     private List<String> namespacesFailingAfter(int failures) {
         return cluster.namespaces().stream()
                 .filter(namespace ->
-                        // `writeOwners` and `readOwners` are the quorums W and R.
-                        countAvailableFor(namespace) - failures
-                                < Math.max(namespace.writeOwners(), namespace.readOwners()))
+                        namespace.lacksQuorumWith(availableReplicasOf(namespace) - failures, availableNodes - failures))
                 .map(NodeStatus.Namespace::name)
                 .toList();
     }
 
-    /// Returns the number of nodes that can count towards a quorum of the namespace. With a sloppy quorum, any node
-    /// can substitute for a replica. A `raft` or `paxos` replica on this node does not count while it is fetching
-    /// rows.
-    private int countAvailableFor(NodeStatus.Namespace namespace) {
-        return switch (namespace.protocol()) {
-            case "raft", "paxos" -> isFetching() ? minAvailableReplicas - 1 : minAvailableReplicas;
-            default -> namespace.sloppy() ? availableNodes : minAvailableReplicas;
-        };
+    /// A `raft` or `paxos` replica on this node does not count while it is fetching rows.
+    private int availableReplicasOf(NodeStatus.Namespace namespace) {
+        boolean isLed = List.of("raft", "paxos").contains(namespace.protocol());
+        return isLed && isFetching() ? minAvailableReplicas - 1 : minAvailableReplicas;
     }
 
     private static String namespaceList(List<String> namespaces) {

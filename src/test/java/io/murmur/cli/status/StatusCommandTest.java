@@ -6,7 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.cluster.ring.Planner;
 import io.murmur.load.target.Ports;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.ServerFixture;
@@ -34,6 +40,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 
@@ -228,6 +235,12 @@ final class StatusCommandTest {
         return new JsonMapper().readTree(output);
     }
 
+    private void agreeOn(int replicas, Namespace only) {
+        List<NodeId> nodes = List.of(FakeNodeView.id(0), FakeNodeView.id(1), FakeNodeView.id(2));
+        var map = Planner.firstMap(nodes, new Partitions(16), replicas);
+        views.forEach(view -> view.agreeOn(map, new Namespaces(only, List.of())));
+    }
+
     private int checkRestart(String... options) {
         return run(Stream.concat(
                         Stream.of(PATIENCE, "--address", "127.0.0.1:" + ports.getFirst(), "--can-restart"),
@@ -237,6 +250,7 @@ final class StatusCommandTest {
 
     @Test
     void restartCheckSkipsOnlyPekkoOnRequest() {
+        agreeOn(3, TestNamespace.active("default", 2, 2));
         assertEquals(0, checkRestart(), output);
 
         views.get(1).see(2, true, 5_000, "joining", "127.0.0.1:" + ports.get(2));
@@ -249,6 +263,24 @@ final class StatusCommandTest {
         assertEquals(1, checkRestart("--ignore-pekko", "--json"), output);
         assertTrue(
                 output.contains("the replicas on c are catching up") && output.contains("a does not reach b"), output);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "3, 2, 2, false, 0",
+        "3, 3, 1, false, 1",
+        "3, 1, 3, false, 1",
+        "2, 2, 1, false, 1",
+        "2, 2, 2, true, 0",
+        "1, 1, 1, false, 1"
+    })
+    void restartCheckNeedsQuorumsWithoutOneNode(int replicas, int w, int r, boolean isSloppy, int exitCode) {
+        agreeOn(replicas, TestNamespace.active("default", w, r, isSloppy));
+
+        assertEquals(exitCode, checkRestart("--wait", "10m"), output);
+        assertEquals(exitCode == 1, output.contains("add --allow-downtime"), output);
+        assertEquals(0, checkRestart("--allow-downtime"), output);
+        assertEquals(exitCode == 1, output.contains("requests fail in these namespaces"), output);
     }
 
     @Test

@@ -145,7 +145,14 @@ public record NodeStatus(
             Double maxStalenessSeconds,
 
             @JsonInclude(JsonInclude.Include.NON_NULL) @Nullable
-            String conditions) {}
+            String conditions) {
+
+        /// Returns whether reads or writes fail if only this many replicas of a partition, and this many nodes, are
+        /// available. With a sloppy quorum, any node can substitute for a replica.
+        public boolean lacksQuorumWith(int replicas, int nodes) {
+            return (sloppy ? nodes : replicas) < Math.max(writeOwners, readOwners);
+        }
+    }
 
     /// A member, as seen by the node that returned this status.
     ///
