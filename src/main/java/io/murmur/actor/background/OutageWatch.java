@@ -29,6 +29,8 @@ public final class OutageWatch {
     /// The peers with an outage that has not ended, or after which the replicas do not agree yet.
     private volatile Set<NodeId> unhealedPeers;
 
+    private Set<NodeId> unreachablePeers;
+
     /// Tests whether a node is a member. A membership view may still list a node that has just left.
     private Predicate<NodeId> isMember = _ -> true;
 
@@ -49,6 +51,7 @@ public final class OutageWatch {
         this.wallMillis = wallMillis;
         this.persist = persist;
         this.unhealedPeers = log.unhealedPeers();
+        this.unreachablePeers = log.unreachablePeers();
     }
 
     /// Records which members are reachable in `view`.
@@ -80,8 +83,10 @@ public final class OutageWatch {
 
     private void persistIfChanged() {
         Set<NodeId> current = log.unhealedPeers();
-        if (!current.equals(unhealedPeers)) {
+        Set<NodeId> unreachable = log.unreachablePeers();
+        if (!current.equals(unhealedPeers) || !unreachable.equals(unreachablePeers)) {
             unhealedPeers = current;
+            unreachablePeers = unreachable;
             persist.accept(log.history(writeCount.getAsLong()));
         }
     }

@@ -73,6 +73,25 @@ public record Outage(
                 false);
     }
 
+    /// Returns this outage with the times that it lacks taken from the next one with the same peer. That completes an
+    /// outage whose end this node has missed, because it had stopped or the peer had failed again.
+    Outage completedBy(Outage next) {
+        return new Outage(
+                peer,
+                sinceStart,
+                fromMillis,
+                untilMillis == NOT_YET ? next.untilMillis : untilMillis,
+                writes,
+                objects,
+                bytes,
+                isHealed() ? agreedMillis : next.agreedMillis,
+                conflictCount,
+                conflicts,
+                decidedKeyCount,
+                decidedKeys,
+                isPlanned);
+    }
+
     /// Returns whether the outage is over and both nodes hold the same data again.
     public boolean isHealed() {
         return agreedMillis != NOT_YET;

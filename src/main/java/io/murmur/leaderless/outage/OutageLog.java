@@ -247,6 +247,13 @@ public final class OutageLog {
         return Collections.unmodifiableSet(new TreeSet<>(ongoingOutages.keySet()));
     }
 
+    /// Returns the nodes that are unreachable now.
+    public Set<NodeId> unreachablePeers() {
+        Set<NodeId> peers = new TreeSet<>(ongoingOutages.keySet());
+        peers.removeIf(peer -> Objects.requireNonNull(ongoingOutages.get(peer)).untilMillis != Outage.NOT_YET);
+        return peers;
+    }
+
     /// Returns all recorded outages.
     ///
     /// @param writes the number of writes that this node has coordinated since it started
@@ -255,6 +262,8 @@ public final class OutageLog {
         ongoingOutages.values().forEach(ongoing -> outages.add(ongoing.outage(writes)));
         outages.sort((first, other) -> Long.compare(other.fromMillis(), first.fromMillis()));
         outages.addAll(pastOutages);
+        Map<NodeId, Outage> nextOfPeer = new TreeMap<>();
+        outages.replaceAll(outage -> nextOfPeer.merge(outage.peer(), outage, (next, own) -> own.completedBy(next)));
         return new OutageHistory(outages);
     }
 }

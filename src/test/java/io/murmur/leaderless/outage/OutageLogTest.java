@@ -83,6 +83,24 @@ final class OutageLogTest {
     }
 
     @Test
+    void outageThatOutlivedItsProcessEndsWhenTheNextProcessReachesThePeer() {
+        var open = new Outage(PEER, false, 100, Outage.NOT_YET, 4, 0, 0, Outage.NOT_YET, 0, List.of());
+        var healing = new Outage(PEER, false, 50, 60, 4, 0, 0, Outage.NOT_YET, 0, List.of());
+        OutageLog restarted = newLog(new OutageHistory(List.of(open, healing)));
+        restarted.recordReachable(OTHER, 550, 0);
+        assertEquals(open, restarted.history(0).newestFirst().get(2));
+
+        restarted.recordReachable(PEER, 600, 0);
+        restarted.recordAgreement(PEER, List.of(1, 2), 700);
+
+        assertEquals(
+                List.of(
+                        new Outage(PEER, false, 100, 600, 4, 0, 0, 700, 0, List.of()),
+                        new Outage(PEER, false, 50, 60, 4, 0, 0, 700, 0, List.of())),
+                restarted.history(0).newestFirst().subList(2, 4));
+    }
+
+    @Test
     void aStartBeginsAnOutageWithAllPeers() {
         assertEquals(Set.of(PEER, OTHER), log.unhealedPeers());
         log.recordReachable(PEER, 900, 4);
