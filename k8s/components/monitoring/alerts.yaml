@@ -57,6 +57,13 @@ spec:
             severity: critical
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} has found corrupt rows: replace its disk"
+        - alert: MurmurScrubOld
+          expr: murmur_scrub_age_seconds > 3 * 86400
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has not finished checking its rows for {{ $value | humanizeDuration }}"
         - alert: MurmurReplicasDiffer
           expr: murmur_exchange_agreement_age_seconds > 900
           for: 5m

@@ -53,6 +53,7 @@ tests:
       - { series: 'murmur_disk_free_bytes{pod="murmur-0"}', values: '200x69 199x70' }
       - { series: 'murmur_scrub_flaws_total{pod="murmur-0",kind="object_unreadable"}', values: '0x69 0+1x70' }
       - { series: 'murmur_storage_damaged_total{pod="murmur-1"}', values: '0x69 0+1x70' }
+      - { series: 'murmur_scrub_age_seconds{pod="murmur-0"}', values: '90000x69 260000x70' }
       - { series: 'murmur_exchange_agreement_age_seconds{pod="murmur-0"}', values: '10x69 10+60x70' }
       - { series: 'murmur_clock_lead_seconds{pod="murmur-0"}', values: '0.2x69 -0.3x70' }
       - { series: 'murmur_clock_written_ahead_seconds{pod="murmur-0"}', values: '0x69 600x70' }
@@ -71,6 +72,7 @@ tests:
           - { labels: '{alertname="MurmurReplicaMissing"}', value: 1 }
           - { labels: '{alertname="MurmurDiskNearlyFull"}', value: 1 }
           - { labels: '{alertname="MurmurCorruptRows"}', value: 2 }
+          - { labels: '{alertname="MurmurScrubOld"}', value: 1 }
           - { labels: '{alertname="MurmurReplicasDiffer"}', value: 1 }
           - { labels: '{alertname="MurmurClockWrong"}', value: 1 }
           - { labels: '{alertname="MurmurClocksWereAhead"}', value: 1 }

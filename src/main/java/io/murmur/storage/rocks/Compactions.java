@@ -64,6 +64,7 @@ public final class Compactions {
     }
 
     private final long stepBytesMax;
+    private final TableCounts counts = new TableCounts();
 
     /// The names of the files that came out of a split in one piece. Another attempt would only rewrite them.
     private final Set<String> indivisibleFiles = new HashSet<>();
@@ -81,7 +82,8 @@ public final class Compactions {
     /// @param hasSpaceFor tests whether the disk has space for a given number of bytes
     /// @return false if there is no deletion to move, or not enough space to move one
     boolean step(RocksDB rocks, ColumnFamilyHandle family, LongPredicate hasSpaceFor) throws RocksDBException {
-        return moveDown(rocks, family, file -> file.numDeletions() > 0, hasSpaceFor) == Progress.COMPACTED;
+        return moveDown(rocks, family, file -> counts.of(rocks, family, file).deletions() > 0, hasSpaceFor)
+                == Progress.COMPACTED;
     }
 
     /// Runs one compaction that moves a selected file down. Blocks.

@@ -1,6 +1,7 @@
 package io.murmur.storage.rows;
 
 import io.murmur.storage.rocks.Compactions;
+import io.murmur.storage.rocks.TableCounts;
 import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
@@ -41,7 +42,7 @@ final class OldTables {
         try {
             rocks.getPropertiesOfAllTables().forEach((path, properties) -> {
                 if (properties.getIndexPartitions() == 0) {
-                    names.add(nameOf(path));
+                    names.add(TableCounts.nameOf(path));
                 }
             });
             return names.size() <= OPEN_MAX;
@@ -49,10 +50,6 @@ final class OldTables {
             // A damaged file must not prevent the start. The scrub reports it, and nothing is rewritten meanwhile.
             return false;
         }
-    }
-
-    private static String nameOf(String path) {
-        return String.valueOf(Path.of(path).getFileName());
     }
 
     private void limitOpenFiles(int count) throws RocksDBException {
@@ -65,7 +62,7 @@ final class OldTables {
             return false;
         }
         List<LiveFileMetaData> files = rocks.getLiveFilesMetaData().stream()
-                .filter(file -> names.contains(nameOf(file.fileName())))
+                .filter(file -> names.contains(TableCounts.nameOf(file.fileName())))
                 .toList();
         if (files.size() <= OPEN_MAX) {
             limitOpenFiles(tablesMax);
@@ -85,7 +82,7 @@ final class OldTables {
             TableFormat.verify(Path.of(file.path(), file.fileName()));
         } catch (RocksDBException _) {
             // A compaction of a damaged file would stop all writes, so it is left to the scrub.
-            return names.remove(nameOf(file.fileName()));
+            return names.remove(TableCounts.nameOf(file.fileName()));
         }
         return Compactions.rewrite(rocks, rocks.getDefaultColumnFamily(), file);
     }

@@ -15,6 +15,7 @@ import io.murmur.machine.Value;
 import io.murmur.storage.rocks.BackgroundJobs;
 import io.murmur.storage.rocks.DeadSpace;
 import io.murmur.storage.rocks.NativeLibrary;
+import io.murmur.storage.rocks.TableCounts;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -129,6 +130,7 @@ public final class RocksRows implements StoredRows {
     private boolean wasShortOfSpace = true;
     private final DeadSpace deadSpace;
     private final OldTables oldTables;
+    private final TableCounts counts = new TableCounts();
     /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
     private volatile boolean hasNewTable;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
@@ -200,6 +202,8 @@ public final class RocksRows implements StoredRows {
         }
         checkpointBatch = new WriteBatchWithIndex(true);
         deadSpace = new DeadSpace(rocks, List.of(rocks.getDefaultColumnFamily()));
+        // Later, reading the counts of all files would hold up the shard.
+        rocks.getLiveFilesMetaData().forEach(this::countsOf);
     }
 
     private <T extends AbstractImmutableNativeReference> T closeLater(T option) {
@@ -459,18 +463,22 @@ public final class RocksRows implements StoredRows {
     /// because [#reclaim] cannot move them.
     private boolean hasManyDeletions(List<LiveFileMetaData> files) {
         int lastLevel = rocks.numberLevels() - 1;
-        long deletions = files.stream()
-                .filter(file -> file.level() < lastLevel)
-                .mapToLong(LiveFileMetaData::numDeletions)
-                .sum();
-        long rows = files.stream()
-                .mapToLong(file -> file.numEntries() - file.numDeletions())
-                .sum();
-        long unmatched = files.stream()
-                .filter(file -> file.level() < lastLevel)
-                .mapToLong(file -> Math.max(0, 2 * file.numDeletions() - file.numEntries()))
-                .sum();
+        long deletions = 0;
+        long unmatched = 0;
+        long rows = 0;
+        for (LiveFileMetaData file : files) {
+            TableCounts.Counts table = countsOf(file);
+            rows += table.entries() - table.deletions();
+            if (file.level() < lastLevel) {
+                deletions += table.deletions();
+                unmatched += Math.max(0, 2 * table.deletions() - table.entries());
+            }
+        }
         return areManyDeleted(deletions, unmatched, rows);
+    }
+
+    private TableCounts.Counts countsOf(LiveFileMetaData file) {
+        return counts.of(rocks, rocks.getDefaultColumnFamily(), file);
     }
 
     @Override
@@ -548,7 +556,8 @@ public final class RocksRows implements StoredRows {
     @Override
     public List<RowFiles.Table> tables() {
         return rocks.getLiveFilesMetaData().stream()
-                .map(file -> new RowFiles.Table(Path.of(file.path(), file.fileName()), file.numEntries()))
+                .map(file -> new RowFiles.Table(
+                        Path.of(file.path(), file.fileName()), countsOf(file).entries()))
                 .toList();
     }
 

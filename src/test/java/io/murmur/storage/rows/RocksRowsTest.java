@@ -211,6 +211,26 @@ final class RocksRowsTest {
         }
     }
 
+    /// RocksDB itself then knows the counts of only 20 files.
+    @Test
+    void countsTheEntriesOfAllTablesAfterARestart() throws IOException {
+        List<RowFiles.Table> before;
+        // Only the first opening enables compactions.
+        open().close();
+        try (RocksRows rows = open()) {
+            for (int table = 0; table < 25; table++) {
+                write(rows, GROUP, numbered(10 * table, 11 * table + 1, TEXT));
+                rows.flush();
+            }
+            before = rows.tables();
+        }
+        try (RocksRows rows = open()) {
+            assertEquals(
+                    25, before.stream().filter(table -> table.entries() > 0).count());
+            assertEquals(Set.copyOf(before), Set.copyOf(rows.tables()));
+        }
+    }
+
     @Test
     void writesLargeCheckpointWhoseRowsAreNotSorted() throws IOException {
         NavigableMap<Key, @Nullable Row> changes = new TreeMap<>(numbered(0, 500, TEXT));
