@@ -43,7 +43,8 @@ metadata:
   annotations:
     helm.sh/hook: {{ .events }}
     helm.sh/hook-delete-policy: before-hook-creation,hook-succeeded
-    helm.sh/hook-output-log-policy: hook-failed
+    # The check warns of the changes that weaken a namespace, so Helm shows its output even if it succeeds.
+    helm.sh/hook-output-log-policy: hook-failed{{ if .isBefore }},hook-succeeded{{ end }}
     {{- if and .isBefore (not .isRollback) }}
     # As a PreSync hook, the job would run before every secret of the application. This wave still precedes the nodes.
     argocd.argoproj.io/hook: Sync

@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Executes `murmur plan apply`. Each round reads the state of the cluster, asks the [Reconciler], and starts at most
@@ -148,6 +149,10 @@ final class ApplyRun {
             emptyNamespaces = proceed.mustBeEmpty();
         }
         remaining = proceed.steps();
+        Stream.concat(remaining.stream(), proceed.afterRollout().stream())
+                .flatMap(step -> step.warnings().stream())
+                .forEach(warning -> print("Warning: " + warning
+                        + ". If the present setting was made by hand and must stay, put it into the configuration."));
         if (options.isCheck || remaining.isEmpty()) {
             return proceed;
         }

@@ -156,8 +156,11 @@ final class ClusterConnection {
 
     /// Starts a plan, and returns the epoch that has it.
     long start(Step step, String clusterId) throws CommandFailed, InterruptedException {
-        return client().post(PlanCommand.actionPath(clusterId, PlanCommand.APPLY, step.changes()), StatusJson::readPlan)
-                .epoch();
+        // The audit log records all parameters of a request.
+        String path = PlanCommand.actionPath(clusterId, PlanCommand.APPLY, step.changes())
+                + PlanCommand.parameters("was", step.previous())
+                + PlanCommand.parameters("warning", step.warnings());
+        return client().post(path, StatusJson::readPlan).epoch();
     }
 
     void disconnect() {

@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
@@ -191,10 +192,14 @@ public final class PlanCommand implements Callable<Integer> {
     }
 
     static String actionPath(String cluster, String action, List<String> arguments) {
-        StringBuilder path = new StringBuilder(PATH + "?cluster=" + cluster + "&action=" + action);
-        arguments.forEach(
-                argument -> path.append("&word=").append(URLEncoder.encode(argument, StandardCharsets.UTF_8)));
-        return path.toString();
+        return PATH + "?cluster=" + cluster + "&action=" + action + parameters("word", arguments);
+    }
+
+    /// Returns the part of a query that repeats a parameter for each value.
+    static String parameters(String name, List<String> values) {
+        return values.stream()
+                .map(value -> "&" + name + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8))
+                .collect(Collectors.joining());
     }
 
     /// Prints the progress until the plan has ended or the queried node has left the cluster. Returns the last

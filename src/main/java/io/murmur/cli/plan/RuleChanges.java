@@ -144,19 +144,24 @@ final class RuleChanges {
                     List.of("" + rules.replicas()),
                     ClusterRules.withReplicas(rules, "" + replicas));
         }
-        SettingsText.namesIn(goal.rules().settings()).forEach(this::addNamespaceStep);
+        for (String name : SettingsText.namesIn(goal.rules().settings())) {
+            addNamespaceStep(name);
+        }
         for (int database = 0; database < Key.DATABASES; database++) {
             addDatabaseStep(database);
         }
         checkLimits(ClusterRules.read(cluster.rules()), ClusterRules.read(goal.rules()));
     }
 
-    private void add(String change, List<String> previous, Rules next) {
-        steps.add(new Step(List.of(change), previous, !rules.isEqualApartFromLimitsAndLeaders(next)));
+    private void add(String change, List<String> previous, Rules next) throws BadSettings {
+        // An earlier step may have raised a quorum that this one lowers again, so each is compared with the cluster.
+        List<String> warnings = Weakenings.between(ClusterRules.read(cluster.rules()), ClusterRules.read(next));
+        steps.forEach(earlier -> warnings.removeAll(earlier.warnings()));
+        steps.add(new Step(List.of(change), previous, !rules.isEqualApartFromLimitsAndLeaders(next), warnings));
         rules = next;
     }
 
-    private void addNamespaceStep(String name) {
+    private void addNamespaceStep(String name) throws BadSettings {
         Map<String, String> current = valuesOf(rules, name);
         Map<String, String> wanted = valuesOf(goal.rules(), name);
         if (current.equals(wanted)) {
@@ -177,7 +182,7 @@ final class RuleChanges {
                 ClusterRules.withNamespace(rules, name, pairs(given)));
     }
 
-    private void addDatabaseStep(int database) {
+    private void addDatabaseStep(int database) throws BadSettings {
         Map<String, String> current = SettingsText.valuesOfDatabase(rules.settings(), database);
         Map<String, String> wanted = SettingsText.valuesOfDatabase(goal.rules().settings(), database);
         if (current.equals(wanted)) {

@@ -9,7 +9,12 @@ import java.util.stream.Stream;
 /// @param changes each change as it is typed after `murmur plan`
 /// @param previous the settings that the changes replace, each as `key=value`
 /// @param needsAllMembers whether the plan cannot end while a member is down
-record Step(List<String> changes, List<String> previous, boolean needsAllMembers) {
+/// @param warnings the [Weakenings] that the changes cause
+record Step(List<String> changes, List<String> previous, boolean needsAllMembers, List<String> warnings) {
+
+    Step(List<String> changes, List<String> previous, boolean needsAllMembers) {
+        this(changes, previous, needsAllMembers, List.of());
+    }
 
     String describe() {
         return String.join(", ", changes) + (previous.isEmpty() ? "" : " (was " + String.join(" ", previous) + ")");

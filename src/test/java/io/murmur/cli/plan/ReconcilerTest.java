@@ -19,6 +19,8 @@ import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests the decisions of `murmur plan apply`. Unless a test changes them, the cluster and the goal are the nodes a to
 /// d with default settings.
@@ -99,6 +101,30 @@ final class ReconcilerTest {
     private Decision.Proceed proceed() {
         Decision decision = decide();
         return assertInstanceOf(Decision.Proceed.class, decision, decision::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', textBlock = """
+        namespaces.default.write-quorum = 3 | '' | will lower its write-quorum from 3 to 2
+        namespaces.default.read-quorum = 3 | '' | will lower its read-quorum from 3 to 2
+        '' | namespaces.default.write-quorum = 3 |
+        '' | namespaces.default.durability = os | will acknowledge writes before they are on disk
+        '' | namespaces.default.sloppy = on | will use sloppy quorums
+        '' | namespaces.default.conflict = last-writer | will hide all but the newest of concurrent values
+        namespaces.default.protocol = raft | '' | will no longer be linearizable
+        namespaces.default { size-max = 1GiB, when-full = refuse } | namespaces.default { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
+        namespaces.default { size-max = 1GiB, when-full = evict } | namespaces.default { size-max = 1GiB, when-full = refuse } |
+        namespaces.default.when-full = refuse, databases.1 { size-max = 1GiB, when-full = evict } | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
+        '' | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
+        """)
+    void warnsOfEachChangeThatWeakensANamespace(String before, String after, @Nullable String warning) {
+        current = rulesOf(before);
+        wanted = rulesOf(after);
+        assertEquals(
+                warning == null ? List.of() : List.of("the namespace default " + warning),
+                proceed().steps().stream()
+                        .flatMap(step -> step.warnings().stream())
+                        .toList());
     }
 
     private static List<String> textsOf(List<Step> steps) {
