@@ -238,7 +238,17 @@ final class LauncherTest {
         Run first = run(home.resolve("bin/murmur"), "status");
         assertTrue(first.output.contains("Preparing quick starts"), first.output);
         assertTrue(first.output.contains("[-XX:AOTCache=" + cache + "][-Xlog:aot=off][-jar]"), first.output);
+        assertTrue(first.output.contains("[-XX:-AOTAdapterCaching][-XX:-AOTStubCaching]"), first.output);
         assertFalse(run(home.resolve("bin/murmur")).output.contains("Preparing"));
+
+        Files.writeString(Path.of(cache), "cut");
+        assertFalse(run(home.resolve("bin/murmur")).output.contains("-XX:AOTCache="), "the cache is incomplete");
+        Files.writeString(Path.of(cache), "learned\n");
+        assertTrue(run(home.resolve("bin/murmur")).output.contains("-XX:AOTCache="));
+        Files.setLastModifiedTime(
+                Files.writeString(home.resolve("target/murmur.jar"), "CONTENT"), FileTime.from(OLD.plusSeconds(60)));
+        assertFalse(run(home.resolve("bin/murmur")).output.contains("-XX:AOTCache="), "the jar is another one");
+
         Files.setLastModifiedTime(home.resolve("target/murmur.aot"), FileTime.from(OLD));
         assertTrue(run(home.resolve("bin/murmur")).output.contains("Preparing"));
     }
