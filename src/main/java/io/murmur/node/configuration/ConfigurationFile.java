@@ -74,7 +74,7 @@ public final class ConfigurationFile {
         try {
             Config resolved = resolved(parsed, ConfigFactory.empty(), environment);
             Problems encodingProblems = new Problems();
-            PlainText.check(resolved.root(), encodingProblems);
+            PlainText.check("", resolved.root(), encodingProblems);
             encodingProblems.throwIfAny();
             List<MissingVariable> missing = MissingVariables.findAll(
                     parsed, environment, reference(), variables -> resolved(parsed, variables, environment));

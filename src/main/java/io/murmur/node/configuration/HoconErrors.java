@@ -40,6 +40,8 @@ final class HoconErrors {
         for (Mistake mistake : MISTAKES) {
             text = mistake.pattern.matcher(text).replaceAll(mistake.message);
         }
-        return text;
+        return cause instanceof ConfigException.Parse && !(cause instanceof ConfigException.UnresolvedSubstitution)
+                ? Secrets.redactParseError(text, cause.origin())
+                : text;
     }
 }

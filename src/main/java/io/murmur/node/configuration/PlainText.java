@@ -48,27 +48,32 @@ final class PlainText {
         return hasByteOrderMark || (bytes[0] == 0) != (bytes[1] == 0);
     }
 
-    /// Reports each string that was decoded incorrectly or begins with a typographic quote. Comments are ignored.
-    static void check(ConfigValue value, Problems problems) {
+    /// Reports each string that was decoded incorrectly or begins with a typographic quote. Comments are ignored. A
+    /// message never quotes a value, because even a variable outside `murmur` may hold a password.
+    ///
+    /// @param path the keys that lead to `value`, separated by dots
+    static void check(String path, ConfigValue value, Problems problems) {
         switch (value) {
             case ConfigObject block ->
                 block.forEach((key, inner) -> {
-                    checkText(key, inner, problems);
-                    check(inner, problems);
+                    String innerPath = path.isEmpty() ? key : path + "." + key;
+                    checkText(key, "the key " + innerPath, inner, problems);
+                    check(innerPath, inner, problems);
                 });
-            case ConfigList list -> list.forEach(element -> check(element, problems));
+            case ConfigList list -> list.forEach(element -> check(path, element, problems));
             default -> {
                 if (value.unwrapped() instanceof String text) {
-                    checkText(text, value, problems);
+                    checkText(text, "the value of " + path, value, problems);
                 }
             }
         }
     }
 
-    private static void checkText(String text, ConfigValue value, Problems problems) {
-        String where = "\"" + text + "\" (" + value.origin().description() + ") ";
+    private static void checkText(String text, String name, ConfigValue value, Problems problems) {
+        String where = name + " (" + value.origin().description() + ") ";
         if (text.contains(REPLACEMENT_CHARACTER)) {
-            problems.add(where + "contains bytes that are not valid UTF-8" + SAVE_AS);
+            problems.add(where + "contains bytes that are not valid UTF-8" + SAVE_AS
+                    + ". For a variable, also check that the locale is UTF-8");
         } else if (!text.isEmpty() && CURLY_QUOTES.indexOf(text.charAt(0)) >= 0) {
             problems.add(where + "begins with a typographic quote; write plain ones: \"");
         }

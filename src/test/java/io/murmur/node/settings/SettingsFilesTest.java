@@ -1,6 +1,7 @@
 package io.murmur.node.settings;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -343,6 +344,29 @@ final class SettingsFilesTest {
         String text = "# M\u00FChle\n" + Files.readString(good("murmur.storage.lanes = 7"));
         Path file = Files.write(folder.resolve("latin.conf"), text.getBytes(StandardCharsets.ISO_8859_1));
         assertEquals(7, NodeSettings.load(file, Map.of()).lanes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "\"hunter\uFFFDxyzzy\"",
+                "\u201Chunter-xyzzy\u201D",
+                "hunter@xyzzy",
+                "hunter,xyzzy",
+                "hunter$xyzzy",
+                "hunter{xyzzy",
+                "hunter]xyzzy",
+                "\"hunter\"xyzzy\"",
+                "\"hunter\\xyzzy\"",
+                "[hunter xyzzy"
+            })
+    void noErrorQuotesAPassword(String written) throws Exception {
+        for (String key : List.of("murmur.access.users.default.password", "murmur.cluster.join-token", "my-secret")) {
+            String said =
+                    refusalOf(good(key + " = " + written + "\n\n# a comment\nmurmur.tls.key-password = ${?my-secret}"));
+            assertTrue(said.contains("good.conf: "), said);
+            assertFalse(said.contains("hunter") || said.contains("xyzzy"), said);
+        }
     }
 
     @Test
