@@ -5,25 +5,20 @@ import io.murmur.consensus.group.message.CrossGroup;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.Sequenced;
-import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandKeys;
 import io.murmur.server.redis.command.CommandRegistry.Entry;
-import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.command.InnerCall;
 import io.murmur.server.redis.scripts.ScriptSubcommands;
 import io.murmur.server.redis.session.Transaction;
 import io.murmur.shard.GroupPlan;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// Creates the handlers that execute the decisions of [GroupRouter]. Each method returns an [Entry], and nothing is
@@ -42,10 +37,10 @@ final class GroupHandlers {
 
     private final GroupSender sender;
     private final GroupTransactions transactions;
-    private final ScriptSubcommands scripts;
+    private final ScriptBroadcast scripts;
 
     GroupHandlers(GroupSender sender, GroupTransactions transactions, ScriptSubcommands scripts) {
-        this.scripts = scripts;
+        this.scripts = new ScriptBroadcast(sender, scripts);
         this.sender = sender;
         this.transactions = transactions;
     }
@@ -96,45 +91,9 @@ final class GroupHandlers {
         return routedEntry(facts, handler, mayBlock(facts));
     }
 
-    /// Returns an entry that sends a subcommand of `SCRIPT` to every group, because each group stores its own scripts.
+    /// Returns an entry that sends a subcommand of `SCRIPT` to every group.
     Entry sendToAllGroups(CommandFacts facts) {
-        return new Entry(facts, facts.displayName(), this::broadcast, true, false);
-    }
-
-    private void broadcast(Call call) {
-        GroupPlan plan = sender.plan();
-        if (plan.isEmpty()) {
-            // The last namespace with groups has changed its protocol since the command was routed.
-            call.answer(FailureReplies.of(Failure.TRY_AGAIN));
-            return;
-        }
-        if (call.request().is(1, "FLUSH")) {
-            sender.accessLog().recordAction(call.session(), "SCRIPT FLUSH");
-        }
-        List<Reply> replies = new ArrayList<>();
-        Consumer<Reply> onReply = reply -> {
-            replies.add(reply);
-            if (replies.size() == plan.replicas().size()) {
-                scripts.completeAfterGroups(call, replies.stream().reduce(reply, GroupHandlers::combine));
-            }
-        };
-        for (GroupId group : plan.replicas().keySet()) {
-            GroupRequest request = GroupSender.requestOf(call, new GroupOperation.Command(call.request()));
-            // These requests are sent as reads, because they may overlap and are safe to retry.
-            sender.send(call, group, true, request, onReply);
-        }
-    }
-
-    /// Combines the replies of two groups to `SCRIPT`. An error from either group is the result, and a script exists
-    /// only if both groups have it.
-    private static Reply combine(Reply left, Reply right) {
-        if (left instanceof Reply.Array(var leftElements) && right instanceof Reply.Array(var rightElements)) {
-            return new Reply.Array(IntStream.range(0, leftElements.size())
-                    .mapToObj(index -> combine(leftElements.get(index), rightElements.get(index)))
-                    .toList());
-        }
-        // In the reply to `SCRIPT EXISTS`, 0 means that the group lacks the script.
-        return right instanceof Reply.Failure || right.equals(Replies.ZERO) ? right : left;
+        return new Entry(facts, facts.displayName(), scripts::handle, true, false);
     }
 
     /// Returns an entry that executes `WATCH`.

@@ -12,6 +12,7 @@ import io.murmur.server.redis.scripts.ScriptPeers.Kind;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
@@ -90,9 +91,9 @@ public final class NodeScripts {
         return peers.ask(Kind.LOAD, script.code().bytes(), _ -> false);
     }
 
-    /// Returns whether this node has a script.
-    CompletableFuture<Boolean> has(String digest) {
-        return local.has(digest);
+    /// Returns a script if this node has it.
+    CompletableFuture<Optional<ScriptSource>> find(String digest) {
+        return local.has(digest).thenApply(_ -> Optional.ofNullable(local.get(digest)));
     }
 
     /// Deletes the scripts of all reachable nodes.

@@ -10,9 +10,15 @@ import io.murmur.script.ScriptSource;
 import io.murmur.server.redis.command.AccessLog;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /// Executes the subcommands of `SCRIPT` on the [NodeScripts]. If the cluster has groups, they get these commands
 /// instead, and [#completeAfterGroups] repeats their changes.
@@ -31,20 +37,28 @@ public record ScriptSubcommands(NodeScripts scripts, NamespaceSource namespaces,
     }
 
     private void exists(Call call) {
-        List<CompletableFuture<Boolean>> results = IntStream.range(
-                        2, call.request().size())
-                .mapToObj(index -> has(call.request(), index))
-                .toList();
-        call.await(
-                CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new)),
-                _ -> call.answer(new Reply.Array(results.stream()
-                        .map(result -> Reply.number(result.join() ? 1 : 0))
-                        .toList())));
+        call.await(findOnNode(call.request()), found -> {
+            Set<String> known = found.stream().map(ScriptSource::digest).collect(Collectors.toCollection(HashSet::new));
+            call.answer(new Reply.Array(digestsIn(call.request())
+                    .map(digest -> Reply.number(known.contains(digest) ? 1 : 0))
+                    .toList()));
+        });
     }
 
-    private CompletableFuture<Boolean> has(Request request, int index) {
-        String digest = ScriptSource.parseDigest(request, index);
-        return digest == null ? CompletableFuture.completedFuture(false) : scripts.has(digest);
+    /// Returns the scripts of a `SCRIPT EXISTS` that this node has.
+    public CompletableFuture<List<ScriptSource>> findOnNode(Request request) {
+        List<CompletableFuture<Optional<ScriptSource>>> results =
+                digestsIn(request).map(scripts::find).toList();
+        return CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
+                .thenApply(_ -> results.stream()
+                        .flatMap(result -> result.join().stream())
+                        .toList());
+    }
+
+    /// Returns an empty string for each argument that is no digest.
+    private static Stream<String> digestsIn(Request request) {
+        return IntStream.range(2, request.size())
+                .mapToObj(index -> Objects.requireNonNullElse(ScriptSource.parseDigest(request, index), ""));
     }
 
     private void flush(Call call) {
@@ -53,12 +67,11 @@ public record ScriptSubcommands(NodeScripts scripts, NamespaceSource namespaces,
         call.await(scripts.flush(), _ -> call.answer(Replies.OK));
     }
 
-    /// Replies to a subcommand that all groups have executed. The nodes flush after the groups, because they would
+    /// Replies to a subcommand that has succeeded in all groups. The nodes flush after the groups, because they would
     /// otherwise fetch a script from them again.
     public void completeAfterGroups(Call call, Reply reply) {
         Request request = call.request();
-        boolean concernsNodes = !(reply instanceof Reply.Failure)
-                && namespaces.current().all().stream().anyMatch(Namespace::isLeaderless);
+        boolean concernsNodes = namespaces.current().all().stream().anyMatch(Namespace::isLeaderless);
         if (concernsNodes && request.is(1, "LOAD")) {
             call.await(scripts.loadChecked(ScriptSource.of(request.bytesAt(2))), _ -> call.answer(reply));
         } else if (concernsNodes && request.is(1, "FLUSH")) {

@@ -5,9 +5,11 @@ import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.script.ScriptSource;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Collections;
@@ -20,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Execution(ExecutionMode.CONCURRENT)
 final class GroupRouterTest {
@@ -539,6 +543,21 @@ final class GroupRouterTest {
         assertEquals("0", client.ask("EXISTS", "raft:half"));
         assertEquals("OK", client.ask("SCRIPT", "FLUSH"));
         assertTrue(other.ask("EVALSHA", sha, "1", "spread:{a}", "").startsWith("-NOSCRIPT"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "1 spread:{a}"})
+    void scriptOfEvalExistsAndThenRunsInEveryPartition(String keys) throws IOException {
+        String source = "return(" + keys.length() + "+7000)";
+        String sha = ScriptSource.of(source.getBytes(StandardCharsets.UTF_8)).digest();
+        assertEquals("[0]", other.ask("SCRIPT", "EXISTS", sha));
+        String result = client.ask(("EVAL " + source + " " + keys).split(" ", -1));
+
+        assertEquals("[0, 1, 0, 1]", other.ask("SCRIPT", "EXISTS", "0".repeat(40), sha, "short", sha));
+
+        for (String key : List.of("raft:a", "spread:{b}", "spread:{c}")) {
+            assertEquals(result, other.ask("EVALSHA", sha, "1", key));
+        }
     }
 
     @Test

@@ -62,7 +62,9 @@ final class NodeScriptsTest {
 
     private List<Boolean> holders(ScriptSource script) {
         settle();
-        return nodes.stream().map(node -> node.has(script.digest()).join()).toList();
+        return nodes.stream()
+                .map(node -> node.find(script.digest()).join().isPresent())
+                .toList();
     }
 
     @Test
