@@ -89,10 +89,8 @@ record RestartCheck(
     }
 
     String text(boolean allowsDowntime) {
-        String downtime =
-                "While a node is down, requests fail in these namespaces, because too few replicas remain for their"
-                        + " quorums: "
-                        + String.join(", ", failingNamespaces) + ".\n";
+        String downtime = "While a node is down, requests fail in these namespaces, which then lack a quorum: "
+                + String.join(", ", failingNamespaces) + ".\n";
         if (canRestart) {
             return "You may restart one node.\n" + (failingNamespaces.isEmpty() ? "" : downtime);
         } else if (obstacles.isEmpty() && !failingNamespaces.isEmpty() && !allowsDowntime) {

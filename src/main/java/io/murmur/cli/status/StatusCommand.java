@@ -69,10 +69,9 @@ public final class StatusCommand implements Callable<Integer> {
 
     @Option(
             names = "--can-restart",
-            description =
-                    "Only check whether one node may be restarted now, and exit with 0 if so. All nodes must be ready,"
-                        + " reach each other, have caught up, and be up in Pekko Cluster. Each namespace must keep its"
-                        + " quorums without one node.")
+            description = "Only check whether one node may be restarted now, and exit with 0 if so. All nodes must be"
+                    + " ready, reach each other, have caught up, and be up in Pekko Cluster. Each namespace must keep"
+                    + " its quorums without one node.")
     private boolean checksRestart;
 
     @Option(

@@ -40,8 +40,6 @@ final class HoconErrors {
         for (Mistake mistake : MISTAKES) {
             text = mistake.pattern.matcher(text).replaceAll(mistake.message);
         }
-        return cause instanceof ConfigException.Parse && !(cause instanceof ConfigException.UnresolvedSubstitution)
-                ? Secrets.redactParseError(text, cause.origin())
-                : text;
+        return Secrets.redactParseError(text, cause.origin());
     }
 }

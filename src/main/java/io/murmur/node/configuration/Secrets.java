@@ -30,12 +30,15 @@ final class Secrets {
     /// has split a password that lacks its quotation marks, and may notice that only in the next line.
     static String redactParseError(String message, @Nullable ConfigOrigin origin) {
         String file = origin == null ? null : origin.filename();
-        if (origin == null || file == null || !mayHoldSecret(Path.of(file), origin.lineNumber())) {
+        if (origin == null
+                || file == null
+                || !message.contains("'")
+                || !mayHoldSecret(Path.of(file), origin.lineNumber())) {
             return message;
         }
         return origin.description()
-                + ": this line or the previous one is not valid. The details could show a secret. Put"
-                + " the value in double quotes, and a backslash before each \\ and \" in it";
+                + ": this line or the previous one is not valid. The details could show a secret."
+                + " Put the value in double quotes, and a backslash before each \\ and \" in it";
     }
 
     private static boolean mayHoldSecret(Path file, int lineNumber) {

@@ -239,6 +239,7 @@ final class SettingsFilesTest {
                 "murmur.log.level = \"info      | 3: the closing quotation mark of a string is missing",
                 "murmur.log { level = info       | 4: the file ends within a block: a closing } is missing",
                 "murmur.log { level = info } }   | 3: this } closes no block",
+                "murmur.tls { key-password = a   | 4: the file ends within a block: a closing } is missing",
                 "murmur.log.level = ${LEVEL}     | 3: ${LEVEL} has no value; set this variable in the environment of"
                         + " the node, or correct its name",
             })
