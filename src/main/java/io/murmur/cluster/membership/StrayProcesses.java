@@ -20,7 +20,7 @@ final class StrayProcesses {
 
     private final long ownBoot;
     private List<Long> listed = List.of();
-    private Set<Long> noticed = Set.of();
+    private Set<Long> noticed = new TreeSet<>();
     private long probeNanos;
     private boolean hasProbed;
 

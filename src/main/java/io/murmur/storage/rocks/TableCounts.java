@@ -18,7 +18,7 @@ public final class TableCounts {
     /// The assumed size of an entry in a file whose properties cannot be read.
     private static final int ENTRY_BYTES = 100;
 
-    /// @param entries the rows and the deletions
+    /// The counts of one file. Its entries are its rows and its deletions.
     public record Counts(long entries, long deletions) {}
 
     private final Map<String, Counts> byName = new HashMap<>();
