@@ -58,16 +58,19 @@ final class CollectionCorrections {
     }
 
     /// Makes the head agree with the tree, and returns false if that must be tried again.
-    boolean correctHead() {
+    ///
+    /// @param isByCommand whether a command has just removed elements
+    boolean correctHead(boolean isByCommand) {
         KeyType type = collection.prepareTree() ? local.type() : null;
         if (type == null || !collection.isReplica()) {
             return true;
         }
         StoredObject head = collection.head();
-        boolean endsEarlier = local.endsAt() != Expiry.NEVER
+        long endsAt = local.endsAt(collection, context.now().wallMillis());
+        boolean endsEarlier = endsAt != Expiry.NEVER
                 && head.rowSpans().stream()
                         .anyMatch(span -> new Element(type, null).equals(span.element())
-                                && head.fieldExpiryTimeOf(span) > local.endsAt());
+                                && head.fieldExpiryTimeOf(span) > endsAt);
         if (!endsEarlier && !hasWrongSize(head)) {
             return true;
         }
@@ -85,13 +88,10 @@ final class CollectionCorrections {
         if (local.count() == 0
                 && (!collection.mayHaveHiddenValues(head)
                         || !RowStage.allIn(head).isEmpty())) {
-            createEvent(collection.owner(), (event, terms) -> HeadMarks.endRows(head, type, event, terms));
+            createEvent(collection.owner(), (event, terms) -> HeadMarks.endRows(head, type, isByCommand, event, terms));
         } else {
             var note = new RowNote(
-                    type,
-                    local.bytes(),
-                    local.endsAt(),
-                    local.endsAt() == Expiry.NEVER ? VersionVector.EMPTY : head.context());
+                    type, local.bytes(), endsAt, endsAt == Expiry.NEVER ? VersionVector.EMPTY : head.context());
             createEvent(collection.owner(), (event, terms) -> HeadMarks.note(head, note, event, terms));
         }
         return true;

@@ -221,7 +221,7 @@ final class LargeCollection implements LocalCollection.Source {
     }
 
     void finish() {
-        boolean isCorrect = corrections.correctHead();
+        boolean isCorrect = corrections.correctHead(false);
         if (prepareTree() && mayFree) {
             try {
                 all.spendOnFreeing(rowsMax -> local.free(this, rowsMax));

@@ -370,7 +370,7 @@ final class WriteDraft implements RowEdit.Draft {
             LargeCollection collection = collectionOf(key);
             // The next command of the batch must find the key gone if this one has removed its last element.
             if (hasRemoved) {
-                collection.corrections().correctHead();
+                collection.corrections().correctHead(true);
             }
         }
         return () -> keys.stream()

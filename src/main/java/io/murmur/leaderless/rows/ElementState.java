@@ -126,6 +126,14 @@ record ElementState(Element element, StoredObject inHead, StoredObject row, Stor
         return earliest < latest ? earliest : Expiry.NEVER;
     }
 
+    /// Returns the time at which the last value of the field expires, or 0 if it has none.
+    long endsAt(long wallMillis) {
+        return liveValues(wallMillis).stream()
+                .mapToLong(this::fieldExpiryTimeOf)
+                .max()
+                .orElse(0);
+    }
+
     private List<Sibling> liveValues(long wallMillis) {
         List<Sibling> values = new ArrayList<>(1);
         for (StoredObject object : List.of(inHead, row)) {

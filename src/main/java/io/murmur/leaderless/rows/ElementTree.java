@@ -153,23 +153,37 @@ final class ElementTree implements StoredKeys {
         return nextChange <= wallMillis;
     }
 
-    /// Returns some of the fields that must be written again by now.
-    List<Value> takeChanges(long wallMillis) {
-        List<Value> names = new ArrayList<>();
-        Set<Value> keys = rows.scan(
+    /// Returns the first fields that will change their values.
+    List<Value> changingNames() {
+        return nextChange == Expiry.NEVER
+                ? List.of()
+                : changeKeys().stream().map(this::nameAt).toList();
+    }
+
+    private Set<Value> changeKeys() {
+        return rows.scan(
                         changeKeyOf(nextChange).toByteArray(),
                         changeKeyOf(Expiry.NEVER).toByteArray(),
                         CHANGES_MAX + 1)
                 .keySet();
-        for (Value key : keys) {
+    }
+
+    private Value nameAt(Value changeKey) {
+        return Value.ofOwned(
+                Objects.requireNonNull(rows.getChecked(changeKey.bytes())).bytes());
+    }
+
+    /// Returns some of the fields that must be written again by now.
+    List<Value> takeChanges(long wallMillis) {
+        List<Value> names = new ArrayList<>();
+        for (Value key : changeKeys()) {
             nextChange = new BytesReader(key.bytes())
                     .skip(startOf(generation).size() + 1)
                     .i64();
             if (nextChange > wallMillis || names.size() == CHANGES_MAX) {
                 return names;
             }
-            names.add(Value.ofOwned(
-                    Objects.requireNonNull(rows.getChecked(key.bytes())).bytes()));
+            names.add(nameAt(key));
             rows.delete(key.bytes());
         }
         nextChange = Expiry.NEVER;

@@ -159,14 +159,18 @@ public final class HeadMarks {
     /// Deletes all rows of a collection that is empty or has expired. Its pending deadlines and the hidden values of
     /// other types end with it. A deadline that has passed stays, because it may hide elements that other replicas
     /// hold.
-    public static StoredObject endRows(StoredObject head, KeyType type, NewEvents event, Terms terms) {
+    ///
+    /// @param isByCommand false if a merge has emptied the collection. No client has seen the hidden values then,
+    ///     so they stay
+    public static StoredObject endRows(
+            StoredObject head, KeyType type, boolean isByCommand, NewEvents event, Terms terms) {
         long wallMillis = terms.wallMillis();
         Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
         boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
                 && head.siblings().stream()
-                        .noneMatch(sibling -> sibling.elementName() != null
-                                && Addition.typeOf(sibling) == type
-                                && isAlive.test(sibling));
+                        .filter(isAlive)
+                        .noneMatch(
+                                value -> Addition.typeOf(value) == type ? value.elementName() != null : !isByCommand);
         List<Sibling> pending = head.deadlines().pending(wallMillis);
         return write(
                 head,

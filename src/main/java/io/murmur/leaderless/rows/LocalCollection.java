@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.StoredKeys;
+import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RowStage;
 import io.murmur.leaderless.value.Sibling;
@@ -524,9 +525,17 @@ public final class LocalCollection {
         return tree.count();
     }
 
-    /// See [ElementTree#endsAt].
-    public long endsAt() {
-        return tree.endsAt();
+    /// See [ElementTree#endsAt]. An older concurrent value of a field can outlast the one in the tree.
+    public long endsAt(Source source, long wallMillis) {
+        try {
+            return tree.endsAt() == Expiry.NEVER
+                    ? Expiry.NEVER
+                    : statesOf(tree.changingNames(), source).stream()
+                            .mapToLong(state -> state.endsAt(wallMillis))
+                            .reduce(tree.endsAt(), Math::max);
+        } catch (RowStore.Damaged _) {
+            return Expiry.NEVER;
+        }
     }
 
     EventIndex index() {

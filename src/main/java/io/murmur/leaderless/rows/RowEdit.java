@@ -170,7 +170,7 @@ public final class RowEdit {
                                                 && rule.type() == Addition.typeOf(span))))) {
             KeyType type =
                     Objects.requireNonNull(head.rowSpans().getFirst().element()).type();
-            draft.change(owner, 1, event -> HeadMarks.endRows(head, type, event, terms));
+            draft.change(owner, 1, event -> HeadMarks.endRows(head, type, true, event, terms));
         }
     }
 
