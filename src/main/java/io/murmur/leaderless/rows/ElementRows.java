@@ -1,5 +1,6 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.leaderless.value.FieldLifetime;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
@@ -16,6 +17,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The keys of element rows, and the rules by which a head deletes their events.
@@ -70,11 +72,13 @@ public final class ElementRows {
     /// key, because it supersedes events that the delete has not seen. It also stays with the sums of deleted
     /// counts, which their writers may have continued.
     public static StoredObject withoutDeleted(StoredObject head, StoredObject row, Safeguards safeguards) {
+        Predicate<Sibling> isKept = event ->
+                event.dot().counter() > RowSpan.deletedUpTo(head, event.dot().actor());
         List<Sibling> kept = new ArrayList<>(row.siblings().size());
         Totals totals = row.superseded();
         for (Sibling sibling : row.siblings()) {
             Dot dot = sibling.dot();
-            if (sibling.elementName() == null || dot.counter() > RowSpan.deletedUpTo(head, dot.actor())) {
+            if (sibling.elementName() == null || isKept.test(sibling) || timesValueIn(row, sibling, isKept)) {
                 kept.add(sibling);
             } else if (sibling.part() instanceof RunningTotal count && safeguards.has(Safeguard.KEEP_DELETED_SUMS)) {
                 totals = totals.with(new Totals.Entry(dot, count.total(), count.fraction()));
@@ -86,6 +90,15 @@ public final class ElementRows {
         return kept.isEmpty() && totals.isEmpty() && deletedIn(head).dominates(row.context())
                 ? StoredObject.ABSENT
                 : StoredObject.of(row.context(), kept, totals);
+    }
+
+    /// Returns whether an event is the lifetime of one of the selected values. It must not end with the span of its own
+    /// writer, because a renewal of the key may have kept only the span of the value.
+    static boolean timesValueIn(StoredObject row, Sibling event, Predicate<Sibling> selector) {
+        return event.part() instanceof FieldLifetime lifetime
+                && row.siblings().stream()
+                        .anyMatch(value ->
+                                value.isValue() && lifetime.appliesTo().covers(value.dot()) && selector.test(value));
     }
 
     /// Returns the events of rows that `head` has deleted.

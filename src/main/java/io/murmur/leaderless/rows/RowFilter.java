@@ -108,15 +108,18 @@ record RowFilter(
     /// Returns a row without the values that readers do not see.
     StoredObject apply(StoredObject row) {
         List<Sibling> shown = new ArrayList<>(row.siblings());
-        return shown.removeIf(this::hides) ? row.withSiblings(shown) : row;
+        return shown.removeIf(event -> hides(row, event)) ? row.withSiblings(shown) : row;
     }
 
-    private boolean hides(Sibling sibling) {
-        return sibling.elementName() != null
-                && (sibling.dot().counter() <= hiddenUpTo(sibling.dot().actor())
-                        || !isAfterCutoff(sibling)
-                        || RowStage.hides(stages, sibling)
-                        || ConversionMark.hides(conversions, sibling));
+    private boolean hides(StoredObject row, Sibling event) {
+        return event.elementName() != null
+                && ((hasEnded(event) && !ElementRows.timesValueIn(row, event, value -> !hasEnded(value)))
+                        || RowStage.hides(stages, event)
+                        || ConversionMark.hides(conversions, event));
+    }
+
+    private boolean hasEnded(Sibling event) {
+        return event.dot().counter() <= hiddenUpTo(event.dot().actor()) || !isAfterCutoff(event);
     }
 
     /// Returns whether this filter shows the same events as `earlier`. A new writer has no rows yet.

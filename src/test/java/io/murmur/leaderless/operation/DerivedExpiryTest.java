@@ -69,6 +69,8 @@ class DerivedExpiryTest {
         the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |
         a merge that empties a set keeps an unseen string | a SADD k x y | b SET k text;a SADD k z;a SREM k z | text |
         an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} |
+        a renewal of the key revives no expired field | b HSET k f 1 g 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
+        nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
         nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
         a cleanup keeps the deadline that bridges two others | a HSET k a 1;a PEXPIREAT k @50 | a PEXPIREAT k @300;wait 100;b HSET k b 1 c 1;b PEXPIREAT k @9000;heal;b HPEXPIREAT k @200 FIELDS 1 c;wait 300;b HSET k b 2;wait 1500;wait 100 | {a=1 b=2} @9000 |

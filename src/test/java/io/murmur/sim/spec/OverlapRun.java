@@ -35,6 +35,7 @@ final class OverlapRun {
     private final List<TestedKey> expiring = new ArrayList<>();
     private final List<Counter> counters = new ArrayList<>();
     private boolean mayLoseDisk;
+    private boolean haveFaultsEnded;
 
     private static final class Counter {
         private final TestedKey key;
@@ -89,6 +90,7 @@ final class OverlapRun {
             }
             counters.forEach(this::countAndDrain);
         }
+        haveFaultsEnded = true;
         cluster.endFaults();
         cluster.pass(LINGERING_MILLIS);
         if (cluster.converge(_ -> true)) {
@@ -112,8 +114,8 @@ final class OverlapRun {
         boolean isSudden = random.nextInt(4) == 0;
         long delayNanos = isSudden ? random.nextLong(BURST_MILLIS * World.MILLI) : 0;
         switch (random.nextInt(5)) {
-            case 0 -> world.after(delayNanos, () -> cluster.stop(victim, false));
-            case 1 -> world.after(delayNanos, () -> cluster.split(node -> node == victim ? 1 : 0));
+            case 0 -> injectAfter(delayNanos, () -> cluster.stop(victim, false));
+            case 1 -> injectAfter(delayNanos, () -> cluster.split(node -> node == victim ? 1 : 0));
             case 2 -> {
                 if (mayLoseDisk) {
                     mayLoseDisk = false;
@@ -125,6 +127,14 @@ final class OverlapRun {
             default -> {}
         }
         cluster.pass(isSudden ? 0 : ScriptedCluster.DETECTION_MILLIS);
+    }
+
+    private void injectAfter(long delayNanos, Runnable fault) {
+        world.after(delayNanos, () -> {
+            if (!haveFaultsEnded) {
+                fault.run();
+            }
+        });
     }
 
     private void logAll(String line) {
