@@ -3,6 +3,7 @@ package io.murmur.leaderless.value;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.encoding.KeyType;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import java.util.List;
 
@@ -21,11 +22,17 @@ public record RowNote(KeyType type, long bytes, long endsAt, VersionVector appli
         for (Sibling sibling : siblings) {
             if (sibling.part() instanceof RowNote note
                     && note.appliesTo.covers(span.dot())
-                    && note.element().equals(span.element())) {
+                    && note.element().equals(span.element())
+                    && siblings.stream().noneMatch(other -> note.isOutdatedBy(other, sibling.dot()))) {
                 latest = Math.max(latest, note.endsAt);
             }
         }
         return latest == Long.MIN_VALUE ? Expiry.NEVER : latest;
+    }
+
+    /// A concurrent renewal of the key may keep rows alive that had expired for the writer of this note.
+    private boolean isOutdatedBy(Sibling other, Dot own) {
+        return other.isExpiry() && !appliesTo.covers(other.dot()) && !other.expiryCovers(own);
     }
 
     @Override

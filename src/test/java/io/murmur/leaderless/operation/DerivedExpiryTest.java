@@ -71,6 +71,8 @@ class DerivedExpiryTest {
         an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} |
         a renewal of the key revives no expired field | b HSET k f 1 g 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
+                emptying a new set erases no renewed one | a SADD k x y;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a SADD k v w;a SREM k v w | {x y} @900 |
+        nor does the expiry of a new field | a HSET k e 1 f 1;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;wait 100 | {e=1 f=1} @900 |
         a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
         nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
         a cleanup keeps the deadline that bridges two others | a HSET k a 1;a PEXPIREAT k @50 | a PEXPIREAT k @300;wait 100;b HSET k b 1 c 1;b PEXPIREAT k @9000;heal;b HPEXPIREAT k @200 FIELDS 1 c;wait 300;b HSET k b 2;wait 1500;wait 100 | {a=1 b=2} @9000 |
