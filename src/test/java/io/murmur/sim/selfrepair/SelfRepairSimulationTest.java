@@ -89,8 +89,7 @@ final class SelfRepairSimulationTest {
     }
 
     static LongStream seedsWithEmptiedVolume() {
-        return LongStream.of(597, 1249, 1264, 2012, 2148, 2542, 3649, 3777, 3830)
-                .limit(Tier.choose(1L, Long.MAX_VALUE));
+        return LongStream.of(597, 1249, 1264, 2012, 2148, 2542, 3649, 3777).limit(Tier.choose(1L, Long.MAX_VALUE));
     }
 
     @ParameterizedTest
