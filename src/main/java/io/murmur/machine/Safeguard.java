@@ -57,6 +57,14 @@ public enum Safeguard {
     NEW_KEY_DROPS_DEADLINE,
     /// The deadlines and hidden values of a collection end with its last element. Protects: G11.
     END_KEY_WITH_LAST_ELEMENT,
+    /// A removal that finds nothing leaves the pending deadlines. Protects: unseen additions expire.
+    IDLE_REMOVAL_KEEPS_DEADLINE,
+    /// A new value of an element replaces its expired events too. Protects: a renewal revives no replaced count.
+    REPLACE_EXPIRED_ELEMENT,
+    /// A merge that empties a large collection keeps the values of other types. Protects: unseen writes survive.
+    MERGE_KEEPS_HIDDEN_VALUES,
+    /// A large hash ends with its last value, even an older concurrent one. Protects: G12.
+    END_WITH_LAST_VALUE,
     /// A write that supersedes increments records their running total, so that a merge can subtract it. Protects:
     /// conflicts.
     SUBTRACT_SUPERSEDED_INCREMENTS,
@@ -698,6 +706,8 @@ public enum Safeguard {
     REMOVAL_NEEDS_HEAD,
     /// A count that a delete has cut is read from a quorum first. Protects: deleted increments do not count.
     FETCH_DELETED_SUMS,
+    /// A count that lacks its deleted sum is taken only after all replicas were asked for it. Protects: G13.
+    TAKE_ONLY_KNOWN_COUNTS,
     /// A replica keeps the sums that a `RENAME` has read until its delete arrives. Protects: G13.
     HOLD_MOVED_SUMS,
     /// A writer does not continue a count that a delete has cut. Protects: later increments count.

@@ -7,6 +7,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.hash.Field;
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Content.Head;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
@@ -115,7 +116,9 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         EarlierCounts moved = null;
         if (request.size() > MOVED_INDEX && safeguards.has(Safeguard.HOLD_MOVED_SUMS)) {
             var tree = (ReadOnlyTree) Objects.requireNonNull(keys.treeOf(key));
-            if (cursor == 0) {
+            if (!keys.mayTake(key)) {
+                throw new Aborted("TRYAGAIN", "this replica lacks a deleted sum of a counter; nothing was done");
+            } else if (cursor == 0) {
                 tree.collection().holdSums(past.context());
             }
             moved = new EarlierCounts(

@@ -40,7 +40,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// For a large collection, steps 1 and 3 are a [RowSync].
 /// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait]. If it lacks the deleted sums
-/// of some counts, step 1 is tried once for their rows.
+/// of some counts, step 1 is tried once for their rows. A program that would take such a count needs all replicas.
 ///
 /// A plain write comes here from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its
 /// quorum replace the read of step 1, and step 2 corrects these events ([FirstRound]).
@@ -98,6 +98,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
     private LaneWork work;
 
     private WholeWriteWait wholeWrites = new WholeWriteWait();
+    private boolean asksAllForSums;
     private boolean isResumed;
     private boolean isAbandoned;
 
@@ -159,7 +160,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                     this);
         } else if (object == null) {
             // Only the replica that a `RENAME` has read may have the deleted sum of a row.
-            Quorum read = key.isElementRow() ? reachableReplicas() : Objects.requireNonNull(quorums.read());
+            Quorum read = key.isElementRow() ? holdersOfRows() : Objects.requireNonNull(quorums.read());
             reads.put(key, task.keyRequests().read(key, read, task.seen(), keyTicket, now, out));
         } else if (phase == Phase.READING) {
             var push = new PushMachine.Push(object, 1, false, true);
@@ -178,7 +179,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
         unstored.remove(key);
         if (keyOutcome instanceof Outcome.Read(var object) && read != null) {
             onRead(key, object, read.replies());
-        } else if (keyOutcome instanceof Outcome.Failed(var failure) && !key.isElementRow()) {
+        } else if (keyOutcome instanceof Outcome.Failed(var failure) && (!key.isElementRow() || asksAllForSums)) {
             if (phase == Phase.REPLICATING) {
                 failReplication(out);
             } else if (read != null) {
@@ -253,11 +254,9 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             return;
         }
         phase = Phase.EXECUTING;
-
-        out.send(
-                target.self(),
-                discovery.addTo(work.toRequest(target.routing(0), wholeWrites.continues(now), !ticket.isExtended())),
-                ticket.remainingMillis(now));
+        var request =
+                work.toRequest(target.routing(0), wholeWrites.continues(now), !ticket.isExtended(), asksAllForSums);
+        out.send(target.self(), discovery.addTo(request), ticket.remainingMillis(now));
     }
 
     @Override
@@ -308,28 +307,30 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             return;
         }
         if (!lackingSums.isEmpty()) {
+            // The replica asks a second time only if the program would take such a count.
+            asksAllForSums = !wholeWrites.continues(now);
             wholeWrites.end();
-            if (quorums.read() != null) {
+            if (quorums.read() != null || asksAllForSums) {
                 phase = Phase.READING;
                 waiting.addAll(lackingSums);
             }
         } else {
             RowSyncs rows = task.keyRequests().rows();
-            Quorum reachable = reachableReplicas();
+            Quorum holders = holdersOfRows();
             List<Key> keys = discovery.withFound(work.keys()).stream()
                     .sorted(Comparator.comparing(key -> !rows.wasLarge(key)))
                     .limit(KEYS_IN_FLIGHT_MAX)
                     .toList();
             if (wholeWrites.beginRound(keys.size(), ticket.remainingMillis(now), now)) {
-                keys.forEach(
-                        key -> rows.await(new RowSync.Goal(key, reachable, VersionVector.EMPTY, null, false), this));
+                keys.forEach(key -> rows.await(new RowSync.Goal(key, holders, VersionVector.EMPTY, null, false), this));
             }
         }
         proceed(now, out);
     }
 
-    private Quorum reachableReplicas() {
-        return new Quorum(target, target.voters().count(task.keyRequests().rows()::isReachable));
+    private Quorum holdersOfRows() {
+        RowSyncs rows = task.keyRequests().rows();
+        return new Quorum(target, target.voters().count(node -> asksAllForSums || rows.isReachable(node)));
     }
 
     private void refuse(Failure failure, Outputs<Outcome> out) {

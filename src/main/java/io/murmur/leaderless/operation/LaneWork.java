@@ -36,12 +36,12 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
         return firstRound != null;
     }
 
-    ReplicaRequest toRequest(Routing routing, boolean waits, boolean mayAsk) {
+    ReplicaRequest toRequest(Routing routing, boolean waits, boolean mayAsk, boolean hasAskedAll) {
         return switch (operation) {
             case ClientOperation.Execute(var keys, var program, var id) ->
-                new ReplicaRequest.Execute(routing, keys, program, id, waits, null, mayAsk);
+                new ReplicaRequest.Execute(routing, keys, program, id, waits, null, mayAsk, hasAskedAll);
             case ClientOperation.Query(var keys, var program, _) ->
-                new ReplicaRequest.Execute(routing, keys, program, OperationId.NONE, waits, null, mayAsk);
+                new ReplicaRequest.Execute(routing, keys, program, OperationId.NONE, waits, null, mayAsk, hasAskedAll);
             case ClientOperation.Put put ->
                 new ReplicaRequest.ExecuteWrite(
                         routing, put.key(), put.mutation(), put.past(), put.operation(), firstRound, waits, mayAsk);

@@ -66,7 +66,8 @@ final class CollectionCorrections {
             return true;
         }
         StoredObject head = collection.head();
-        long endsAt = local.endsAt(collection, context.now().wallMillis());
+        long endsAt = local.endsAt(
+                collection, context.now().wallMillis(), context.rules().safeguards());
         boolean endsEarlier = endsAt != Expiry.NEVER
                 && head.rowSpans().stream()
                         .anyMatch(span -> new Element(type, null).equals(span.element())

@@ -38,9 +38,6 @@ import org.jspecify.annotations.Nullable;
 /// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ExecuteWrite]. The [CommandRunner] executes a program on a
 /// [WriteDraft], and applies each effect to it like an ordinary write.
 final class ExecuteStep {
-    /// The most rows of a collection that one program waits to have read from a quorum.
-    private static final int LACKING_SUMS_MAX = 256;
-
     /// The most hidden elements for whose return to the tree a program waits. Another replica is faster for more.
     private static final int REVEALED_ROWS_MAX = 1_000;
 
@@ -52,6 +49,9 @@ final class ExecuteStep {
     private final long correlation;
     private final SortedMap<Key, StoredObject> objects = new TreeMap<>();
     private @Nullable Refusal refusal;
+
+    /// The rows whose counts the program would take, although it cannot see their numbers.
+    private List<Key> takenWithoutSums = List.of();
 
     /// The circumstances under which a batch is decided.
     record Context(NamespaceSource namespaces, Terms.Rules rules, RowLimits rows, LaneCommand.Handle batch, Now now) {
@@ -106,6 +106,8 @@ final class ExecuteStep {
         write.budget().checkNotStopped();
         if (undeclared.isTrial()) {
             draft.replyNow(loaded.from(), new ReplicaReply.NeedsKeys(correlation, undeclared.keys()));
+        } else if (!takenWithoutSums.isEmpty()) {
+            draft.replyNow(loaded.from(), new ReplicaReply.NeedsRows(correlation, takenWithoutSums));
         } else {
             reply(write, result);
         }
@@ -135,7 +137,7 @@ final class ExecuteStep {
                 } else if (collection.wholeWrites().hasPartOfWrite()) {
                     return new ReplicaReply.Refused(correlation, Refusal.BEHIND);
                 } else if (request.needsWholeWrites() && fetchesSums()) {
-                    lackingSums.addAll(collection.local().rowsLackingSums(LACKING_SUMS_MAX));
+                    lackingSums.addAll(collection.wholeWrites().lackingSums());
                 }
             }
         }
@@ -260,6 +262,22 @@ final class ExecuteStep {
         }
 
         @Override
+        public boolean mayTake(Key key) {
+            return mayTake(key, new Mutation.Delete());
+        }
+
+        /// Such a count shows as 0, so its increments would be lost. If no replica has its sum, waiting cannot help.
+        private boolean mayTake(Key key, Mutation effect) {
+            if (takenWithoutSums.isEmpty()
+                    && !request.hasAskedAll()
+                    && write.current(key).hasRows()
+                    && context.rules().safeguards().has(Safeguard.TAKE_ONLY_KNOWN_COUNTS)) {
+                takenWithoutSums = write.collectionOf(key).wholeWrites().lackingSumsReplacedBy(effect);
+            }
+            return takenWithoutSums.isEmpty();
+        }
+
+        @Override
         public CausalPast pastOf(Key key) {
             return write.pastOf(key, false);
         }
@@ -281,7 +299,9 @@ final class ExecuteStep {
 
         @Override
         public boolean apply(Key key, Mutation mutation) {
-            if (refusal == null
+            if (!mayTake(key, mutation)) {
+                return false;
+            } else if (refusal == null
                     && write.current(key).hasRows()
                     && write.collectionOf(key).wholeWrites().wouldReplaceHidden(mutation)) {
                 refusal = Refusal.BEHIND;

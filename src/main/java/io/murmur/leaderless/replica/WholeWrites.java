@@ -2,6 +2,7 @@ package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.HeadMarks;
 import io.murmur.leaderless.rows.LocalCollection;
 import io.murmur.leaderless.value.StoredObject;
@@ -11,6 +12,7 @@ import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,6 +20,9 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides whether a command may use a [LargeCollection] whose rows have not all arrived.
 final class WholeWrites {
+    /// The most rows of a collection that one program waits to have read from other replicas.
+    private static final int LACKING_SUMS_MAX = 256;
+
     private final LargeCollection collection;
     private final LocalCollection local;
     private final int partition;
@@ -72,6 +77,25 @@ final class WholeWrites {
         return effect instanceof ElementRule change
                 ? !(change instanceof AddToElement) && change.names().stream().anyMatch(local::isHidden)
                 : effect.replacesKey() && hasPartOfWrite();
+    }
+
+    /// Returns the first rows that [lack a deleted sum][ElementRows#lacksDeletedSum].
+    List<Key> lackingSums() {
+        return local.rowsLackingSums(LACKING_SUMS_MAX);
+    }
+
+    /// Returns those of the [#lackingSums] whose counts an effect of a program would replace.
+    List<Key> lackingSumsReplacedBy(Mutation effect) {
+        List<Key> rows = lackingSums();
+        if (rows.isEmpty() || effect.replacesKey()) {
+            return rows;
+        }
+        return effect instanceof ElementRule change && !effect.isIncrement()
+                ? change.names().stream()
+                        .map(name -> ElementRows.keyOf(collection.owner(), name))
+                        .filter(rows::contains)
+                        .toList()
+                : List.of();
     }
 
     /// Returns whether the head knows of rows that have not arrived.

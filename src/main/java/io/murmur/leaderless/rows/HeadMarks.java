@@ -166,11 +166,12 @@ public final class HeadMarks {
             StoredObject head, KeyType type, boolean isByCommand, NewEvents event, Terms terms) {
         long wallMillis = terms.wallMillis();
         Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
+        boolean sparesHidden = !isByCommand && terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES);
         boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
                 && head.siblings().stream()
                         .filter(isAlive)
                         .noneMatch(
-                                value -> Addition.typeOf(value) == type ? value.elementName() != null : !isByCommand);
+                                value -> Addition.typeOf(value) == type ? value.elementName() != null : sparesHidden);
         List<Sibling> pending = head.deadlines().pending(wallMillis);
         return write(
                 head,

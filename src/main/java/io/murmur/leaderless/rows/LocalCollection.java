@@ -16,6 +16,8 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -526,10 +528,10 @@ public final class LocalCollection {
     }
 
     /// See [ElementTree#endsAt]. An older concurrent value of a field can outlast the one in the tree.
-    public long endsAt(Source source, long wallMillis) {
+    public long endsAt(Source source, long wallMillis, Safeguards safeguards) {
         try {
-            return tree.endsAt() == Expiry.NEVER
-                    ? Expiry.NEVER
+            return tree.endsAt() == Expiry.NEVER || !safeguards.has(Safeguard.END_WITH_LAST_VALUE)
+                    ? tree.endsAt()
                     : statesOf(tree.changingNames(), source).stream()
                             .mapToLong(state -> state.endsAt(wallMillis))
                             .reduce(tree.endsAt(), Math::max);

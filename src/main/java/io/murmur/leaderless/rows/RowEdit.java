@@ -205,6 +205,7 @@ public final class RowEdit {
         boolean isIncrement = change instanceof AddToElement || change instanceof AddFractionToElement;
         boolean isRemoval = change instanceof RemoveElements;
         boolean isPut = change instanceof PutElements;
+        boolean replacesExpired = isPut && terms.isEnabled(Safeguard.REPLACE_EXPIRED_ELEMENT);
         List<Sibling> conversions = ConversionMark.allIn(head());
         // A conversion must be able to finish with the fields that clients overwrite all the time.
         boolean leavesHead = isPut && !conversions.isEmpty();
@@ -221,7 +222,7 @@ public final class RowEdit {
             // A new value also replaces an original that has expired, which a concurrent renewal could bring back.
             if (isInHead && leavesHead) {
                 leaving.add(state.name());
-            } else if (isInHead || (isPut && state.inHead().isAlive())) {
+            } else if (isInHead || (replacesExpired && state.inHead().isAlive())) {
                 inHead.add(i);
             }
             if (isRemoval
@@ -241,7 +242,7 @@ public final class RowEdit {
                     .filter(event -> !spared.contains(event))
                     .toList();
             StoredObject row = without(spared, shown);
-            if (isPut) {
+            if (replacesExpired) {
                 row = withExpiredCounts(row, expired, states.get(i).element());
             } else {
                 spared.addAll(expired);

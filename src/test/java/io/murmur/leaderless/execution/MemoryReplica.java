@@ -168,6 +168,11 @@ public final class MemoryReplica {
         }
 
         @Override
+        public boolean mayTake(Key key) {
+            return true;
+        }
+
+        @Override
         public CausalPast pastOf(Key key) {
             return objectOf(key).past();
         }

@@ -34,7 +34,7 @@ class DerivedExpiryTest {
     }
 
     /// All replicas know the first column. They learn of the second only at the end. If a safeguard is named, the
-    /// result is wrong without it.
+    /// result is wrong without it, with or without rows.
     @ParameterizedTest(name = "{0}")
     @CsvSource(delimiter = '|', textBlock = """
         a count gets an unseen SET's time | '' | a SET k 0 PXAT @50;b INCRBY k 1 | 1 @50 |
@@ -63,15 +63,15 @@ class DerivedExpiryTest {
         and with the hash | a SET k old;b HSET k f 1 g 1 | a HDEL k f;a HDEL k g | none | END_KEY_WITH_LAST_ELEMENT
         removing the newest element uncovers nothing | '' | a SADD k x;wait 5;b SET k old;wait 5;a SADD k y;heal;a SREM k y | {x} | END_KEY_WITH_LAST_ELEMENT
         expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
-        a late value replaces an expired count | a HINCRBY k f 4;a HSET k g 1 h 1 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
+        a late value replaces an expired count | a HINCRBY k f 4;a HSET k g 1 h 1 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 | REPLACE_EXPIRED_ELEMENT
         also in a row | a HSET k g 1 h 1;a HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
-        also if that count goes on | b HSET k g 1 h 1;b HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
+        also if that count goes on | b HSET k g 1 h 1;b HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 | REPLACE_EXPIRED_ELEMENT
         the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |
-        a merge that empties a set keeps an unseen string | a SADD k x y | b SET k text;a SADD k z;a SREM k z | text |
-        an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} |
+        a merge that empties a set keeps an unseen string | a SADD k x y | b SET k text;a SADD k z;a SREM k z | text | MERGE_KEEPS_HIDDEN_VALUES
+        an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} | END_WITH_LAST_VALUE
         a renewal of the key revives no expired field | b HSET k f 1 g 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
-                emptying a new set erases no renewed one | a SADD k x y;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a SADD k v w;a SREM k v w | {x y} @900 |
+        emptying a new set erases no renewed one | a SADD k x y;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a SADD k v w;a SREM k v w | {x y} @900 |
         nor does the expiry of a new field | a HSET k e 1 f 1;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a HSET k g 1 h 1;a HPEXPIREAT k @150 FIELDS 2 g h;wait 100 | {e=1 f=1} @900 |
         a deleted count is not renewed | a INCRBY k 5 | b DEL k;a PEXPIREAT k @50;a INCRBY k 2;wait 100;b INCRBY k 64;b PEXPIREAT k @900 | 64 @900 |
         nor are deleted rows | a HSET k a 1 b 1 | b DEL k;a PEXPIREAT k @50;a HSET k b 2;wait 100;b HSET k c 1;b PEXPIREAT k @900 | {c=1} @900 |
@@ -82,6 +82,7 @@ class DerivedExpiryTest {
         nor if that was the last field | a HSET k a 1 c 1 | b HPEXPIREAT k @50 FIELDS 2 a c;a HPEXPIREAT k @900 FIELDS 2 a c;wait 100;b HSET k b 1 | {a=1 b=1 c=1} |
         a new count has no old field time | a HSETEX k PXAT @300 FIELDS 1 f 1;a PEXPIREAT k @50 | wait 100;a HINCRBY k f 2;wait 300 | {f=2} | NEW_KEY_DROPS_DEADLINE
         a separate series extends a shortened one | '' | a SADD k x;a PEXPIREAT k @600;wait 5;b SADD k y;b PEXPIREAT k @300;a PEXPIREAT k @50;wait 100;b PEXPIREAT k @900 | {x y} @900 |
+        a removal that finds nothing keeps a time | a HSET k f 1 g 1 | c HINCRBY k f 2;cut c;b DEL k;a PEXPIREAT k @900;exchange;a HDEL k f | {f=2} @900 | IDLE_REMOVAL_KEEPS_DEADLINE
         a new key has no old time | a SADD k x y;a PEXPIREAT k @500 | a SREM k x;b SREM k y;heal;a SADD k z | {z} | NEW_KEY_DROPS_DEADLINE
         """)
     void replicasAgreeOn(String name, String shared, String apart, String shown, @Nullable Safeguard needed) {
@@ -89,7 +90,11 @@ class DerivedExpiryTest {
         assertEquals(shown, shownAfter(history, false, Safeguards.ALL));
         assertEquals(shown, shownAfter(history, true, Safeguards.ALL), "with rows");
         if (needed != null) {
-            assertNotEquals(shown, shownAfter(history, false, Safeguards.without(needed)), "without " + needed);
+            Safeguards off = Safeguards.without(needed);
+            assertNotEquals(
+                    List.of(shown, shown),
+                    List.of(shownAfter(history, false, off), shownAfter(history, true, off)),
+                    "without " + needed);
         }
     }
 

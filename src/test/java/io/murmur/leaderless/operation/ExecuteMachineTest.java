@@ -221,6 +221,36 @@ class ExecuteMachineTest {
     }
 
     @Test
+    void asksAllReplicasBeforeAProgramTakesACountWithoutItsDeletedSum() {
+        askTwiceForASum();
+        assertEquals(List.of(A, B, C), receivers(ReplicaRequest.Read.class));
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        answer(ReplicaRequest.Read.class, C, correlation -> new ReplicaReply.Held(correlation, StoredObject.ABSENT));
+
+        assertTrue(take(ReplicaRequest.Execute.class, A).hasAskedAll());
+    }
+
+    @Test
+    void takesNoCountWithoutItsDeletedSumWhileAReplicaIsSilent() {
+        askTwiceForASum();
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        tick(5_000);
+
+        assertEquals(List.of(new Outcome.Failed(Failure.TRY_AGAIN)), outcomes);
+        assertEquals(2, executions);
+    }
+
+    private void askTwiceForASum() {
+        beginExecuting();
+        reachable.remove(C);
+        List<Key> rows = List.of(ElementRows.keyOf(KEY, Value.of("n")));
+        answerProgram(correlation -> new ReplicaReply.NeedsRows(correlation, rows));
+        answerReads(StoredObject.ABSENT, StoredObject.ABSENT);
+        assertFalse(((ReplicaRequest.Execute) pending.getLast().message()).hasAskedAll());
+        answerProgram(correlation -> new ReplicaReply.NeedsRows(correlation, rows));
+    }
+
+    @Test
     void readsUndeclaredKeysFromTheQuorumAndRunsAgain() {
         beginExecuting();
         needsKey(OTHER);

@@ -7,11 +7,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.execution.ContentPage;
+import io.murmur.leaderless.execution.TestRunners;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowLimits;
+import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
@@ -475,5 +477,43 @@ class LargeCollectionTest {
         }
         assertInstanceOf(ReplicaReply.Executed.class, first.handle(read));
         assertEquals(Reply.bulk(isOn ? "1" : "0"), first.run("HGET k n"));
+    }
+
+    /// `first` shows the count as 0, because only `second` has its deleted sum.
+    @ParameterizedTest
+    @CsvSource({
+        "DEL k, true",
+        "HDEL k n, true",
+        "HSET k n 0, true",
+        "page, true",
+        "HSET k a 2, false",
+        "HGET k n, false"
+    })
+    void takesACountWithoutItsDeletedSumOnlyAfterAskingAllReplicas(String command, boolean takes) {
+        Value program = command.equals("page")
+                ? ContentPage.programFor(0, 0, CausalPast.EMPTY)
+                : TestRunners.programOf(List.of(Request.of(command.split(" ", -1))))
+                        .encode();
+        var id = command.equals("page") ? OperationId.NONE : new OperationId(7, 1);
+        for (boolean isOn : List.of(false, true)) {
+            start(Safeguard.TAKE_ONLY_KNOWN_COUNTS, isOn);
+            first.run("HSET k a 1 b 2");
+            share("HINCRBY k n 10");
+            second.run("DEL k");
+            first.run("HINCRBY k n 1");
+            first.pull(second, KEY);
+
+            ReplicaReply reply =
+                    first.handle(new ReplicaRequest.Execute(RowLane.ROUTING, List.of(KEY), program, id, false));
+
+            if (isOn && takes) {
+                assertEquals(
+                        List.of(ElementRows.keyOf(KEY, Value.of("n"))),
+                        assertInstanceOf(ReplicaReply.NeedsRows.class, reply).lackingSums());
+                reply = first.handle(new ReplicaRequest.Execute(
+                        RowLane.ROUTING, List.of(KEY), program, id, false, null, false, true));
+            }
+            assertInstanceOf(ReplicaReply.Executed.class, reply);
+        }
     }
 }

@@ -178,7 +178,8 @@ class LargeCommandTest {
                 new OperationId(9, ++sequence),
                 false,
                 null,
-                mayAskForTime)));
+                mayAskForTime,
+                false)));
     }
 
     private ReplicaReply write(int fields, String text) {

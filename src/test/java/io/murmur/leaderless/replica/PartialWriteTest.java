@@ -66,7 +66,8 @@ class PartialWriteTest {
                 new OperationId(77, ++sequence),
                 false,
                 key.equals(PASSIVE) ? new PartitionClock() : null,
-                false);
+                false,
+                true);
         ReplicaReply reply = lane.handle(request);
         for (int step = 0; step < 1_000 && reply instanceof ReplicaReply.Postponed; step++) {
             reply = lane.handle(request);

@@ -201,7 +201,7 @@ public final class RowLane implements RowStore {
     }
 
     private ReplicaReply.Executed execute(List<Key> keys, Value program, OperationId operation) {
-        var request = new ReplicaRequest.Execute(ROUTING, keys, program, operation, false);
+        var request = new ReplicaRequest.Execute(ROUTING, keys, program, operation, false, null, false, true);
         ReplicaReply reply = handle(request);
         for (int step = 0; step < 10_000 && reply instanceof ReplicaReply.Postponed; step++) {
             reply = handle(request);

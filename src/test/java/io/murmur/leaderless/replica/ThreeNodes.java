@@ -55,6 +55,7 @@ import org.jspecify.annotations.Nullable;
 /// | `a SADD k x` | `a` gets this command, and all messages are delivered. `@50` is 50 ms after the start. |
 /// | `a READ k` | `a` reads the object on the fast route. |
 /// | `cut a` | The messages between `a` and the other nodes are lost. |
+/// | `exchange` | The replicas that are not cut off exchange what they have. |
 /// | `join` | No more messages are lost. |
 /// | `heal` | The same, and all replicas exchange what they have. |
 /// | `wait 100` | This many milliseconds pass. Every other step takes one. |
@@ -126,6 +127,7 @@ public final class ThreeNodes {
                 case "" -> {}
                 case "cut" -> cutOff = idOf(words[1]);
                 case "join" -> cutOff = null;
+                case "exchange" -> exchange();
                 case "heal" -> heal();
                 case "wait" -> pass(Long.parseLong(words[1]));
                 default -> submit(step.strip());
@@ -248,8 +250,14 @@ public final class ThreeNodes {
 
     private void heal() {
         cutOff = null;
+        exchange();
+    }
+
+    private void exchange() {
+        List<Node> connected =
+                IDS.stream().filter(id -> !id.equals(cutOff)).map(this::node).toList();
         for (int round = 0; round < 2; round++) {
-            nodes.values().forEach(to -> nodes.values().forEach(from -> copy(from.lane, to.lane)));
+            connected.forEach(to -> connected.forEach(from -> copy(from.lane, to.lane)));
         }
     }
 

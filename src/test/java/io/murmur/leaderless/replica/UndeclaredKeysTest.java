@@ -140,7 +140,7 @@ class UndeclaredKeysTest {
         Value program = TestRunners.programOf(List.of(Request.of("EVAL", script, "1", "{t}")))
                 .encode();
         return lane.handle(new ReplicaRequest.Execute(
-                RowLane.ROUTING, keys, program, new OperationId(9, ++sequence), true, quorumEvents, false));
+                RowLane.ROUTING, keys, program, new OperationId(9, ++sequence), true, quorumEvents, false, false));
     }
 
     private static List<Key> neededKeys(@Nullable ReplicaReply reply) {

@@ -21,6 +21,10 @@ final class Choices {
         /// A `SET` removes a pending time that alone has kept an unseen sum alive.
         REMOVED_PENDING_TIME,
 
+        /// An `EXPIRE` has seen only increments of a sum that were deleted concurrently. It may count as having seen
+        /// the rest, because readers know only where that can begin at the earliest.
+        REST_OF_SUM,
+
         /// An addition had expired at the replica of an `EXPIRE`, but a concurrent renewal kept it alive.
         EXPIRED_ONLY_THERE,
 

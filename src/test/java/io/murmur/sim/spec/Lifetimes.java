@@ -125,6 +125,11 @@ final class Lifetimes {
             return true;
         } else if (!reachesUnseen(deadline, unit)) {
             return false;
+        } else if (!isAlive
+                && !deadline.isOfSet()
+                && event.shown().stream().anyMatch(datum -> datum.unit().equals(unit))
+                && choices.deviates(Choices.Corner.REST_OF_SUM)) {
+            return true;
         } else if (!deadline.isOfSet() && has(event.expired(), unit)) {
             return (isAlive || hasSeenFieldExpire(event, unit)) && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
         }

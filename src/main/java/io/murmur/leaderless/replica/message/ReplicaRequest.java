@@ -61,6 +61,8 @@ public sealed interface ReplicaRequest extends Message {
     /// @param quorumEvents a replica that has these events may let a script use further keys. Otherwise, or if
     ///     this is null, such a script gets the reply [ReplicaReply.NeedsKeys]
     /// @param mayAskForTime whether the reply to a large command is [ReplicaReply.NeedsTime]
+    /// @param hasAskedAll whether all replicas were asked for the deleted sums that counts lack. If not, a program
+    ///     that would take such a count gets the reply [ReplicaReply.NeedsRows]
     record Execute(
             Routing routing,
             List<Key> keys,
@@ -68,7 +70,8 @@ public sealed interface ReplicaRequest extends Message {
             OperationId operation,
             boolean needsWholeWrites,
             @Nullable PartitionClock quorumEvents,
-            boolean mayAskForTime)
+            boolean mayAskForTime,
+            boolean hasAskedAll)
             implements Change {
         public Execute {
             keys = List.copyOf(keys);
@@ -76,12 +79,13 @@ public sealed interface ReplicaRequest extends Message {
 
         public Execute(
                 Routing routing, List<Key> keys, Value program, OperationId operation, boolean needsWholeWrites) {
-            this(routing, keys, program, operation, needsWholeWrites, null, false);
+            this(routing, keys, program, operation, needsWholeWrites, null, false, false);
         }
 
         /// Returns this request with further keys, or with the events of a quorum.
         public Execute with(List<Key> allKeys, @Nullable PartitionClock events) {
-            return new Execute(routing, allKeys, program, operation, needsWholeWrites, events, mayAskForTime);
+            return new Execute(
+                    routing, allKeys, program, operation, needsWholeWrites, events, mayAskForTime, hasAskedAll);
         }
 
         /// Returns whether the program needs no event of another replica, as in `passive` without a session.

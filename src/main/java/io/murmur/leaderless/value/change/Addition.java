@@ -37,8 +37,11 @@ public final class Addition {
     /// @param written the new events, without an expiry time
     public static StoredObject apply(
             StoredObject current, Predicate<Sibling> superseded, List<Sibling> written, Terms terms) {
-        StoredObject after = supersede(current, obsoleteIn(current, terms).or(superseded), written, terms);
         Sibling first = written.getFirst();
+        boolean keepsDeadlines = first.isRemoval() && terms.isEnabled(Safeguard.IDLE_REMOVAL_KEEPS_DEADLINE);
+        Predicate<Sibling> obsolete =
+                obsoleteIn(current, terms).and(sibling -> !(keepsDeadlines && sibling.isExpiry()));
+        StoredObject after = supersede(current, obsolete.or(superseded), written, terms);
         Expiry copy = first.isValue() && first.expiry() == null ? expiryToCopy(current, first, after, terms) : null;
         if (copy == null) {
             return after;

@@ -59,6 +59,10 @@ public interface CommandRunner {
         /// Returns whether the head of a large collection stands for rows that this replica may not have.
         boolean lacksRows(Key key);
 
+        /// Returns whether the program may take the elements of a key away. It may not while it cannot see the numbers
+        /// of some counts. It must then end at once, and will run again.
+        boolean mayTake(Key key);
+
         /// Returns the history of a declared key that the program can see.
         CausalPast pastOf(Key key);
 

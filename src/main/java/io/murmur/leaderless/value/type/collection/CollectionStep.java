@@ -68,13 +68,18 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
             return _ -> false;
         }
         Sibling newest = null;
+        boolean endsKey = !terms.isEnabled(Safeguard.IDLE_REMOVAL_KEEPS_DEADLINE);
         for (Sibling sibling : current.siblings()) {
-            if (isElementOf(change.type(), sibling) && !replaced.test(sibling) && isAlive(sibling)) {
+            if (!isElementOf(change.type(), sibling) || !isAlive(sibling)) {
+                continue;
+            } else if (replaced.test(sibling)) {
+                endsKey = true;
+            } else {
                 newest = newest == null ? sibling : Sibling.lastWriter(newest, sibling);
             }
         }
         Sibling left = change instanceof RemoveElements ? newest : null;
-        List<Sibling> pending = newest == null ? current.deadlines().pending(terms.wallMillis()) : List.of();
+        List<Sibling> pending = endsKey && newest == null ? current.deadlines().pending(terms.wallMillis()) : List.of();
         Predicate<Sibling> isHidden = sibling -> !isElementOf(change.type(), sibling) && isAlive(sibling);
         boolean uncovers = left == null
                 || current.siblings().stream()
