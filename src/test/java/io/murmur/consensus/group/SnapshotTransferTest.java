@@ -1,6 +1,7 @@
 package io.murmur.consensus.group;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.consensus.group.message.GroupMessage.AskRows;
@@ -15,10 +16,15 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.Replies;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -116,6 +122,74 @@ class SnapshotTransferTest {
             ask(0, true);
         }
         assertEquals(leaders.rows(), held.rows());
+    }
+
+    /// Clients would change every row between two pages, but write only while the leader lets them.
+    @ParameterizedTest
+    @ValueSource(ints = {6_000, 30_000})
+    void endsWhileClientsWriteFasterThanPagesTravel(int keys) {
+        IntStream.range(0, keys).forEach(this::write);
+        int next = 0;
+        for (int pages = 0; fetch.end() == null; pages++) {
+            assertTrue(pages < 150, "it ends");
+            for (int i = 0; i < keys && !supply.holdsWrite(step.nanos, step.now()); i++) {
+                write(next++ % keys);
+                supply.onWritten(1);
+            }
+            ask(0, true);
+        }
+        assertEquals(leaders.rows(), held.rows());
+    }
+
+    @Test
+    void holdsWritesButNoReadsUntilTheNextPage() {
+        beginCatchingUp();
+        step.submit(5, 3, "SET", "held", "1");
+        step.submit(6, 1, "GET", "held");
+        commit();
+        assertNull(step.answer(5, 3));
+        assertEquals(Replies.NULL, step.answer(6, 1));
+
+        askLeader();
+        assertEquals(Replies.OK, step.answer(5, 3));
+    }
+
+    @Test
+    void holdsNoWritesForAStalledReplica() {
+        beginCatchingUp();
+        step.submit(5, 3, "SET", "held", "1");
+        step.nanos += TimeUnit.SECONDS.toNanos(1);
+        step.submit(6, 1, "SET", "later", "1");
+        commit();
+
+        assertEquals(Replies.OK, step.answer(5, 3));
+        assertEquals(Replies.OK, step.answer(6, 1));
+    }
+
+    /// Leaves the leader with more changes than fit into a page, and with no allowance for further writes.
+    private void beginCatchingUp() {
+        askLeader();
+        setMany(1, 13_000);
+        askLeader();
+        setMany(2, 2_000);
+    }
+
+    private void setMany(int number, int keys) {
+        Stream<String> pairs = IntStream.range(0, keys).boxed().flatMap(key -> Stream.of("k" + key, "v"));
+        step.submit(5, number, Stream.concat(Stream.of("MSET"), pairs).toArray(String[]::new));
+        commit();
+        assertEquals(Replies.OK, step.answer(5, number));
+    }
+
+    private void commit() {
+        step.endBatch();
+        TestGroup.settle(step, three.get(1));
+    }
+
+    private void askLeader() {
+        step.askForRows(away, new AskRows(step.raft.term(), true, FETCH, 0, taken));
+        commit();
+        taken = Objects.requireNonNull(step.takePage()).number();
     }
 
     /// The leader may have compacted the log entries after the snapshot before the receiver stored the rows.

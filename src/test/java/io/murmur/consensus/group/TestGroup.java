@@ -487,7 +487,11 @@ public final class TestGroup implements GroupStep {
     }
 
     void askForRows(TestGroup blank, boolean isRecovering) {
-        replica.handleSnapshotRequest(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0), this);
+        askForRows(blank.node, new AskRows(raft.term(), isRecovering, 1, 0, 0));
+    }
+
+    void askForRows(NodeId from, AskRows request) {
+        replica.handleSnapshotRequest(from, request, this);
         replica.endBatch(this);
     }
 

@@ -13,9 +13,9 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk, a lock or a commit. The
-/// later commands of the same connection queue behind a waiting command, so that they stay in order. Other connections
-/// do not wait. Each [LeaderTerm] has one instance. Not thread-safe.
+/// Holds the commands that a leader cannot execute yet, because they wait for rows from disk, a lock, a commit or a
+/// snapshot transfer. The later commands of the same connection queue behind a waiting command, so that they stay in
+/// order. Other connections do not wait. Each [LeaderTerm] has one instance. Not thread-safe.
 final class HeldCommands {
 
     /// A command that has arrived at the leader.
@@ -41,6 +41,9 @@ final class HeldCommands {
 
     /// The command reads only committed rows, and those must first include the entry at `index`.
     record Uncommitted(long index) implements Obstacle {}
+
+    /// The command writes, and a snapshot transfer must first catch up with earlier writes.
+    record Transfer(long arrivedNanos) implements Obstacle {}
 
     /// Executes held commands.
     @FunctionalInterface

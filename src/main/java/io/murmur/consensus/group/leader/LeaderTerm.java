@@ -128,7 +128,8 @@ import org.jspecify.annotations.Nullable;
 /// All groups of a node share one thread, so a command does not wait in place. If it needs a row from a slow disk, it
 /// throws [RowOnDisk]. If it needs a locked key, it throws [KeyLocked]. [#tryRun] catches both, and the command is
 /// *held* and later executed again from the start. Only the later commands of its own connection wait with it. To
-/// limit the repeated work, a command that has waited often or run for long reads from disk directly.
+/// limit the repeated work, a command that has waited often or run for long reads from disk directly. A write is also
+/// held for a moment if a snapshot transfer could not catch up otherwise.
 ///
 /// A blocking command such as `BLPOP` is not held. It gets the reply that there is no data yet, and its caller retries
 /// when the leader reports that a key has changed ([BlockedCalls]).
@@ -176,6 +177,9 @@ public final class LeaderTerm {
     /// Whether held commands have to be checked, because an awaited entry has been committed, or because the shard's
     /// batch was full at the last check.
     private boolean isResumeDue;
+
+    /// Whether a command has waited for a snapshot transfer since the last tick.
+    private boolean waitsForTransfer;
 
     /// Starts the term of a replica that has just become the leader.
     ///
@@ -277,7 +281,10 @@ public final class LeaderTerm {
             endBatch(step);
         }
         try {
-            run(command, waitCount >= WAITS_MAX, step);
+            if (!run(command, waitCount >= WAITS_MAX, step)) {
+                waitsForTransfer = true;
+                return new HeldCommands.Transfer(command.arrivedNanos());
+            }
         } catch (RowOnDisk missing) {
             step.load(missing.wanted());
             return new HeldCommands.OnDisk(missing.wanted());
@@ -336,15 +343,16 @@ public final class LeaderTerm {
     /// Executes a new command, or declines it for now. A retry of a logged command gets the logged reply instead.
     ///
     /// @param readsDisk whether the command reads from disk directly, instead of throwing [RowOnDisk]
+    /// @return false if the command has to wait for a snapshot transfer
     /// @throws RowOnDisk if the command has to wait for the disk
     /// @throws KeyLocked if the command has to wait for a lock
-    private void run(ArrivedCommand command, boolean readsDisk, GroupStep step) {
+    private boolean run(ArrivedCommand command, boolean readsDisk, GroupStep step) {
         AttemptId id = command.submit().attemptId();
         long startNanos = step.runningNanos();
         ResultMemory.LoggedReply logged = retries.loggedReplyTo(id);
         boolean isNew = logged == null && !retries.isObsolete(id);
         if (isNew && mayExecuteNow(command.submit(), step)) {
-            execute(command, readsDisk, startNanos, step);
+            return execute(command, readsDisk, startNanos, step);
         } else if (isNew) {
             decline(id, step);
         } else if (logged != null) {
@@ -352,6 +360,7 @@ public final class LeaderTerm {
         } else {
             retries.dropObsolete(id, step);
         }
+        return true;
     }
 
     private boolean mayExecuteNow(Submit submit, GroupStep step) {
@@ -370,7 +379,9 @@ public final class LeaderTerm {
 
     /// Executes a command in a new workspace, and records the outcome. If the command is aborted, its changes are
     /// discarded and the error becomes its reply.
-    private void execute(ArrivedCommand command, boolean readsDisk, long startNanos, GroupStep step) {
+    ///
+    /// @return false if the command has to wait for a snapshot transfer. It then has no effect
+    private boolean execute(ArrivedCommand command, boolean readsDisk, long startNanos, GroupStep step) {
         Submit submit = command.submit();
         newest.resetReadIndex(0);
         NewestKeys keys = executor.openKeysFor(submit.operation(), readsDisk, step);
@@ -381,6 +392,9 @@ public final class LeaderTerm {
         try {
             reply = earlierReply == null ? dispatch(command, keys, workspace, step) : earlierReply;
             executor.checkLocks(command, keys, workspace);
+            if (workspace.changedBytes() != 0 && mustWaitForTransfer(command, step)) {
+                return false;
+            }
             workspace.checkChangeLimit(Replies.estimateBytes(reply));
             // A step of a flush would restart for every key of its page.
             sizes.measure(workspace, submit.operation() instanceof FlushStep ? newest::itemOf : keys::replacedItemOf);
@@ -398,6 +412,16 @@ public final class LeaderTerm {
             reply = aborted.reply();
         }
         recordOutcome(command, workspace, reply, earlierReply != null, startNanos, step);
+        return true;
+    }
+
+    /// Only the commands of clients wait. The steps of transactions across groups and of flushes hold up others.
+    private boolean mustWaitForTransfer(ArrivedCommand command, GroupStep step) {
+        Submit submit = command.submit();
+        return snapshots.holdsWrite(command.arrivedNanos(), step.now())
+                && (submit.operation() instanceof GroupOperation.Command
+                        || submit.operation() instanceof GroupOperation.Transaction)
+                && retries.isWithinReplyLimit(submit.attemptId().caller());
     }
 
     /// Executes the operation of a command and returns the reply, unless the command has to stay blocked.
@@ -461,6 +485,7 @@ public final class LeaderTerm {
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
         long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
         batches.addChanges(workspace, index, writer, index);
+        snapshots.onWritten(workspace.changes().size());
         retries.recordWrite(submit, reply, index, batches);
         batches.addBytes(workspace.changedBytes() + Replies.estimateBytes(reply), step);
     }
@@ -585,6 +610,10 @@ public final class LeaderTerm {
         return switch (obstacle) {
             case HeldCommands.OnDisk(var wanted) -> step.isLoading(wanted);
             case HeldCommands.Uncommitted(var index) -> raft.commitIndex() < index;
+            case HeldCommands.Transfer(var arrivedNanos) -> {
+                waitsForTransfer = true;
+                yield snapshots.holdsWrite(arrivedNanos, step.now());
+            }
             case HeldCommands.Locked(var holder, var caller, var deadlineNanos) ->
                 locks.holdsLocks(holder) && mayWaitForLock(caller, deadlineNanos, step);
         };
@@ -608,7 +637,7 @@ public final class LeaderTerm {
         return waitQueues.needsTicks()
                 || locks.needsTicks()
                 || executor.needsTicks()
-                || (isResumeDue && !heldCommands.isEmpty());
+                || ((isResumeDue || waitsForTransfer) && !heldCommands.isEmpty());
     }
 
     /// Reports transactions that stay open for too long, and drops expired cuts and flushes. Then continues the
@@ -616,6 +645,8 @@ public final class LeaderTerm {
     public void checkTimeouts(GroupStep step) {
         locks.reportOverdue(Objects.requireNonNull(raft.leader()), step);
         executor.checkTimeouts(step.now());
+        isResumeDue |= waitsForTransfer;
+        waitsForTransfer = false;
         resumeUnlocked(step);
     }
 

@@ -16,6 +16,7 @@ import io.murmur.consensus.raft.RaftStep;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -33,7 +34,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Clients keep writing during a transfer. So each page also carries the changes to the rows of earlier pages. The
 /// transfer ends when all rows have been sent and no such change remains. The replica then has the exact state of
-/// that moment, and continues with the log from there.
+/// that moment, and continues with the log from there. If the remaining changes do not fit into one page, the writers
+/// must slow down ([WritePace]).
 ///
 /// A replica whose disk has lost data may have forgotten a vote, and could vote twice in one term. Before sending
 /// rows to such a replica, the leader appends an entry and waits until a majority *without that replica* has it. A
@@ -42,13 +44,15 @@ import org.jspecify.annotations.Nullable;
 public final class SnapshotSender {
 
     private static final int PAGE_ROWS_MAX = 1_000;
-    /// The size of a page that has only changes. The transfer cannot end until all changes between two requests fit.
+    /// The size of a page that has only changes.
     private static final int CHANGES_ONLY_BYTES = 4 * Rows.PAGE_BYTES;
+
+    private static final int CHANGES_ONLY_ROWS = 4 * PAGE_ROWS_MAX;
     /// How long the leader keeps tracking changes for a replica that sends no requests. A replica that has all rows
     /// stores them first, and may then request more.
     private static final int IDLE_TIMEOUT_MILLIS = 10_000;
-    /// The most changed keys that are tracked for one replica. Beyond this, the replica has to start again. Changes
-    /// are sent before further rows, so the limit is reached only if the replica stops requesting pages.
+    /// The most changed keys that are tracked for one replica. Beyond this, the replica has to start again. From
+    /// half of it on, writers slow down, so the limit is reached only if the replica stops requesting pages.
     private static final int CHANGED_KEYS_MAX = 200_000;
 
     /// The state of the transfer to one replica.
@@ -73,6 +77,10 @@ public final class SnapshotSender {
         private boolean hasAllKeys;
         /// The keys that have changed since their rows were sent.
         private final TreeSet<Key> changed = new TreeSet<>();
+        /// The size of `changed` before the last page if that had only changes, and otherwise [Integer#MAX_VALUE].
+        private int lastBacklog = Integer.MAX_VALUE;
+
+        private final WritePace pace = new WritePace();
 
         private Receiver(AskRows ask, long barrierIndex) {
             this.transferId = ask.transferId();
@@ -134,6 +142,22 @@ public final class SnapshotSender {
         }
     }
 
+    /// Returns whether a write must wait, so that a transfer can catch up.
+    ///
+    /// @param arrivedNanos the time at which its command arrived
+    public boolean holdsWrite(long arrivedNanos, Now now) {
+        return !receivers.isEmpty()
+                && !now.hasReached(arrivedNanos + WritePace.WAIT_NANOS_MAX)
+                && receivers.values().stream().anyMatch(receiver -> receiver.pace.holdsWrites(now));
+    }
+
+    /// Records that a command has changed some rows, which are not committed yet.
+    public void onWritten(int changedRows) {
+        if (!receivers.isEmpty()) {
+            receivers.values().forEach(receiver -> receiver.pace.onWritten(changedRows));
+        }
+    }
+
     /// Resumes the transfers that were waiting for rows from disk.
     public void onRowsLoaded() {
         receivers.values().forEach(receiver -> receiver.isLoading = false);
@@ -172,6 +196,13 @@ public final class SnapshotSender {
             if (page == null || page.number() == ask.appliedPage()) {
                 page = nextPage(receiver, ask, appliedIndex, wallMillis, results);
                 receiver.lastSentPage = page;
+                if (page.range() == null
+                        && page.end() == null
+                        && (receiver.hasAllKeys || !hasRoomForChanges(receiver))) {
+                    receiver.pace.limit(page.changes().size(), step.now());
+                } else {
+                    receiver.pace.end();
+                }
             }
             receiver.pendingRequest = null;
             step.send(node, page);
@@ -184,20 +215,29 @@ public final class SnapshotSender {
     private Page nextPage(Receiver receiver, AskRows ask, long appliedIndex, long wallMillis, ResultMemory results) {
         Invariant.check(receiver.barrierIndex == 0, "no page may be sent before a majority has the barrier");
         // Read the range first. If it throws RowOnDisk, the state of the transfer must still be unchanged.
-        boolean hasSpace = receiver.changed.size() < PAGE_ROWS_MAX;
-        Range range = hasSpace && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
-        SortedMap<Key, @Nullable Row> changes =
-                changesFor(receiver, range == null ? CHANGES_ONLY_BYTES : Rows.PAGE_BYTES);
+        int backlog = receiver.changed.size();
+        // Changes go first, unless clients replace them as fast as they are sent.
+        boolean isRangeDue =
+                backlog < PAGE_ROWS_MAX || (backlog >= receiver.lastBacklog && hasRoomForChanges(receiver));
+        Range range = isRangeDue && !receiver.hasAllKeys ? nextRange(receiver, ask.since()) : null;
+        receiver.lastBacklog = range == null ? backlog : Integer.MAX_VALUE;
+        SortedMap<Key, @Nullable Row> changes = range == null
+                ? changesFor(receiver, CHANGES_ONLY_ROWS, CHANGES_ONLY_BYTES)
+                : changesFor(receiver, PAGE_ROWS_MAX, Rows.PAGE_BYTES);
         boolean isLast = receiver.changed.isEmpty() && receiver.hasAllKeys;
         SnapshotEnd end =
                 isLast ? new SnapshotEnd(appliedIndex, raft.termAt(appliedIndex), wallMillis, results.copy()) : null;
         return new Page(raft.term(), ask.transferId(), ++lastPageNumber, ask.appliedPage(), range, changes, end);
     }
 
-    private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver, int bytesMax) {
+    private static boolean hasRoomForChanges(Receiver receiver) {
+        return receiver.changed.size() < CHANGED_KEYS_MAX / 2;
+    }
+
+    private SortedMap<Key, @Nullable Row> changesFor(Receiver receiver, int rowsMax, int bytesMax) {
         SortedMap<Key, @Nullable Row> changes = new TreeMap<>();
         long bytes = 0;
-        while (!receiver.changed.isEmpty() && changes.size() < PAGE_ROWS_MAX && bytes < bytesMax) {
+        while (!receiver.changed.isEmpty() && changes.size() < rowsMax && bytes < bytesMax) {
             Key key = receiver.changed.removeFirst();
             Row row = rows.find(key);
             changes.put(key, row);
