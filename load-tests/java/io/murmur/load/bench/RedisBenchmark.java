@@ -2,7 +2,6 @@ package io.murmur.load.bench;
 
 import io.murmur.load.codec.KeySpace;
 import io.murmur.load.generator.RoundListener;
-import io.murmur.load.target.Target;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
@@ -39,15 +38,20 @@ final class RedisBenchmark {
     private static final int TIMEOUT_SECONDS = 120;
     private static final int CSV_COLUMNS = 8;
 
-    private final Target target;
+    /// Finds the node that gets the load.
+    interface Server {
+        InetSocketAddress address() throws IOException;
+    }
+
+    private final Server server;
     private final KeySpace space;
     private final Path output;
     private final Map<Workload, Double> rates = new HashMap<>();
     private final Map<Workload, Long> acknowledged = new HashMap<>();
 
     /// @param output a file for the output of the last run
-    RedisBenchmark(Target target, KeySpace space, Path output) {
-        this.target = target;
+    RedisBenchmark(Server server, KeySpace space, Path output) {
+        this.server = server;
         this.space = space;
         this.output = output;
     }
@@ -97,7 +101,7 @@ final class RedisBenchmark {
 
     PipelineRun run(Workload test, double seconds, RoundListener watch) throws IOException, InterruptedException {
         long requests = requests(rates.getOrDefault(test, FIRST_PER_SECOND), seconds);
-        InetSocketAddress address = target.primary();
+        InetSocketAddress address = server.address();
         String command = PROGRAM + " -h " + address.getAddress().getHostAddress() + " -p " + address.getPort() + " "
                 + options(space) + " -n " + requests + " --csv " + command(test, space.valueBytes());
         watch.started();

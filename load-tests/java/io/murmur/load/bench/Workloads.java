@@ -82,7 +82,8 @@ final class Workloads {
         space = new KeySpace(settings.keys(), settings.valueBytes());
         largeKeys = new CheckedKeys(settings.largeKeys(), Workload.CONNECTIONS);
         for (Target target : targets) {
-            benchmarks.put(target.name(), new RedisBenchmark(target, space, folder.resolve("redis-benchmark.log")));
+            benchmarks.put(
+                    target.name(), new RedisBenchmark(target::primary, space, folder.resolve("redis-benchmark.log")));
         }
     }
 

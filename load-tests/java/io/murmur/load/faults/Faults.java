@@ -83,7 +83,13 @@ public final class Faults implements Callable<Integer> {
                         .map(fault -> String.format("  %-14s %s", fault, fault.what()))
                         .toArray(String[]::new));
         for (Scenario each : List.of(
-                new Kills(), new Leaderless(), new Sequential(), new Consensus(), new Membership(), new CatchUp())) {
+                new Kills(),
+                new Leaderless(),
+                new Sequential(),
+                new Consensus(),
+                new Membership(),
+                new BusyMoves(),
+                new CatchUp())) {
             String name = CommandSpec.forAnnotatedObject(each).name();
             root.addSubcommand(name, new CommandLine(new Faults(name, each, isEnclosed)).addMixin(name, each));
         }
