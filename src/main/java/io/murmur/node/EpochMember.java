@@ -21,10 +21,14 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// This node's part in changes of the cluster. It applies each new epoch to the node's components, in a safe order,
 /// and tells [EpochHost] how far the node has come with the running plan.
 final class EpochMember implements EpochHost.Member {
+
+    private static final Logger LOG = LoggerFactory.getLogger(EpochMember.class);
 
     private final NodeContext context;
     private final NodeSettings settings;
@@ -35,6 +39,7 @@ final class EpochMember implements EpochHost.Member {
     private final NodeReplicas replicas;
     private final ReplicationModels models;
     private final PrefixSearch prefixSearch;
+    private final MoveWatch moveWatch = new MoveWatch();
 
     EpochMember(NodeContext context, KnownCluster known, NodeMessaging messaging, NodeReplicas replicas) {
         this.context = context;
@@ -107,6 +112,10 @@ final class EpochMember implements EpochHost.Member {
         // models have caught up.
         Set<Integer> done = models.caughtUpPartitions(epochsByPartition);
         caughtUp.keySet().removeIf(partition -> epochsByPartition.containsKey(partition) && !done.contains(partition));
+        String delay = moveWatch.check(epochsByPartition, caughtUp.keySet(), moves.awaited(), System.nanoTime());
+        if (delay != null) {
+            LOG.info("{}", delay);
+        }
         boolean isWaitingForClients =
                 moves.emptyEpoch() == applied.epoch() && context.departure().waitsForClients(applied);
         return new Steps.NodeProgress(

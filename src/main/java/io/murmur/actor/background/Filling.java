@@ -11,6 +11,7 @@ import java.util.Collections;
 import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /// The job that copies the data of partitions that move to this node. It also reports the progress of this node's
 /// moves.
@@ -19,10 +20,12 @@ public final class Filling {
     /// The progress of this node's moves in leaderless namespaces.
     ///
     /// @param emptyEpoch the last epoch in which this node stored no data for other nodes
-    public record Progress(Moves.Done done, long emptyEpoch) {
+    /// @param awaited see [FillMachine#describeWait]
+    public record Progress(
+            Moves.Done done, long emptyEpoch, @Nullable String awaited) {
 
         public static final Progress NONE =
-                new Progress(new Moves.Done(Collections.emptyMap(), Collections.emptyMap()), 0);
+                new Progress(new Moves.Done(Collections.emptyMap(), Collections.emptyMap()), 0, null);
     }
 
     /// The callbacks that connect the job to the rest of the node.
@@ -67,7 +70,7 @@ public final class Filling {
         protocol.on(new FillMachine.Input.Ticked(
                 clientOperations, callbacks.mustCatchUpAll().getAsBoolean()));
         var done = new Moves.Done(new TreeMap<>(machine.caughtUp()), new TreeMap<>(handoff.emptied()));
-        callbacks.progress().accept(new Progress(done, handoff.emptyEpoch()));
+        callbacks.progress().accept(new Progress(done, handoff.emptyEpoch(), machine.describeWait()));
     }
 
     /// Returns whether the job is waiting for a peer or for its rate limit.

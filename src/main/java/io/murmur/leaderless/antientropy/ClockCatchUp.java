@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// 2. Read this node's clocks. They are read again periodically, because client writes keep arriving.
 /// 3. Request a page of the events that the peer has beyond these clocks, with room for the [HotObjects].
 /// 4. Store the page while the next page is requested. If the node is busy with clients, pause after each page
-///    ([Budget]).
+///    ([Budget]). A move speeds up if it does not gain on the writers ([MovePace]).
 /// 5. When no partition is left, wait until all pages are stored.
 ///
 /// Once all pages of a partition are stored, this node *adopts* the requested dots: it adds them to its clock. This
@@ -48,6 +48,8 @@ public final class ClockCatchUp implements ExchangePhase {
         SETTLING,
         /// Reading this node's clocks.
         ASKING_SELF,
+        /// Reading the peer's clock, for the [MovePace].
+        MEASURING,
         WAITING_FOR_BUDGET,
         FETCHING,
         /// A page has arrived, and waits until the previous page is stored.
@@ -61,6 +63,7 @@ public final class ClockCatchUp implements ExchangePhase {
     private final Context context;
     private final List<Integer> partitions;
     private final @Nullable PartitionClock copied;
+    private final @Nullable MovePace pace;
     private final PartitionClock fetched = new PartitionClock();
     private final TreeMap<Integer, PartitionProgress> remaining = new TreeMap<>();
     /// Dots to adopt once all pages so far are stored.
@@ -119,13 +122,15 @@ public final class ClockCatchUp implements ExchangePhase {
 
     /// @param context the context of the exchange, which names the peer
     public ClockCatchUp(Context context, List<Integer> partitions) {
-        this(context, partitions, null);
+        this(context, partitions, null, null);
     }
 
     /// @param copied the events that need not be fetched, or null to use this node's clock instead. Allowed only
     ///     with a single partition. The fetched events are added to it once all of them are stored
-    ClockCatchUp(Context context, List<Integer> partitions, @Nullable PartitionClock copied) {
+    /// @param pace null unless a move waits for this phase. Allowed only with a single partition
+    ClockCatchUp(Context context, List<Integer> partitions, @Nullable PartitionClock copied, @Nullable MovePace pace) {
         this.copied = copied;
+        this.pace = pace;
         this.context = context;
         this.partitions = List.copyOf(partitions);
     }
@@ -140,6 +145,15 @@ public final class ClockCatchUp implements ExchangePhase {
         if (phase == Phase.ASKING_SELF && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
             nextClockReadNanos = now.nanosAfterMillis(REFRESH_MILLIS);
             clocks.forEach(this::updateLocalClock);
+            fetchNext(now, out);
+        } else if (phase == Phase.MEASURING
+                && pace != null
+                && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
+            PartitionProgress progress = remaining.firstEntry().getValue();
+            pace.onLagMeasured(clocks.stream()
+                    .mapToLong(peer -> peer.clock().minus(progress.known).size())
+                    .sum());
+
             fetchNext(now, out);
         } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent page) {
             pendingPage = page;
@@ -178,7 +192,7 @@ public final class ClockCatchUp implements ExchangePhase {
                     }
                 }
             }
-            case ASKING_SELF, FETCHING, DONE -> {}
+            case ASKING_SELF, MEASURING, FETCHING, DONE -> {}
         }
     }
 
@@ -206,13 +220,19 @@ public final class ClockCatchUp implements ExchangePhase {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (now.hasReached(nextClockReadNanos)) {
             requestLocalClocks(List.copyOf(remaining.keySet()), now, out);
+        } else if (pace != null && pace.isMeasurementDue()) {
+            phase = Phase.MEASURING;
+            var request = new SyncRequest.ShowClocks(context.requests().nextCorrelation(), partitions);
+            context.requests().send(context.peer(), request, now, out);
         } else {
             phase = Phase.FETCHING;
             List<ReplicaClock> known = remaining.values().stream()
                     .map(PartitionProgress::toRequestClock)
                     .toList();
-            int bytes = context.budget().begin(context.settings().pageBytes(), now)
-                    + hotObjects.extraBytes(context.settings().hotBytesMax());
+            int pageBytes = context.settings().pageBytes();
+            long extraBytes = hotObjects.extraBytes() + (pace == null ? 0 : pace.extraBytes(pageBytes));
+            int bytes = context.budget().begin(pageBytes, now)
+                    + (int) Math.min(extraBytes, context.settings().hotBytesMax());
             var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
             context.requests().send(context.peer(), request, now, out);
         }
@@ -232,8 +252,8 @@ public final class ClockCatchUp implements ExchangePhase {
                     .mapToLong(keyed -> keyed.object().encoded().length)
                     .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
-            if (hotObjects.hasRows()) {
-                // A busy collection can change more than a page between two requests, but its writes arrive here too.
+            if (hotObjects.hasRows() || isChasing()) {
+                // Clients can change more than a page between two requests, but their writes arrive here too.
                 progress.trustsArrivals = true;
                 nextClockReadNanos = now.nanos();
             }
@@ -255,12 +275,16 @@ public final class ClockCatchUp implements ExchangePhase {
             sendAdoptions(now, out);
         }
         // On an idle node, request the next page while this one is being stored.
-        if (context.budget().hasNoClients()) {
+        if (context.budget().hasNoClients() || isChasing()) {
             fetchNext(now, out);
         } else {
             phase = Phase.STORING;
             advance(now, out);
         }
+    }
+
+    private boolean isChasing() {
+        return pace != null && pace.isChasing();
     }
 
     /// Returns the events that the clock will have after the adoption, if this is the last page of the partition. A
@@ -314,6 +338,9 @@ public final class ClockCatchUp implements ExchangePhase {
         PartitionProgress progress = remaining.get(looked.partition());
         if (progress == null) {
             return;
+        }
+        if (pace != null) {
+            pace.onPage(looked.dots().size());
         }
         progress.known.addAll(looked.dots());
         progress.looked.addAll(looked.dots());
@@ -378,6 +405,11 @@ public final class ClockCatchUp implements ExchangePhase {
                 context.stores().adopt(next, now, out);
             }
         }
+    }
+
+    /// Returns whether the rate limit or a pause for clients delays the next page.
+    boolean waitsForBudget() {
+        return phase == Phase.WAITING_FOR_BUDGET;
     }
 
     /// Returns the partitions in which this node has applied every event that the peer had applied.

@@ -11,7 +11,7 @@ import io.murmur.machine.Safeguards;
 /// @param retryMillis the timeout after which a request is retried
 /// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
-/// @param hotBytesMax the most room that a page gets in addition, for large objects that keep changing
+/// @param hotBytesMax the most room that a page gets in addition, while clients keep changing its objects
 /// @param rate the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
 ///     if the clocks explain the differences

@@ -29,16 +29,17 @@ final class Fill {
     private final ExchangePhase.Context context;
     private final Task task;
     private final ClusterState cluster;
+    private final MovePace pace = new MovePace();
     private ExchangePhase phase;
     /// Whether all phases are done, so that only replies of the local replica are outstanding.
     private boolean isFinishing;
-    private boolean failed;
+    private @Nullable String failure;
 
     Fill(ExchangePhase.Context context, Task task, ClusterState cluster) {
         this.context = context;
         this.task = task;
         this.cluster = cluster;
-        this.phase = new ClockCatchUp(context, List.of(task.partition()), task.copied());
+        this.phase = new ClockCatchUp(context, List.of(task.partition()), task.copied(), pace);
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -66,8 +67,8 @@ final class Fill {
 
     /// Checks for failures first: an object that could not be stored must not count as stored.
     private void advance(Now now, Outputs<ExchangeNotice> out) {
-        failed |= context.failure(now) != null;
-        if (failed || isFinishing) {
+        failure = failure == null ? context.failure(now) : failure;
+        if (failure != null || isFinishing) {
             return;
         }
         phase.advance(now, out);
@@ -78,7 +79,7 @@ final class Fill {
                 phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
         // A fill has a single partition, so an empty list means that the phase could not complete it.
         if (completedPartitions.isEmpty()) {
-            failed = true;
+            failure = "the epoch has changed, or a row could not be read or stored";
         } else if (task.needsCleanup() && phase instanceof ClockCatchUp) {
             phase = new PurgedKeyCleanup(context, completedPartitions, cluster);
             phase.begin(now, out);
@@ -98,11 +99,23 @@ final class Fill {
         return context.peer();
     }
 
-    boolean hasFailed() {
-        return failed;
+    /// Returns why the fill has failed, or null if it has not.
+    @Nullable
+    String failure() {
+        return failure;
+    }
+
+    /// Says what the fill is doing, for the log.
+    String describe() {
+        if (!(phase instanceof ClockCatchUp catchUp)) {
+            return "removes purged keys";
+        }
+        return (pace.lag() < 0 ? "fetches its first pages" : "lacks " + pace.lag() + " events")
+                + (pace.isChasing() ? ", while clients add more than half as many as it fetches" : "")
+                + (catchUp.waitsForBudget() ? ", and waits for clients or the rate limit (murmur tune)" : "");
     }
 
     boolean isDone() {
-        return failed || (isFinishing && context.stores().isDone());
+        return failure != null || (isFinishing && context.stores().isDone());
     }
 }

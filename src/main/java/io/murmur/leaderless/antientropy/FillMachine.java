@@ -75,6 +75,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         private PurgeEvidence purgeEvidence = new PurgeEvidence();
         private long epoch;
         private int failures;
+        private String lastFailure = "";
 
         private Progress(long moveStartEpoch) {
             this.moveStartEpoch = moveStartEpoch;
@@ -116,6 +117,25 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
     /// Returns one of the peers from which data is being fetched, or null if there is none.
     public @Nullable NodeId peer() {
         return running.isEmpty() ? null : running.firstEntry().getValue().peer();
+    }
+
+    /// Says what the first unfinished partition waits for, or returns null if there is none.
+    public @Nullable String describeWait() {
+        Integer partition = !running.isEmpty()
+                ? running.firstKey()
+                : progressByPartition.keySet().stream()
+                        .filter(next -> !caughtUp.containsKey(next))
+                        .findFirst()
+                        .orElse(null);
+        Progress progress = partition == null ? null : progressByPartition.get(partition);
+        if (progress == null) {
+            return null;
+        }
+        Fill fill = running.get(partition);
+        return "partition " + partition + " " + (fill == null ? "waits for a replica to fetch from" : fill.describe())
+                + (progress.failures == 0
+                        ? ""
+                        : "; " + progress.failures + " attempts have failed, the last because " + progress.lastFailure);
     }
 
     /// Returns whether any partition still has to catch up.
@@ -191,8 +211,10 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         Fill.Task task = fill.task();
         running.remove(task.partition());
         Progress progress = Objects.requireNonNull(progressByPartition.get(task.partition()));
-        if (fill.hasFailed()) {
+        String failure = fill.failure();
+        if (failure != null) {
             progress.failures++;
+            progress.lastFailure = failure;
             nextPartition = task.partition() + 1;
             isPaused = true;
             pausedUntilNanos = now.nanosAfterMillis(RETRY_DELAY_MILLIS);

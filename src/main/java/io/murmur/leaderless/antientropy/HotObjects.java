@@ -54,9 +54,8 @@ final class HotObjects {
     }
 
     /// Returns the number of bytes to add to the next page.
-    int extraBytes(int max) {
-        return (int) Math.min(
-                max, objects.values().stream().mapToLong(Fetched::hotBytes).sum());
+    long extraBytes() {
+        return objects.values().stream().mapToLong(Fetched::hotBytes).sum();
     }
 
     /// Returns whether a large collection keeps changing.

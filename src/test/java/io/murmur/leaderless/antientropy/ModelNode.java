@@ -191,9 +191,15 @@ public final class ModelNode implements Holdings {
     }
 
     private List<Output<ExchangeNotice>> store(ReplicaRequest.Change change, Now now) {
+        return repliesTo(change, now).stream()
+                .flatMap(reply -> step(new ExchangeInput.Stored(reply), now).stream())
+                .toList();
+    }
+
+    /// Applies a change, and returns the replies instead of passing them to this node's exchanges.
+    List<ReplicaReply> repliesTo(ReplicaRequest.Change change, Now now) {
         if (change instanceof ReplicaRequest.KeyChange ofKey && unreadable.contains(ofKey.key())) {
-            var refused = new ReplicaReply.Refused(change.routing().correlation(), Refusal.ROTTEN);
-            return step(new ExchangeInput.Stored(refused), now);
+            return List.of(new ReplicaReply.Refused(change.routing().correlation(), Refusal.ROTTEN));
         }
         StoredObject object =
                 change instanceof ReplicaRequest.KeyChange ofKey ? rowOf(ofKey.key()) : StoredObject.ABSENT;
@@ -205,13 +211,13 @@ public final class ModelNode implements Holdings {
                 put(recorded.row().key(), recorded.row().after());
             }
         }
-        List<Output<ExchangeNotice>> outputs = new ArrayList<>();
+        List<ReplicaReply> replies = new ArrayList<>();
         for (Output<ReplicaReply> output : decision.afterDurable()) {
             if (output instanceof Output.Send<ReplicaReply>(_, ReplicaReply reply, _)) {
-                outputs.addAll(step(new ExchangeInput.Stored(reply), now));
+                replies.add(reply);
             }
         }
-        return outputs;
+        return replies;
     }
 
     /// Applies a write of `writer` that has reached this node.

@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class Responder {
 
     /// The maximum number of live events to look up at a time. They are adjacent in the index, but clients wait
-    /// while the lane reads them.
-    private static final int DOTS_MAX = 1_024;
+    /// while the lane reads them. Only a page that has grown beyond the default size reaches more than 1,024.
+    private static final int DOTS_MAX = 8_192;
 
     private static final int DOTS_MIN = 16;
 

@@ -1,0 +1,44 @@
+package io.murmur.node;
+
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Notices that the moves to this node take long, and says what they wait for. Not thread-safe.
+final class MoveWatch {
+    private static final long REPORT_SECONDS = 30;
+
+    private Map<Integer, Long> unfinished = Map.of();
+    private boolean isStarted;
+    private long sinceNanos;
+    private long reports;
+
+    /// Returns a line for the log whenever another 30 s have passed without the end of a stage, and otherwise null.
+    ///
+    /// @param moving the epoch of each partition in which this node must catch up
+    /// @param done those of them in which all protocols have caught up
+    /// @param leaderless what the leaderless keys wait for, or null if they have arrived
+    @Nullable
+    String check(Map<Integer, Long> moving, Set<Integer> done, @Nullable String leaderless, long nanos) {
+        Map<Integer, Long> left = new TreeMap<>(moving);
+        left.keySet().removeAll(done);
+        if (!isStarted || !left.equals(unfinished) || (left.isEmpty() && leaderless == null)) {
+            isStarted = true;
+            unfinished = left;
+            sinceNanos = nanos;
+            reports = 0;
+        }
+        long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos - sinceNanos);
+        if (seconds / REPORT_SECONDS <= reports) {
+            return null;
+        }
+        reports = seconds / REPORT_SECONDS;
+        return "No move to this node has finished a stage for " + seconds + " s: "
+                + (leaderless != null
+                        ? leaderless
+                        : "partition " + left.keySet().iterator().next()
+                                + " waits for rows from the leaders of its groups");
+    }
+}
