@@ -118,8 +118,13 @@ final class KeyImport {
         long startNanos = System.nanoTime();
         LoadResult result;
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces())) {
-            try {
-                source.forEach(entry -> loadEntry(entry, loader, surveyReport, observer));
+            try (var _ = output.progress()
+                    .showDuring(() -> String.format(
+                            Locale.ROOT,
+                            "Loading: %,d of %,d keys",
+                            loader.progress().loaded(),
+                            surveyReport.fittingKeys()))) {
+                source.forEach(entry -> loadEntry(entry, loader, observer));
                 result = loader.finish();
                 loader.evictionNotice().ifPresent(output::printLine);
             } catch (CommandFailed failed) {
@@ -143,8 +148,7 @@ final class KeyImport {
         }
     }
 
-    private void loadEntry(
-            RdbEntry entry, KeyLoader loader, Survey.Report surveyReport, BiConsumer<DumpedKey, Boolean> observer)
+    private void loadEntry(RdbEntry entry, KeyLoader loader, BiConsumer<DumpedKey, Boolean> observer)
             throws CommandFailed, InterruptedException {
         if (entry instanceof RdbEntry.Stored(var key)) {
             boolean fits = fitReport.fits(key, Fit.SOURCE_REDIS);
@@ -153,11 +157,5 @@ final class KeyImport {
                 loader.add(key);
             }
         }
-        output.progress()
-                .show(() -> String.format(
-                        Locale.ROOT,
-                        "Loading: %,d of %,d keys",
-                        loader.progress().loaded(),
-                        surveyReport.fittingKeys()));
     }
 }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
 /// Restores a backup into a running cluster. `murmur restore` calls this class.
@@ -137,16 +138,15 @@ public record Restore(
                 new Fit(cluster, session, true), SizeCheck.of(cluster, session), settings.fit(), progress::printLine);
         Survey survey = new Survey(cluster, report);
         DryRun dryRun = new DryRun(new ExistingKeys(cluster, session), new SkippedKeys(settings, progress::printLine));
-        try {
+        AtomicLong checked = new AtomicLong();
+        try (var _ = progress.showDuring(() -> "Checked " + checked.get() + " keys")) {
             selectedKeys.forEach((source, key) -> {
                 if (survey.add(source, key) && settings.isDryRun()) {
                     dryRun.add(key);
                 }
-                progress.show(() -> "Checked " + survey.keyCount() + " keys");
+                checked.incrementAndGet();
             });
             selectedKeys.forEachFence(survey::addFence);
-        } finally {
-            progress.clear();
         }
         boolean matchesNoKey =
                 survey.keyCount() == 0 && !selectedKeys.selection().isFull();
@@ -255,13 +255,12 @@ public record Restore(
     }
 
     private LoadResult loadFences(Survey survey) throws IOException, CommandFailed, InterruptedException {
-        try (KeyLoader loader = KeyLoader.forFences(cluster)) {
+        try (KeyLoader loader = KeyLoader.forFences(cluster);
+                var _ = showLoading(loader, survey.fenceCount(), "fences")) {
             selectedKeys.forEachFence((_, fence) -> {
                 if (survey.canRestoreFence(fence)) {
                     loader.add(fence);
                 }
-                progress.show(
-                        () -> "Loaded " + loader.progress().totalKeys() + " of " + survey.fenceCount() + " fences");
             });
             LoadResult result = loader.finish();
             if (result.totalKeys() > 0) {
@@ -272,21 +271,22 @@ public record Restore(
                                         + " higher in the cluster."));
             }
             return result;
-        } finally {
-            progress.clear();
         }
+    }
+
+    private ProgressLine.Step showLoading(KeyLoader loader, long total, String noun) {
+        return progress.showDuring(() -> "Loaded " + loader.progress().totalKeys() + " of " + total + " " + noun);
     }
 
     private LoadResult loadKeys(Survey survey) throws IOException, CommandFailed, InterruptedException {
         long expectedKeys = survey.keyCount() - survey.unfitCount();
         SkippedKeys skipped = new SkippedKeys(settings, progress::printLine);
         try (KeyLoader loader = new KeyLoader(cluster, settings.replaces(), skipped::add)) {
-            try {
+            try (var _ = showLoading(loader, expectedKeys, "keys")) {
                 selectedKeys.forEach((source, key) -> {
                     if (survey.fits(source, key)) {
                         loader.add(key);
                     }
-                    progress.show(() -> "Loaded " + loader.progress().totalKeys() + " of " + expectedKeys + " keys");
                 });
                 return loader.finish();
             } finally {
