@@ -267,7 +267,13 @@ final class LargeStringsTest {
         run("SET", "s", noise(MIB));
         run("SETBIT", "s", 8 * 2 * MIB, 1);
         run("EXPIRE", "s", 1_000);
-        assertEquals(TOO_LONG, run("SETBIT", "s", 8 * 4 * MIB, 1));
+        Reply aboveSetting = Reply.error("string exceeds maximum allowed size (murmur.redis.value-bytes-max)");
+        assertEquals(aboveSetting, run("SETBIT", "s", 8 * 4 * MIB, 1));
+        assertEquals(aboveSetting, run("SETRANGE", "s", 4 * MIB, "x"));
+        assertEquals(TOO_LONG, run("SETRANGE", "s", 512 * MIB, "x"));
+        assertEquals(
+                Reply.error("Insufficient memory, transient memory for LCS exceeds murmur.redis.value-bytes-max"),
+                run("LCS", "s", "missing"));
         assertEquals(Set.of(Key.of("s")), keys.rowsAfterExpiry());
         assertInstanceOf(Content.Text.class, itemOf("s").content());
     }

@@ -164,12 +164,18 @@ public record Invocation(Request request, Workspace workspace, Client client, in
     /// Checks that a string of this length may be created.
     public void checkStringLength(long length) {
         if (length > valueBytesMax) {
-            throw tooLongError();
+            throw tooLongError(length);
         }
     }
 
-    static CommandError tooLongError() {
-        return new CommandError("string exceeds maximum allowed size (proto-max-bulk-len)");
+    static CommandError tooLongError(long length) {
+        return new CommandError("string exceeds maximum allowed size (" + limitExceededBy(length) + ")");
+    }
+
+    /// Names the setting that could allow so many bytes. Above the limit of Redis none can, and the error is that of
+    /// Redis.
+    public static String limitExceededBy(long bytes) {
+        return bytes > StoredString.LENGTH_MAX ? "proto-max-bulk-len" : "murmur.redis.value-bytes-max";
     }
 
     /// Parses the integer in argument `index`. Throws an error with the message `errorMessage` if it is invalid or

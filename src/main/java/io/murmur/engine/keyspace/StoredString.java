@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 /// that][CommandEnvironment#maySplitStrings]. Changes reach the workspace only in [#save].
 public final class StoredString {
     /// The maximum length of a string, which is the same as in Redis.
-    private static final int LENGTH_MAX = 512 << 20;
+    static final int LENGTH_MAX = 512 << 20;
 
     /// A string that is written as a whole stays in one row up to this length, because one row is the fastest to
     /// read.
@@ -178,7 +178,8 @@ public final class StoredString {
     public void write(long offset, byte[] part) {
         boolean maySplit = chunks != null || workspace.environment().maySplitStrings();
         if (offset > (maySplit ? LENGTH_MAX : valueBytesMax) - part.length) {
-            throw Invocation.tooLongError();
+            // The offset is limited first, so that the sum cannot overflow.
+            throw Invocation.tooLongError(Math.min(offset, LENGTH_MAX + 1L) + part.length);
         }
         int newLength = Math.max(length(), (int) offset + part.length);
         if (chunks == null && maySplit && newLength > EDITED_ROW_BYTES_MAX) {

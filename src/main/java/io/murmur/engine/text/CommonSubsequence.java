@@ -61,8 +61,10 @@ final class CommonSubsequence {
             throw new CommandError("If you want both the length and indexes, please just use IDX.");
         }
 
-        if ((left.length + 1L) * (right.length + 1L) * Integer.BYTES > call.valueBytesMax()) {
-            throw new CommandError("Insufficient memory, transient memory for LCS exceeds proto-max-bulk-len");
+        long tableBytes = (left.length + 1L) * (right.length + 1L) * Integer.BYTES;
+        if (tableBytes > call.valueBytesMax()) {
+            throw new CommandError(
+                    "Insufficient memory, transient memory for LCS exceeds " + Invocation.limitExceededBy(tableBytes));
         }
         var common = new CommonSubsequence(left, right);
         if (wantsIndexes) {
