@@ -31,6 +31,7 @@ import org.jspecify.annotations.Nullable;
 /// | a plan has added or removed a namespace, or changed a protocol | all |
 /// | a corrupt or lost row was repaired, whose earlier size is not known | that of the row |
 /// | a namespace refuses writes, and keys may have expired since the last count | those with such keys |
+/// | keys may have expired, and cannot be purged because a replica is unreachable or moves | those with such keys |
 /// | the wall clock has gone back, so that keys were wrongly counted as expired | all |
 ///
 /// A replica reports only while it is complete. The sums of a fallback node or a joining node are kept, but not
@@ -45,6 +46,9 @@ public final class ReplicaSizes {
 
     /// The minimum time between two counts of a partition that look for expired keys.
     private static final long EXPIRY_RECOUNT_MILLIS = 1_000;
+
+    /// The same for a partition that cannot be purged. That count only corrects figures, so it can be rarer.
+    private static final long UNPURGED_RECOUNT_MILLIS = 60_000;
 
     /// The age up to which a write counts as a use of its key when it arrives. Older writes come from repair or a move.
     private static final long RECENT_WRITE_MILLIS = 10_000;
@@ -142,6 +146,7 @@ public final class ReplicaSizes {
                 size.report(namespace.index(), Key.ALL_DATABASES, namespace.capacity());
             }
             reviewExpiry(size, refusing, now);
+            reviewUnpurged(size, cluster, now);
             mayHaveCountDue |= size.isCountDue(now);
         }
         return true;
@@ -183,6 +188,21 @@ public final class ReplicaSizes {
         }
         if (isOutdated) {
             size.countAgainAfter(EXPIRY_RECOUNT_MILLIS, now);
+        }
+    }
+
+    /// Turns expired keys that cannot be purged into tombstones by counting again. Otherwise they would count as keys
+    /// for as long as a replica is away.
+    private void reviewUnpurged(PartitionSize size, ClusterState cluster, Now now) {
+        Tally tally = size.counted();
+        if (tally == null
+                || leaderless.stream()
+                        .allMatch(namespace -> tally.earliestExpiry(namespace.index()) > now.wallMillis())) {
+            return;
+        }
+        PartitionMap.ReplicaSet replicas = cluster.replicasOf(size.partition());
+        if (replicas.move() != null || !replicas.nodes().stream().allMatch(cluster::isReachable)) {
+            size.countAgainAfter(UNPURGED_RECOUNT_MILLIS, now);
         }
     }
 
@@ -288,7 +308,7 @@ public final class ReplicaSizes {
         return Objects.requireNonNull(byPartition[partition], "the partition belongs to another lane");
     }
 
-    /// Returns the number of deleted keys that are not purged yet, in the partitions that have been counted.
+    /// Returns the number of deleted or expired keys that are not purged yet, in the partitions that have been counted.
     public long tombstones() {
         long tombstones = 0;
         for (PartitionSize size : sizes) {

@@ -159,6 +159,25 @@ class ReplicaSizesTest {
     }
 
     @Test
+    void expiredKeysBecomeTombstonesWhileAReplicaIsUnreachable() {
+        lane.set(0, KEY, 100, lane.millis + 1_500);
+        lane.set(0, Key.of("cache:stays"), 9);
+        lane.settle();
+        lane.millis += 60_000;
+        lane.settle();
+        assertEquals(0, lane.sizes.tombstones(), "a partition that can be purged is not counted again");
+
+        lane.cluster = TestCluster.of(CacheLane.SELF, lane.cluster.partitionMap(), CacheLane.SELF::equals);
+        lane.settle();
+        assertEquals(1, lane.sizes.tombstones());
+        assertEquals(new Usage(1, 20), cache.usage(0));
+
+        lane.store(0, KEY, StoredObject.ABSENT, Provenance.Source.SENT);
+        assertEquals(0, lane.sizes.tombstones());
+        assertEquals(new Usage(1, 20), cache.usage(0));
+    }
+
+    @Test
     void onlyRecentWritesCountAsUses() {
         cache.bytesMax = 1_000;
         lane.store(0, KEY, lane.object(Value.of("v"), Expiry.NEVER, lane.millis - 100), Provenance.Source.FETCHED);
