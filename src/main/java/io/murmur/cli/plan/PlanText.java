@@ -86,10 +86,12 @@ final class PlanText {
                 + "] " + completedMoves + " of " + progress.moves() + " moves");
         Double secondsLeft = progress.secondsLeft();
         if (progress.paused()) {
-            line.append(", paused");
-        } else if (!progress.waitsFor().isEmpty()) {
+            return line.append(", paused").toString();
+        }
+        if (!progress.waitsFor().isEmpty()) {
             line.append(", waits for " + String.join("; ", progress.waitsFor()));
-        } else if (secondsLeft != null && progress.movesLeft() > 0) {
+        }
+        if (secondsLeft != null && progress.movesLeft() > 0) {
             line.append(", " + Texts.bytes((long) progress.bytesPerSecond()) + "/s, about "
                     + Texts.duration(secondsLeft) + " left");
         }

@@ -46,8 +46,10 @@ import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BiFunction;
@@ -108,6 +110,7 @@ public final class EpochHost implements EpochActor.Host {
     private final FeatureTracker features;
     private final Member member;
     private final MoveRate moveRate = new MoveRate();
+    private final CopyRate copyRate = new CopyRate();
     private final PlacementPolicy placement;
     private volatile FormedCluster formed;
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
@@ -363,6 +366,20 @@ public final class EpochHost implements EpochActor.Host {
             replicas += replicaCount;
         }
         return bytes / Math.max(1, replicas);
+    }
+
+    /// Records the sizes of the members while a plan runs. Must be called about once per second.
+    public void measureCopies() {
+        FormedCluster known = formed;
+        Map<NodeId, Long> sizes = new TreeMap<>();
+        if (known.planning().plan() != null) {
+            known.nodes().forEach(node -> sizes.put(node, storedBytesOf(node)));
+        }
+        copyRate.record(sizes, System.nanoTime());
+    }
+
+    CopyRate copyRate() {
+        return copyRate;
     }
 
     MoveRate moveRate() {

@@ -86,6 +86,12 @@ final class MoveRate {
                 && seconds * movesPerSecond > LONG_FACTOR * concurrentMoves;
     }
 
+    /// Returns whether the rate describes the running plan. It does not before the first move has ended, or during a
+    /// long move.
+    synchronized boolean isRepresentative(long nowNanos) {
+        return isRunning && lastRemaining < remainingAtStart && !hasLongMove(nowNanos);
+    }
+
     /// Returns the completed moves per second, or 0 if no move has been observed yet.
     synchronized double movesPerSecond() {
         return movesPerSecond;

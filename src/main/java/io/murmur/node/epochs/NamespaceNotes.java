@@ -1,11 +1,13 @@
 package io.murmur.node.epochs;
 
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.node.settings.ClusterRules;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Explains a draft that adds or removes a namespace, or changes its protocol.
+/// Explains a draft that adds, removes or changes a namespace.
 final class NamespaceNotes {
 
     private NamespaceNotes() {}
@@ -28,5 +30,12 @@ final class NamespaceNotes {
             notes.add("the namespace " + name + " loses its fences, its loaded scripts and the ids of KV.ONCE");
         }
         return notes;
+    }
+
+    /// Returns a warning for each guarantee that the change gives up. Warnings that already applied are left out.
+    static List<String> newWarnings(FormedCluster.Rules before, FormedCluster.Rules after) {
+        List<String> warnings = new ArrayList<>(ClusterRules.warningsOf(after));
+        warnings.removeAll(ClusterRules.warningsOf(before));
+        return warnings;
     }
 }

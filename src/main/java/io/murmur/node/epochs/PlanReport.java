@@ -222,7 +222,7 @@ final class PlanReport {
             if (plan.rules().replicas() == 1 && formed.rules().replicas() > 1) {
                 notes.add("with one replica, losing a disk loses its keys");
             }
-            notes.addAll(ClusterRules.warningsOf(plan.rules()));
+            notes.addAll(NamespaceNotes.newWarnings(formed.rules(), plan.rules()));
         }
         return new PlanDocument.Draft(
                 descriptionsOf(formed.planning().draft()),
@@ -254,8 +254,15 @@ final class PlanReport {
     private PlanDocument.Progress progressOf(Planning.Plan plan) {
         PartitionMap partitionMap = formed.partitionMap();
         int remainingMoves = Moves.remainingMoves(partitionMap, plan.target());
-        double movesPerSecond = host.moveRate().movesPerSecond();
-        boolean hasLongMove = host.moveRate().hasLongMove(System.nanoTime());
+        MoveRate moves = host.moveRate();
+        long nowNanos = System.nanoTime();
+        CopyEstimate estimate = moves.isRepresentative(nowNanos)
+                ? new CopyEstimate(moves.bytesPerSecond(), remainingMoves / moves.movesPerSecond())
+                : CopyEstimate.of(
+                        partitionMap.replicaSets(),
+                        host::storedBytesOf,
+                        host.copyRate(),
+                        remainingMoves * replicaBytes);
         List<String> waits = describeWaits(plan, remainingMoves);
         return new PlanDocument.Progress(
                 descriptionsOf(plan.changes()),
@@ -266,10 +273,10 @@ final class PlanReport {
                         .count(),
                 plan.isPaused(),
                 Math.max(0, viewpoint.wallMillis() - plan.begunMillis()) / MILLIS_PER_SECOND,
-                host.moveRate().bytesPerSecond(),
-                movesPerSecond > 0 && !hasLongMove ? remainingMoves / movesPerSecond : null,
+                estimate.bytesPerSecond(),
+                waits.isEmpty() && !plan.isPaused() ? estimate.secondsLeft() : null,
                 minAliveReplicas(partitionMap, viewpoint.isReachable()),
-                waits.isEmpty() && hasLongMove ? describeCopies() : waits);
+                waits.isEmpty() && moves.hasLongMove(nowNanos) ? describeCopies() : waits);
     }
 
     /// Describes the nodes that copy data. Their sizes show the progress within a long move.

@@ -78,5 +78,8 @@ final class PlanTextTest {
         assertEquals("[#####---------------] 2 of 8 moves, 8.0 MiB/s, about 10 s left", lineOf(8, 6, false));
         assertEquals("[--------------------] 0 of 8 moves, paused", lineOf(8, 8, true, "b"));
         assertEquals("[--------------------] 0 of 0 moves, waits for b; c", lineOf(0, 0, false, "b", "c"));
+        assertEquals(
+                "[#################---] 7 of 8 moves, waits for a long copy, 8.0 MiB/s, about 10 s left",
+                lineOf(8, 1, false, "a long copy"));
     }
 }

@@ -18,13 +18,16 @@ final class MoveRateTest {
     void noticesOneLongMoveAmongQuickOnesAndCountsItWhenItEnds() {
         rate.update(256, 1_000, 0);
         rate.watchMoves(List.of(5L, 5L), 0);
+        assertFalse(rate.isRepresentative(SECOND));
         rate.update(226, 1_000, 10 * SECOND);
         assertEquals(3_000, rate.bytesPerSecond());
         assertFalse(rate.hasLongMove(10 * SECOND));
+        assertTrue(rate.isRepresentative(10 * SECOND));
 
         rate.update(196, 1_000, 20 * SECOND);
         rate.watchMoves(List.of(5L, 60L), 20 * SECOND);
         assertTrue(rate.hasLongMove(20 * SECOND));
+        assertFalse(rate.isRepresentative(20 * SECOND));
 
         rate.watchMoves(List.of(), 512 * SECOND);
         rate.update(0, 1_000, 512 * SECOND);

@@ -77,7 +77,7 @@ public record PlanDocument(
 
     /// The progress of a running plan.
     ///
-    /// @param secondsLeft the estimated remaining time; null until some data has been moved, and during a long copy
+    /// @param secondsLeft the estimated remaining time; null while no data is being copied, or the plan is blocked
     /// @param copies the smallest number of reachable replicas that any partition has
     public record Progress(
             List<String> changes,
