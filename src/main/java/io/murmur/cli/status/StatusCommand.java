@@ -64,7 +64,7 @@ public final class StatusCommand implements Callable<Integer> {
             paramLabel = "TIME",
             converter = TimeoutConverter.class,
             description = "How long to wait for each node, such as 500ms or 2s. Default: 10s for the nodes queried"
-                    + " first, 2s for the others.")
+                    + " first, 2s for the others and for unreachable members.")
     private @Nullable Duration timeout;
 
     @Option(

@@ -14,13 +14,16 @@ import java.net.http.HttpTimeoutException;
 import java.nio.channels.UnresolvedAddressException;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
 
 /// Collects the status of all nodes over HTTP. It first queries the given addresses, and then the members that those
 /// nodes list. The requests of each round run in parallel.
@@ -76,18 +79,41 @@ final class StatusQuery implements AutoCloseable {
         List<Address> nextRound = seedAddresses;
         Duration requestTimeout = firstTimeout;
         while (!nextRound.isEmpty()) {
-            List<CompletableFuture<StatusResult>> requests = new ArrayList<>();
+            Map<Address, CompletableFuture<StatusResult>> requests = new LinkedHashMap<>();
             for (Address address : nextRound) {
                 // `add` returns false for an address that was already queried.
                 if (queried.size() < ADDRESSES_MAX && queried.add(address)) {
-                    requests.add(requestStatus(address, requestTimeout));
+                    requests.put(address, requestStatus(address, requestTimeout));
                 }
             }
-            requests.forEach(requestStatus -> results.add(requestStatus.join()));
+            requests.values().stream()
+                    .map(request -> request.thenApply(result -> hurryUnreachable(result, requests)))
+                    .toList()
+                    .forEach(request -> results.add(request.join()));
             nextRound = pendingAddresses(results, queried);
             requestTimeout = timeout;
         }
         return results;
+    }
+
+    /// Gives the members that the replying node cannot reach only the shorter timeout, and returns `result`. A paused
+    /// process accepts connections, and would otherwise use up the long timeout of the first round.
+    private StatusResult hurryUnreachable(StatusResult result, Map<Address, CompletableFuture<StatusResult>> requests) {
+        if (result instanceof StatusResult.Received(_, NodeStatus status)) {
+            for (NodeStatus.Member member : status.members()) {
+                Address address = Address.ofMember(member);
+                CompletableFuture<StatusResult> request = requests.get(address);
+                if (address != null && request != null && !member.reachable()) {
+                    var _ = request.completeOnTimeout(
+                            timedOut(address, timeout), timeout.toNanos(), TimeUnit.NANOSECONDS);
+                }
+            }
+        }
+        return result;
+    }
+
+    private static StatusResult.Failed timedOut(Address address, Duration waited) {
+        return new StatusResult.Failed(address, "no answer within " + waited.toMillis() + " ms", false);
     }
 
     /// Returns the HTTP addresses that are still to be queried. Leaves out members that have already replied at
@@ -140,8 +166,7 @@ final class StatusQuery implements AutoCloseable {
     private StatusResult.Failed silent(Address address, Throwable failure, Duration requestTimeout) {
         Throwable cause = failure instanceof CompletionException ? Objects.requireNonNull(failure.getCause()) : failure;
         return switch (cause) {
-            case HttpTimeoutException _ ->
-                new StatusResult.Failed(address, "no answer within " + requestTimeout.toMillis() + " ms", false);
+            case HttpTimeoutException _ -> timedOut(address, requestTimeout);
             case ConnectException refused -> {
                 boolean isHostUnknown = refused.getCause() instanceof UnresolvedAddressException;
                 yield new StatusResult.Failed(address, isHostUnknown ? "unknown host" : CONNECTION_REFUSED, false);
