@@ -12,6 +12,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
@@ -191,12 +192,30 @@ public final class NodeMetrics implements AutoCloseable {
     /// @param tombstones provides the number of deleted keys that this node stores
     public void bindSizes(Supplier<SizeSummary> summary, LongSupplier tombstones) {
         sizes = new SizeMetrics(registry, summary);
-        bindings.gauge("murmur.tombstones", "Deleted keys that this node still stores", asDouble(tombstones));
+        bindings.gauge(
+                "murmur.tombstones", "Deleted or expired keys that this node still stores", asDouble(tombstones));
     }
 
     /// Registers the counters of the commands that leaderless namespaces have refused.
     public void bindRefusals(Supplier<List<RefusedCommand>> recent) {
         refusals = new RefusalMetrics(registry, recent);
+    }
+
+    /// Registers the settings that an operator can change while the node runs.
+    ///
+    /// @param repairRate provides the limit on the bytes that the node fetches per second
+    public void bindTuning(Supplier<List<TunedSetting>> tuned, LongSupplier repairRate) {
+        for (String name : TunedSetting.NAMES) {
+            bindings.gauge(
+                    "murmur.tuned",
+                    "1 while the setting differs from the configuration",
+                    new Bindings.Tag("setting", name),
+                    () -> tuned.get().stream()
+                                    .anyMatch(setting -> setting.name().equals(name))
+                            ? 1
+                            : 0);
+        }
+        bindings.bytesGauge("murmur.repair.limit", "Bytes that this node may fetch per second", repairRate);
     }
 
     /// Registers the metrics of `paxos` namespaces.

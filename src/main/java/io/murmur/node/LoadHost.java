@@ -8,12 +8,14 @@ import io.murmur.cluster.load.LoadMessage;
 import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
 import io.murmur.cluster.load.Samples;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.storage.Release;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -26,6 +28,7 @@ final class LoadHost {
     private final Supplier<RequestCounts> counters;
     private final LastBackup lastBackup;
     private final Supplier<List<RefusedCommand>> refused;
+    private final Supplier<List<TunedSetting>> tuned;
     private final Release release = Release.ofThisProgram();
     /// The Redis server, once it accepts clients.
     private volatile @Nullable RedisServer server;
@@ -33,19 +36,22 @@ final class LoadHost {
     /// @param self the name of this node
     /// @param clock the cluster's time
     /// @param outbox an outbox that only this class uses
+    /// @param tuned provides the changed settings to report to the other nodes
     LoadHost(
             String self,
             NodeClock clock,
             Outbox outbox,
             Supplier<RequestCounts> counters,
             LastBackup lastBackup,
-            Supplier<List<RefusedCommand>> refused) {
+            Supplier<List<RefusedCommand>> refused,
+            Supplier<List<TunedSetting>> tuned) {
         this.exchange = new LoadExchange(self);
         this.clock = clock;
         this.outbox = outbox;
         this.counters = counters;
         this.lastBackup = lastBackup;
         this.refused = refused;
+        this.tuned = tuned;
     }
 
     /// Starts to record this node's own load. The time before that is a gap in its history.
@@ -69,6 +75,7 @@ final class LoadHost {
                 case LoadMessage.Request request -> answer(from, request, samples(request.wantsSamples()));
                 case LoadMessage.Reply reply -> onReply(from, reply);
                 case LoadMessage.Refusals refusals -> onRefusals(from, refusals);
+                case LoadMessage.Tuning tuning -> onTuning(from, tuning);
             }
         });
     }
@@ -78,6 +85,11 @@ final class LoadHost {
         if (!recent.isEmpty()) {
             outbox.send(
                     from, new LoadMessage.Refusals(request.sentMillis(), recent), LoadExchange.ROUND_TRIP_MILLIS_MAX);
+        }
+        List<TunedSetting> settings = tuned.get();
+        if (!settings.isEmpty()) {
+            outbox.send(
+                    from, new LoadMessage.Tuning(request.sentMillis(), settings), LoadExchange.ROUND_TRIP_MILLIS_MAX);
         }
         send(from, exchange.answer(from, request, clock.now(), summary(), samples));
     }
@@ -93,6 +105,14 @@ final class LoadHost {
 
     synchronized List<RefusedCommand> refusedAtOtherNodes() {
         return exchange.refusedAtOtherNodes(clock.now());
+    }
+
+    private synchronized void onTuning(NodeId from, LoadMessage.Tuning tuning) {
+        exchange.onTuning(from, tuning);
+    }
+
+    synchronized Map<String, List<TunedSetting>> tunedAtOtherNodes() {
+        return exchange.tunedAtOtherNodes(clock.now());
     }
 
     private void send(NodeId to, LoadMessage message) {

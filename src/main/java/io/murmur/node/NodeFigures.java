@@ -14,8 +14,10 @@ import io.murmur.node.watch.SizeWatch;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.RedisServer;
+import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.statistics.RefusedCommands;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import org.slf4j.Logger;
@@ -34,10 +36,11 @@ final class NodeFigures {
     private final KnownCluster known;
     private final ClusterTracker tracker;
     private final NodeReplicas replicas;
+    private final LiveSettings live;
     private final LastBackup lastBackup;
     private final LoadHost load;
 
-    NodeFigures(NodeContext context, KnownCluster known, NodeReplicas replicas) {
+    NodeFigures(NodeContext context, KnownCluster known, NodeReplicas replicas, LiveSettings live) {
         this.context = context;
         this.settings = context.settings();
         this.actors = context.actors();
@@ -45,6 +48,7 @@ final class NodeFigures {
         this.known = known;
         this.tracker = known.tracker();
         this.replicas = replicas;
+        this.live = live;
         this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, tracker::wallMillis);
         this.load = new LoadHost(
                 settings.place().name(),
@@ -52,7 +56,8 @@ final class NodeFigures {
                 context.newOutbox(),
                 metrics::requestCounts,
                 lastBackup,
-                replicas.refusedCommands()::recent);
+                replicas.refusedCommands()::recent,
+                () -> known.features().has(Feature.TUNING_REPORTS) ? live.tuned() : List.of());
     }
 
     LastBackup lastBackup() {
@@ -71,6 +76,7 @@ final class NodeFigures {
         metrics.bindAccess(context.users().users().audit().counts());
         metrics.bindServer(redisServer::connections, redisServer.statistics());
         metrics.bindGossip(() -> known.gossip().oldestAgeSeconds(context.self()));
+        metrics.bindTuning(live::tuned, live::perSecond);
         report.singlePort(redisServer.singlePort());
         report.setMembership(new NodeReport.Membership(
                 known::agreedSettings,
@@ -80,12 +86,16 @@ final class NodeFigures {
                 replicas.models(),
                 replicas.consensus(),
                 new CrossGroupTransactionService(replicas.consensus(), tracker::wallMillis),
+                new KeyPages(
+                        replicas.unmeasuredOperations(), known.formed().terms().partitions()),
                 replicas.outages(),
                 redisServer::connections,
                 known.features(),
                 redisServer.statistics().refusedSelects(),
                 replicas.refusedCommands()::recent,
                 load::refusedAtOtherNodes,
+                live::tuned,
+                load::tunedAtOtherNodes,
                 this::sizes));
     }
 
@@ -95,6 +105,7 @@ final class NodeFigures {
         watchSizes();
         watchRefusals();
         watchSelfRepair(epochs);
+        actors.schedulePeriodically(Duration.ofSeconds(1), epochs::measureCopies);
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
             metrics.setLinkTimes(tracker.roundTripSeconds());
             exchangeLoad();

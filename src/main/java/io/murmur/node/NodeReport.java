@@ -7,6 +7,7 @@ import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.RefusedCommand;
@@ -30,6 +31,7 @@ import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.CertificateWatch;
 import io.murmur.node.watch.NodeLifecycle;
+import io.murmur.server.http.KeyListing;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.FailureDetection;
@@ -87,12 +89,15 @@ final class NodeReport implements NodeView {
             ReplicationModels models,
             ConsensusGroups consensus,
             TransactionService transactions,
+            KeyListing keyListing,
             OutageWatch outages,
             LongSupplier connections,
             FeatureTracker features,
             RefusedSelects refusedSelects,
             Supplier<List<RefusedCommand>> refusedCommands,
             Supplier<List<RefusedCommand>> refusedAtOtherNodes,
+            Supplier<List<TunedSetting>> tuned,
+            Supplier<Map<String, List<TunedSetting>>> tunedAtOtherNodes,
             Supplier<Sizes> sizes) {
 
         AgreedSettings agreed() {
@@ -274,6 +279,12 @@ final class NodeReport implements NodeView {
             unreachable.remove(identity().id());
         }
         return current.models().explain(current.agreed().namespaces().of(key), key, unreachable, isLocal);
+    }
+
+    @Override
+    public @Nullable KeyListing keyListing() {
+        Membership current = membership;
+        return current == null ? null : current.keyListing();
     }
 
     @Override
@@ -563,6 +574,18 @@ final class NodeReport implements NodeView {
     public List<RefusedCommand> refusedAtOtherNodes() {
         Membership current = membership;
         return current == null ? List.of() : current.refusedAtOtherNodes().get();
+    }
+
+    @Override
+    public List<TunedSetting> tuned() {
+        Membership current = membership;
+        return current == null ? List.of() : current.tuned().get();
+    }
+
+    @Override
+    public Map<String, List<TunedSetting>> tunedAtOtherNodes() {
+        Membership current = membership;
+        return current == null ? Map.of() : current.tunedAtOtherNodes().get();
     }
 
     @Override

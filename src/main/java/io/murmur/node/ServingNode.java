@@ -83,7 +83,7 @@ final class ServingNode implements AutoCloseable {
         this.messaging = new NodeMessaging(context, known);
         this.replicas = new NodeReplicas(context, known, messaging, live);
         this.models = replicas.models();
-        this.figures = new NodeFigures(context, known, replicas);
+        this.figures = new NodeFigures(context, known, replicas, live);
         this.readiness = new NodeReadiness(context, known, models);
         this.member = new EpochMember(context, known, messaging, replicas);
         this.epochs = new EpochHost(

@@ -1,7 +1,8 @@
-// Shows what each replica knows about one key.
+// Shows what each replica knows about one key, above a list from which to choose it.
 
 import { badge, card, code, empty, html, muted, problem, show, table, tile } from "./dom.js";
 import { bytes, count, time } from "./format.js";
+import { keysCard } from "./keys.js";
 import { get } from "./node.js";
 
 /** The timeout is long, because the node waits for unresponsive replicas before it replies. */
@@ -111,7 +112,14 @@ export function keyView(parameters) {
     window.history.replaceState(null, "", `#key?${new URLSearchParams(new FormData(form))}`);
     explain();
   });
+  const keys = keysCard((key, number) => {
+    [name.value, database.value] = [key, number];
+    form.requestSubmit();
+    scrollTo(0, 0);
+  });
   if (parameters.has("name")) explain();
+  else keys.list();
   const note = "Shows what each replica holds, and why clients see what they see. Write \\xNN for any byte.";
-  return { element: html("div", { class: "stack" }, card("Explain a key", note, form), result), update() {} };
+  const element = html("div", { class: "stack" }, card("Explain a key", note, form), result, keys.element);
+  return { element, update() {} };
 }

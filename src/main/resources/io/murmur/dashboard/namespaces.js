@@ -3,6 +3,7 @@
 import { delayBar, PARTS, totalOf } from "./delay.js";
 import { badge, card, empty, html, legend, muted, show, table } from "./dom.js";
 import { duration, rate } from "./format.js";
+import { hasPlannedStop } from "./node.js";
 import { sizeCards } from "./sizes.js";
 
 function rulesOf(namespace) {
@@ -12,11 +13,13 @@ function rulesOf(namespace) {
   return `W=${namespace.writeOwners} R=${namespace.readOwners}${namespace.sloppy ? ", sloppy" : ""}${conditions}`;
 }
 
-function leadersOf(namespace, { led, members }) {
+function leadersOf(namespace, status) {
+  const { led, members } = status;
   if (namespace.protocol !== "raft") return muted("needs none");
   const leaders = Object.entries(led?.leaders?.[namespace.name] ?? {}).map(([id, groups]) => {
     const member = members.find((one) => one.id === id);
-    return `${member?.name ?? id}${groups > 1 ? ` (${groups} groups)` : ""}${member?.reachable ? "" : ", unreachable"}`;
+    const absence = hasPlannedStop(status, member?.name) ? ", stopped" : ", unreachable";
+    return `${member?.name ?? id}${groups > 1 ? ` (${groups} groups)` : ""}${member?.reachable ? "" : absence}`;
   });
   return leaders.length > 0 ? leaders.sort().join("; ") : muted("none known; a command starts an election");
 }

@@ -29,3 +29,6 @@ export async function get(path, timeoutMillis = TIMEOUT_MILLIS) {
 
 /** Returns the dashboard URL of another member, or null if its address is unknown. */
 export const dashboardOf = (member) => (member.httpDoor ? `${location.protocol}//${member.httpDoor}/` : null);
+
+/** Returns whether a member has announced an orderly shutdown, and has not started again. */
+export const hasPlannedStop = (status, name) => status.failureDetection?.stopping.includes(name) ?? false;

@@ -9,6 +9,8 @@ import { polledView } from "./polled.js";
 const REFRESH_MILLIS = 5000;
 const SPAN_MILLIS_MIN = 60000;
 
+const kindOf = (cut) => (cut.planned ? "plain" : "failing");
+
 function timeline(cuts, now) {
   const earliest = Math.min(...cuts.map((cut) => Date.parse(cut.from)));
   const span = 1.05 * Math.max(now - earliest, SPAN_MILLIS_MIN);
@@ -21,7 +23,7 @@ function timeline(cuts, now) {
   const pieces = (cut) => [
     cut.agreedSeconds > 0 &&
       piece("waiting", Date.parse(cut.until), cut.agreedSeconds, `converged in ${duration(cut.agreedSeconds)}`),
-    piece("failing", Date.parse(cut.from), cut.seconds, `${time(cut.from)}, for ${duration(cut.seconds)}`),
+    piece(kindOf(cut), Date.parse(cut.from), cut.seconds, `${time(cut.from)}, for ${duration(cut.seconds)}`),
   ];
   const lanes = [...new Set(cuts.map((cut) => cut.peer))]
     .sort()
@@ -38,13 +40,14 @@ function timeline(cuts, now) {
     html("div", { class: "timeline" }, lanes, html("span"), axis),
     legend([
       ["failing", "unreachable"],
+      ["plain", "planned stop"],
       ["waiting", "converging"],
     ]),
   ];
 }
 
 function outcomeOf(cut) {
-  if (!cut.until) return badge("failing", "ongoing");
+  if (!cut.until) return badge(kindOf(cut), "ongoing");
   return cut.agreedSeconds === undefined ? badge("warning", "not confirmed") : `after ${duration(cut.agreedSeconds)}`;
 }
 

@@ -3,7 +3,7 @@
 import { badge, card, html, muted, show, table, tile } from "./dom.js";
 import { age, bytes, count, duration, plural, rate, time } from "./format.js";
 import { historyCharts } from "./history.js";
-import { dashboardOf } from "./node.js";
+import { dashboardOf, hasPlannedStop } from "./node.js";
 
 /** The history gains a point only every ten seconds, so not every poll asks for it. */
 const HISTORY_MILLIS = 5000;
@@ -20,7 +20,7 @@ function nodesOf({ status, cluster }) {
   return status.members.map((member) => {
     const figures = cluster?.nodes.find((node) => node.name === member.name) ?? {};
     const gossiped = member.heard && !isStale(member) ? member.heard.operationsPerSecond : undefined;
-    const isStopping = status.failureDetection?.stopping.includes(member.name);
+    const isStopping = hasPlannedStop(status, member.name);
     return { ...member, ...figures, isStopping, perSecond: figures.perSecond ?? gossiped };
   });
 }
@@ -117,9 +117,10 @@ function nodeTable(nodes, { node, selfRepair: repair }) {
   return card("Nodes", null, element, repair && selfRepair(repair));
 }
 
-function suspicions({ failureDetection }) {
-  if (!failureDetection?.suspicions.length) return null;
-  const rows = failureDetection.suspicions.map(({ observer, suspect, phi, unreachable, refuted }) => [
+function suspicions(status) {
+  const unexplained = (status.failureDetection?.suspicions ?? []).filter((one) => !hasPlannedStop(status, one.suspect));
+  if (unexplained.length === 0) return null;
+  const rows = unexplained.map(({ observer, suspect, phi, unreachable, refuted }) => [
     observer,
     suspect,
     [
@@ -134,6 +135,7 @@ function suspicions({ failureDetection }) {
 
 function link(from, to) {
   if (from === to) return muted("–");
+  if (to.isStopping && !to.reachable) return html("span", { class: "cell" }, "stopped");
   if (from.self && !to.reachable) return html("span", { class: "cell failing" }, "no contact");
   const seconds = from.heard?.roundTripSeconds[to.name];
   if (seconds === undefined) return html("span", { class: "cell" }, "unknown");
@@ -175,7 +177,7 @@ export function overviewView() {
       show(figures, tiles(overview, nodes));
       show(members, [nodeTable(nodes, status), suspicions(status)]);
       charts.update(latest);
-      show(matrix, links(status.members));
+      show(matrix, links(nodes));
     },
     close: charts.close,
   };

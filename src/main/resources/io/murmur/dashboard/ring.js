@@ -2,7 +2,7 @@
 
 import { badge, bar, card, empty, html, svg, table, tile } from "./dom.js";
 import { age, bytes, count, plural } from "./format.js";
-import { get } from "./node.js";
+import { get, hasPlannedStop } from "./node.js";
 import { polledView } from "./polled.js";
 
 const COLORS = 8;
@@ -96,6 +96,12 @@ function lag({ integrity, led }) {
   );
 }
 
+function stateOf({ name, state, reachable }, status) {
+  if (reachable) return badge(state === "active" ? "healthy" : "warning", state);
+  if (state === "lost") return badge("failing", "lost");
+  return hasPlannedStop(status, name) ? badge("warning", "stopped") : badge("failing", "unreachable");
+}
+
 function content(status, plan) {
   if (!status.cluster) return card("Ring", null, empty("This node belongs to no cluster yet."));
   const isAvailable = (name) => status.members.some((one) => one.name === name && one.reachable && one.answers);
@@ -109,9 +115,7 @@ function content(status, plan) {
   const classOf = (name) => `${colorOf(name)}${isAvailable(name) ? "" : " away"}`;
   const rows = plan.nodes.map((node) => [
     [html("i", { class: `swatch ${classOf(node.name)}` }), node.name],
-    node.reachable
-      ? badge(node.state === "active" ? "healthy" : "warning", node.state)
-      : badge("failing", node.state === "lost" ? "lost" : "unreachable"),
+    stateOf(node, status),
     node.zone || "–",
     count(node.weight),
     node.replicas === node.replicasAfter

@@ -37,6 +37,14 @@ export function playgroundView() {
   const notice = html("div", { class: "notice", role: "status" });
   const figures = html("div", { class: "tiles" });
   const commands = html("div");
+  // These rows would be empty cards until the first state has arrived.
+  const clusterRow = html("div", { class: "columns narrow-first", hidden: "" }, network.element, replicas.element);
+  const historyRow = html(
+    "div",
+    { class: "columns", hidden: "" },
+    replay.element,
+    card("Commands", "Newest first. You can also run them in a terminal.", commands),
+  );
   let state = null;
   let newest = 0;
   let requests = 0;
@@ -48,11 +56,10 @@ export function playgroundView() {
   function draw() {
     const error = silence ?? failure;
     const last = state?.commands[0];
-    show(
-      notice,
-      error ? problem(error) : pending.length > 0 ? muted(`${pending.at(-1)} …`) : last && commandLine(last),
-    );
+    const activity = state ? pending.at(-1) : "Asking the nodes for their state";
+    show(notice, error ? problem(error) : activity ? muted(`${activity} …`) : last && commandLine(last));
     if (!state) return;
+    clusterRow.hidden = historyRow.hidden = false;
     network.update(state);
     replay.update(state);
     replicas.update(state, replay.rows() ?? state.rows);
@@ -123,20 +130,16 @@ export function playgroundView() {
     "div",
     { class: "stack playground" },
     guideCard(stage),
-    html("div", { class: "columns narrow-first" }, network.element, replicas.element),
+    clusterRow,
     html("div", { class: "latest" }, replay.caption, notice),
     figures,
-    html(
-      "div",
-      { class: "columns" },
-      replay.element,
-      card("Commands", "Newest first. You can also run them in a terminal.", commands),
-    ),
+    historyRow,
   );
   element.addEventListener("click", (event) => {
     const button = event.target.closest("[data-action]");
     if (button) click(button.dataset.action, button.dataset.parameters, button.ariaLabel ?? button.textContent);
   });
+  draw();
   poll();
   return {
     element,

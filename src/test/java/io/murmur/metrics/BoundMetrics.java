@@ -7,6 +7,7 @@ import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.FakeCapacities;
 import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.Remedy;
@@ -47,6 +48,7 @@ final class BoundMetrics {
         metrics.bindPaxos(decided());
         metrics.bindSizes(FakeCapacities::exampleSummary, () -> 87);
         metrics.bindRefusals(() -> List.of(new RefusedCommand("jobs", "LPOP", Remedy.CONDITIONS, 88, 0)));
+        metrics.bindTuning(() -> List.of(new TunedSetting(TunedSetting.REPAIR_RATE, "89", "1024")), () -> 89);
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
         metrics.setLinkTimes(Map.of("b", 0.011));

@@ -32,6 +32,8 @@ final class NodeMetricsTest {
 
     private static final String OF_SELF_REPAIR = "murmur_(self_repair_.*|disk_set_aside_bytes)";
 
+    private static final String OF_TUNING = "murmur_(tuned|repair_limit_bytes)";
+
     private static final String OPERATION = "murmur_operation_seconds";
 
     private final NodeMetrics metrics = BoundMetrics.create();
@@ -202,6 +204,7 @@ final class NodeMetricsTest {
                         && !name.startsWith("murmur_membership_")
                         && !name.startsWith("murmur_redis_refusals")
                         && !name.matches(OF_SELF_REPAIR)
+                        && !name.matches(OF_TUNING)
                         && !name.matches(OF_KEYS_AND_CLOCKS));
         assertTrue(series < 1_308, () -> series + " series");
     }
@@ -309,6 +312,14 @@ final class NodeMetricsTest {
 
     private void assertSize(String metric, String scope, String name, double expected) {
         assertEquals(expected, page().sample(metric, metric + "{name=\"" + name + "\",scope=\"" + scope + "\"}"));
+    }
+
+    @Test
+    void showsTunedSettingsInFourSeries() {
+        assertEquals(1, page().sample("murmur_tuned", "murmur_tuned{setting=\"repair-bytes-per-second\"}"));
+        assertEquals(0, page().sample("murmur_tuned", "murmur_tuned{setting=\"loglevel\"}"));
+        assertSample("murmur_repair_limit_bytes", 89);
+        assertEquals(4, seriesOf(name -> name.matches(OF_TUNING)));
     }
 
     @Test

@@ -101,4 +101,14 @@ final class SharedClusterPathTest {
     void everyNodeShowsRefusedCommands() throws Exception {
         RefusalChecks.everyNodeShowsRefusals(nodes);
     }
+
+    @Test
+    void everyNodeShowsATunedRate() throws Exception {
+        OperatorChecks.everyNodeShowsATunedRate(nodes);
+    }
+
+    @Test
+    void dashboardListsTheKeysOfAllProtocols() throws Exception {
+        OperatorChecks.listsTheKeysOfAllProtocols(nodes);
+    }
 }

@@ -1,5 +1,6 @@
 package io.murmur.cli.status;
 
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.machine.dialogue.Quorums;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeWarnings;
@@ -8,6 +9,7 @@ import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.http.status.Texts;
+import io.murmur.server.http.status.TuneTexts;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -43,11 +45,16 @@ final class Warnings {
                 .filter(Objects::nonNull)
                 .flatMap(List::stream)
                 .toList()));
+        Map<String, List<TunedSetting>> tuned = new TreeMap<>();
+        for (NodeStatus status : overview.statuses()) {
+            tuned.put(status.node().name(), Objects.requireNonNullElse(status.tuned(), List.of()));
+        }
+        all.addAll(TuneTexts.warningsOf(tuned));
         return all;
     }
 
-    /// Returns all warnings except those about size limits, the last repair, old data and refused commands. They do
-    /// not mean that a node is unwell.
+    /// Returns all warnings except those about size limits, the last repair, old data, refused commands and tuned
+    /// settings. They do not mean that a node is unwell.
     static List<String> ofNodes(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();

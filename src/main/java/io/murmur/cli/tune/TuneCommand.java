@@ -4,9 +4,10 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigFactory;
 import io.murmur.cli.command.NodeAddressOptions;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.resp.Reply;
 import io.murmur.server.http.status.NodeStatus;
-import io.murmur.server.http.status.Texts;
+import io.murmur.server.http.status.TuneTexts;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -16,6 +17,7 @@ import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -44,7 +46,6 @@ import picocli.CommandLine.Spec;
 public final class TuneCommand implements Callable<Integer> {
 
     private static final Duration TIMEOUT_MAX = Duration.ofSeconds(10);
-    private static final double MICROS_PER_SECOND = 1e6;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -103,11 +104,11 @@ public final class TuneCommand implements Callable<Integer> {
     private List<String> changes() {
         Map<String, String> changes = new LinkedHashMap<>();
         if (resets) {
-            LiveSettings.NAMES.forEach(name -> changes.put(name, LiveSettings.CONFIGURED));
+            TunedSetting.NAMES.forEach(name -> changes.put(name, LiveSettings.CONFIGURED));
         }
         if (repairRate != null) {
             changes.put(
-                    LiveSettings.REPAIR_RATE,
+                    TunedSetting.REPAIR_RATE,
                     parse(
                             repairRate.replaceFirst("/s$", ""),
                             "--repair-rate",
@@ -116,7 +117,7 @@ public final class TuneCommand implements Callable<Integer> {
         }
         if (slowThreshold != null) {
             changes.put(
-                    LiveSettings.SLOW_THRESHOLD,
+                    TunedSetting.SLOW_THRESHOLD,
                     parse(
                             slowThreshold,
                             "--slow-threshold",
@@ -124,7 +125,7 @@ public final class TuneCommand implements Callable<Integer> {
                             (config, key) -> config.getDuration(key, TimeUnit.MICROSECONDS)));
         }
         if (logLevel != null) {
-            changes.put(LiveSettings.LOG_LEVEL, logLevel);
+            changes.put(TunedSetting.LOG_LEVEL, logLevel);
         }
         return changes.entrySet().stream()
                 .flatMap(change -> Stream.of(change.getKey(), change.getValue()))
@@ -177,12 +178,11 @@ public final class TuneCommand implements Callable<Integer> {
                     connection,
                     Stream.concat(Stream.of("CONFIG", "SET"), changes.stream()).toArray(String[]::new));
         }
-        long slowMicros = Long.parseLong(get(connection, LiveSettings.SLOW_THRESHOLD));
-        return List.of(
-                node,
-                Texts.bytes(Long.parseLong(get(connection, LiveSettings.REPAIR_RATE))) + "/s",
-                get(connection, LiveSettings.LOG_LEVEL),
-                slowMicros < 0 ? "off" : Texts.seconds(slowMicros / MICROS_PER_SECOND));
+        List<String> row = new ArrayList<>(List.of(node));
+        for (String name : TunedSetting.NAMES) {
+            row.add(TuneTexts.value(name, get(connection, name)));
+        }
+        return row;
     }
 
     private String get(RedisConnection connection, String name) throws IOException {
@@ -204,8 +204,8 @@ public final class TuneCommand implements Callable<Integer> {
     }
 
     private static String inTermsOfOptions(String refusal) {
-        return refusal.contains(LiveSettings.REPAIR_RATE)
+        return refusal.contains(TunedSetting.REPAIR_RATE)
                 ? "--repair-rate must be from 1KiB to 1TiB"
-                : refusal.replaceFirst(".*'" + LiveSettings.LOG_LEVEL + "'.* argument", "--log-level");
+                : refusal.replaceFirst(".*'" + TunedSetting.LOG_LEVEL + "'.* argument", "--log-level");
     }
 }

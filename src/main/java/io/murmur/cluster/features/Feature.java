@@ -121,6 +121,9 @@ public enum Feature {
     /// A leaderless score keeps the condition of its `ZADD GT` or `ZADD LT`.
     CONDITIONAL_SCORES(19),
 
+    /// A node reports the settings that `murmur tune` has changed, for the dashboards of the other nodes.
+    TUNING_REPORTS(19),
+
     /// A fallback node changes to a new writer id before it writes a key that it has handed off.
     WRITER_GENERATIONS(19),
 

@@ -4,6 +4,7 @@ import io.murmur.cluster.load.LoadMessage.Refusals;
 import io.murmur.cluster.load.LoadMessage.Reply;
 import io.murmur.cluster.load.LoadMessage.Request;
 import io.murmur.cluster.load.LoadMessage.Series;
+import io.murmur.cluster.load.LoadMessage.Tuning;
 import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -57,6 +58,7 @@ public final class LoadExchange {
         private final String name;
         private @Nullable Report report;
         private @Nullable Refusals refusals;
+        private @Nullable Tuning tuning;
         /// Whether the member has replied since it was last unreachable.
         private boolean hasReplied;
 
@@ -193,16 +195,38 @@ public final class LoadExchange {
         List<RefusedCommand> all = new ArrayList<>();
         for (Peer peer : peers.values()) {
             Refusals refusals = peer.refusals;
-            // A later reply that came alone means that the member has no refusals any more.
-            if (refusals == null || (peer.report != null && peer.report.requestMillis() > refusals.requestMillis())) {
-                continue;
-            }
-            long ageMillis = millisOf(now) - refusals.requestMillis();
-            if (ageMillis <= CURRENT_MILLIS) {
+            if (refusals != null && isCurrent(peer, refusals.requestMillis(), now)) {
+                long ageMillis = millisOf(now) - refusals.requestMillis();
                 refusals.commands().forEach(refused -> all.add(refused.olderBy(ageMillis)));
             }
         }
         return all;
+    }
+
+    /// Handles the changed settings that accompany a reply. Either of the two may be handled first.
+    public void onTuning(NodeId from, Tuning tuning) {
+        Peer peer = peers.get(from);
+        if (peer != null && (peer.tuning == null || tuning.requestMillis() > peer.tuning.requestMillis())) {
+            peer.tuning = tuning;
+        }
+    }
+
+    /// Returns the changed settings of the other members by their names, as of their current replies.
+    public SortedMap<String, List<TunedSetting>> tunedAtOtherNodes(Now now) {
+        SortedMap<String, List<TunedSetting>> all = new TreeMap<>();
+        for (Peer peer : peers.values()) {
+            Tuning tuning = peer.tuning;
+            if (tuning != null && isCurrent(peer, tuning.requestMillis(), now)) {
+                all.put(peer.name, tuning.settings());
+            }
+        }
+        return all;
+    }
+
+    /// Returns whether a message that accompanied a reply still applies. A later reply that came alone revokes it.
+    private static boolean isCurrent(Peer peer, long requestMillis, Now now) {
+        return (peer.report == null || peer.report.requestMillis() <= requestMillis)
+                && millisOf(now) - requestMillis <= CURRENT_MILLIS;
     }
 
     /// Returns what this node knows now, given its own summary and samples.

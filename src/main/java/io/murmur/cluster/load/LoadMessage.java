@@ -94,6 +94,34 @@ public sealed interface LoadMessage extends Message {
         }
     }
 
+    /// Accompanies a [Reply] if an operator has changed settings of its sender.
+    ///
+    /// @param requestMillis the `sentMillis` of the request
+    record Tuning(long requestMillis, List<TunedSetting> settings) implements LoadMessage {
+
+        public Tuning {
+            settings = List.copyOf(settings);
+        }
+
+        public void writeTo(BytesWriter out) {
+            out.i64(requestMillis).varint(settings.size());
+            for (TunedSetting setting : settings) {
+                Names.write(setting.name(), out);
+                Names.write(setting.value(), out);
+                Names.write(setting.configured(), out);
+            }
+        }
+
+        public static Tuning readFrom(BytesReader in) {
+            long requestMillis = in.i64();
+            List<TunedSetting> settings = new ArrayList<>();
+            for (int left = in.count(in.remaining()); left > 0; left--) {
+                settings.add(new TunedSetting(Names.read(in), Names.read(in), Names.read(in)));
+            }
+            return new Tuning(requestMillis, settings);
+        }
+    }
+
     /// The intervals of one node, oldest first.
     record Series(String node, List<Interval> intervals) {
 

@@ -166,7 +166,8 @@ final class Playground {
     private void requireStartedHere(int node) throws Refusal, InterruptedException {
         if (node(node).state().equals("elsewhere")) {
             throw new Refusal(cluster.nodes().get(node).name()
-                    + " was started in another terminal. Stop it there, and start it here.");
+                    + " was started in another terminal. Stop it there. Then run bin/murmur dev --heal, or click"
+                    + " Heal everything in the playground.");
         }
     }
 

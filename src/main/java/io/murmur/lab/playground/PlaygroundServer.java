@@ -40,8 +40,8 @@ public final class PlaygroundServer implements AutoCloseable {
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
-    private static final List<String> FORWARDED_PATHS =
-            List.of("/overview", "/commands", "/status", "/plan", "/cuts", "/regions", "/explain", "/health/live");
+    private static final List<String> FORWARDED_PATHS = List.of(
+            "/overview", "/commands", "/status", "/plan", "/cuts", "/regions", "/explain", "/keys", "/health/live");
 
     private record Response(int status, String type, String body) {
 

@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
@@ -11,9 +12,12 @@ import io.murmur.server.http.status.RefusalWarnings;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.SizeWarning;
 import io.murmur.server.http.status.Texts;
+import io.murmur.server.http.status.TuneTexts;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -226,6 +230,9 @@ final class HealthReport {
                 RefusalWarnings.of(Stream.concat(view.refusedCommands().stream(), view.refusedAtOtherNodes().stream())
                         .map(NodeStatus.Refused::of)
                         .toList()));
+        Map<String, List<TunedSetting>> tuned = new TreeMap<>(view.tunedAtOtherNodes());
+        tuned.put(status.node().name(), view.tuned());
+        warnings.addAll(TuneTexts.warningsOf(tuned));
         return warnings;
     }
 }

@@ -166,6 +166,7 @@ final class HttpAccess {
             case HttpRoutes.STATUS, HttpRoutes.CUTS, HttpRoutes.OVERVIEW, DashboardFiles.INDEX_PATH ->
                 users.refusal(user, "CLUSTER", "INFO");
             case HttpRoutes.REGIONS, HttpRoutes.REGION_FACTS -> users.refusal(user, "CLUSTER", "INFO");
+            case KeysPage.PATH -> users.refusal(user, "SCAN", "0");
             case HttpRoutes.COMMANDS -> users.refusal(user, "SLOWLOG", "GET");
             case PlanPage.PATH, TransactionsPage.PATH ->
                 request.method().equals(HttpMethods.GET)

@@ -63,7 +63,8 @@ final class HttpRoutes {
                     TransactionsPage.PATH,
                     METRICS,
                     OVERVIEW,
-                    COMMANDS));
+                    COMMANDS,
+                    KeysPage.PATH));
 
     private static final String PARTITIONS_PARAMETER = "partitions";
     private static final ContentType PROMETHEUS_CONTENT_TYPE =
@@ -111,6 +112,9 @@ final class HttpRoutes {
             return switch (request.getUri().path()) {
                 case VERIFY -> withAgreement(agreement -> verification(request, agreement));
                 case EXPLAIN -> withAgreement(agreement -> explanation(request, agreement));
+                case KeysPage.PATH ->
+                    withAgreement(agreement -> new KeysPage(view, agreement)
+                            .handle(request.getUri().query()));
                 case CUTS ->
                     withAgreement(agreement -> view.outagesWithConflicts()
                             .thenApply(outages ->

@@ -33,7 +33,7 @@ final class KeyQuery {
         }
     }
 
-    private static int parseDatabase(Query query) {
+    static int parseDatabase(Query query) {
         String text = query.getOrElse("database", "0");
         // Comparing texts also rejects forms such as "+1" and "01", which `parseInt` would accept.
         for (int database = 0; database < Key.DATABASES; database++) {

@@ -1,6 +1,7 @@
 package io.murmur.server.http;
 
 import io.murmur.cluster.load.ClusterLoad;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.RefusedCommand;
@@ -189,6 +190,10 @@ public interface NodeView {
     ///     users
     CompletionStage<KeyState> explain(Key key, boolean isLocal);
 
+    /// Returns the service that lists keys, or null while this node is not in a cluster.
+    @Nullable
+    KeyListing keyListing();
+
     /// The state of a key on its replicas.
     sealed interface KeyState {}
 
@@ -292,6 +297,12 @@ public interface NodeView {
 
     /// Returns the commands that the other nodes have reported as refused.
     List<RefusedCommand> refusedAtOtherNodes();
+
+    /// Returns the settings that were changed on this node since its start.
+    List<TunedSetting> tuned();
+
+    /// Returns the changed settings that the other nodes have reported, by the name of the node.
+    Map<String, List<TunedSetting>> tunedAtOtherNodes();
 
     /// Enables the numbered databases of the cluster. This cannot be undone.
     ///

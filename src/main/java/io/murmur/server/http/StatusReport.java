@@ -68,7 +68,8 @@ final class StatusReport {
                 view.selfRepair(),
                 view.setAside(),
                 view.failureDetection(),
-                view.refusedCommands().stream().map(NodeStatus.Refused::of).toList());
+                view.refusedCommands().stream().map(NodeStatus.Refused::of).toList(),
+                view.tuned());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
@@ -121,6 +122,25 @@ final class StatusCommandTest {
     }
 
     @Test
+    void warnsOfTunedSettingsWithoutBlockingARestart() {
+        var rate = new TunedSetting(TunedSetting.REPAIR_RATE, "4194304", "16777216");
+        views.get(0).tune(rate);
+        views.get(2).tune(rate, new TunedSetting(TunedSetting.SLOW_THRESHOLD, "-1", "100000"));
+        assertEquals(0, run(PATIENCE, "--address", "127.0.0.1:" + ports.get(0)));
+        assertEquals(
+                List.of(
+                        "! the repair rate of a and c is tuned to 4.0 MiB/s; murmur tune --reset restores the"
+                                + " configured 16.0 MiB/s",
+                        "! the slow threshold of c is tuned to off; murmur tune --reset restores the configured 100 ms",
+                        "All 3 nodes are ready."),
+                output.lines().limit(3).toList());
+        assertEquals(
+                0,
+                run(PATIENCE, "--can-restart", "--allow-downtime", "--address", "127.0.0.1:" + ports.get(0)),
+                output);
+    }
+
+    @Test
     void warnsOfCorruptRows() {
         views.get(2).have(new NodeStatus.Integrity(0.5, 0, 60, 3));
         assertEquals(0, run(PATIENCE, "--address", "127.0.0.1:" + ports.get(0)));
@@ -166,6 +186,18 @@ final class StatusCommandTest {
             String address = "127.0.0.1:" + mute.getLocalPort();
             assertEquals(1, run("--timeout", "100ms", "--address", address));
             assertEquals("! " + address + " does not answer: no answer within 100 ms\nNo node answered.\n", output);
+        }
+    }
+
+    @Test
+    void givesAnUnreachableMemberOnlyTheShortTimeout() throws IOException {
+        try (ServerSocket paused = new ServerSocket(0, 1, InetAddress.getLoopbackAddress());
+                StatusQuery query =
+                        new StatusQuery(NodeHttp.anonymous(null), Duration.ofMinutes(1), Duration.ofMillis(100))) {
+            Address address = new Address("127.0.0.1", paused.getLocalPort());
+            views.get(0).see(1, false, 5_000, "up", address.toString());
+            List<StatusResult> results = query.queryAll(List.of(address, new Address("127.0.0.1", ports.get(0))));
+            assertEquals(new StatusResult.Failed(address, "no answer within 100 ms", false), results.getFirst());
         }
     }
 

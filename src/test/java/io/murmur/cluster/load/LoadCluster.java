@@ -43,6 +43,7 @@ public final class LoadCluster {
         public long delayNanos = 800_000;
         long wallLeadMillis;
         List<RefusedCommand> refused = List.of();
+        List<TunedSetting> tuned = List.of();
         boolean isCutOff;
         boolean isPaused;
         /// Whether the node runs a release that skips these messages.
@@ -79,6 +80,10 @@ public final class LoadCluster {
 
         List<RefusedCommand> refusedAtOtherNodes() {
             return Objects.requireNonNull(exchange).refusedAtOtherNodes(now());
+        }
+
+        Map<String, List<TunedSetting>> tunedAtOtherNodes() {
+            return Objects.requireNonNull(exchange).tunedAtOtherNodes(now());
         }
 
         boolean isUp() {
@@ -149,10 +154,14 @@ public final class LoadCluster {
                     if (!refused.isEmpty()) {
                         send(from, new LoadMessage.Refusals(request.sentMillis(), refused));
                     }
+                    if (!tuned.isEmpty()) {
+                        send(from, new LoadMessage.Tuning(request.sentMillis(), tuned));
+                    }
                     send(from, running.answer(from.id, request, now(), summary(), samples));
                 }
                 case LoadMessage.Reply reply -> running.onReply(from.id, reply, now());
                 case LoadMessage.Refusals refusals -> running.onRefusals(from.id, refusals);
+                case LoadMessage.Tuning tuning -> running.onTuning(from.id, tuning);
             }
         }
     }
@@ -195,6 +204,7 @@ public final class LoadCluster {
             case LoadMessage.Request request -> request.writeTo(out);
             case LoadMessage.Reply reply -> reply.writeTo(out);
             case LoadMessage.Refusals refusals -> refusals.writeTo(out);
+            case LoadMessage.Tuning tuning -> tuning.writeTo(out);
         }
         sentBytes += out.size();
         BytesReader in = new BytesReader(out.toByteArray());
@@ -202,6 +212,7 @@ public final class LoadCluster {
             case LoadMessage.Request _ -> LoadMessage.Request.readFrom(in);
             case LoadMessage.Reply _ -> LoadMessage.Reply.readFrom(in);
             case LoadMessage.Refusals _ -> LoadMessage.Refusals.readFrom(in);
+            case LoadMessage.Tuning _ -> LoadMessage.Tuning.readFrom(in);
         };
     }
 }

@@ -10,6 +10,7 @@ import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.Remedy;
 import io.murmur.testing.Seeds;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.stream.Collectors;
@@ -133,6 +134,16 @@ final class LoadExchangeTest {
         assertEquals(1, a.refusedAtOtherNodes().size());
         cluster.run(26);
         assertEquals(List.of(), a.refusedAtOtherNodes());
+    }
+
+    @Test
+    void tunedSettingsOfANodeShowElsewhereUntilTheyAreReset() {
+        b.tuned = List.of(new TunedSetting(TunedSetting.LOG_LEVEL, "debug", "info"));
+        cluster.run(15);
+        assertEquals(Map.of("b", b.tuned), a.tunedAtOtherNodes());
+        b.tuned = List.of();
+        cluster.run(12);
+        assertEquals(Map.of(), a.tunedAtOtherNodes());
     }
 
     @Test

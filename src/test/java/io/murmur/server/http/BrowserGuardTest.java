@@ -53,7 +53,7 @@ final class BrowserGuardTest {
     @Test
     void browsersReadUnprotectedNodeOnlyUnderKnownHostNames() throws IOException {
         try (var _ = start()) {
-            for (String path : List.of("/", "/status", "/metrics", "/commands", "/explain?key=a")) {
+            for (String path : List.of("/", "/status", "/metrics", "/commands", "/keys", "/explain?key=a")) {
                 assertRefused(SETTING, send("GET " + path, FOREIGN, BROWSER));
             }
             for (String sign :

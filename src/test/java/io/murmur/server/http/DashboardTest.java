@@ -31,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
@@ -50,6 +51,9 @@ final class DashboardTest {
     /// Lists the elements that are wider than their box. The matrix of links grows with the cluster, so it may scroll.
     private static final String CUT_OFF = "[...document.querySelectorAll('html, .scroll:not(.matrix)')]"
             + ".filter(box => box.scrollWidth > box.clientWidth).map(box => box.tagName + ' ' + box.className).join()";
+
+    /// Counts the elements in the color of failures, apart from legends.
+    private static final String FAILING_COUNT = "document.querySelectorAll('main .failing:not(.legend *)').length";
 
     @AutoClose
     private final ServerFixture servers = new ServerFixture();
@@ -340,5 +344,65 @@ final class DashboardTest {
                         "as planned, ",
                         "Suspicions",
                         "but it replies to other nodes");
+        assertEquals(0, browser().evaluate(FAILING_COUNT).asInt());
+    }
+
+    @Test
+    void showsAPlannedStopAsNoFailureInTheOtherViews() throws Exception {
+        view.see(1, false, 5_000, "none", "");
+        view.setFailureDetection(new FailureDetection(List.of("c"), List.of("b"), List.of(), 0));
+        view.sawCuts(
+                new OutageHistory(List.of(new Outage(
+                        FakeNodeView.id(1),
+                        false,
+                        1_000,
+                        Outage.NOT_YET,
+                        0,
+                        0,
+                        0,
+                        Outage.NOT_YET,
+                        0,
+                        List.of(),
+                        0,
+                        List.of(),
+                        true))),
+                ConflictOutcome.SEVERAL_VALUES_STAND);
+        FakePlans plans = new FakePlans();
+        plans.shows(FakePlans.plan(null, null));
+        servers.plans(plans);
+
+        open("#outages");
+        browser().awaitText("b (planned stop)", "ongoing");
+        assertEquals(0, browser().evaluate(FAILING_COUNT).asInt());
+        browser().click("a[href='#ring']");
+        browser().awaitText("b\tstopped");
+        assertEquals(0, browser().evaluate(FAILING_COUNT).asInt());
+    }
+
+    @Test
+    void listsKeysPageByPageAndExplainsOne() throws Exception {
+        var second = new KeyListing.Position(3, -1);
+        view.listKeysWith((_, pattern, from) -> CompletableFuture.completedFuture(
+                !pattern.equals("*")
+                        ? new KeyListing.Unavailable(pattern.length())
+                        : from.equals(second)
+                                ? new KeyListing.Page(List.of(Key.of("cart")), 1, null)
+                                : new KeyListing.Page(List.of(Key.of("orders:" + MARKUP)), 5, second)));
+        open("#key");
+        browser().awaitText("orders:" + MARKUP + "\torders", "1 key so far, of 5 keys examined.");
+        browser().click("button.more");
+        browser().awaitText("cart\tdefault", "2 keys in all.");
+
+        browser().click(".keys a");
+        browser().awaitText("entry 12", "2 keys in all.");
+        assertEquals(
+                0,
+                browser()
+                        .evaluate("document.querySelectorAll('main script, main img').length")
+                        .asInt());
+
+        browser().evaluate("document.querySelector('[name=match]').value = 'a+&b'");
+        browser().evaluate("document.querySelector('form.find').requestSubmit()");
+        browser().awaitText("too few replicas of partition 4 have replied");
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.server.http;
 
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.RefusedCommand;
@@ -80,6 +81,9 @@ public final class FakeNodeView implements NodeView {
     private volatile String clientHost = "127.0.0.1";
     private volatile List<RefusedCommand> refused = List.of();
     private volatile List<RefusedCommand> refusedElsewhere = List.of();
+    private volatile List<TunedSetting> tuned = List.of();
+    private volatile KeyListing listing =
+            (_, _, _) -> CompletableFuture.completedFuture(new KeyListing.Page(List.of(), 0, null));
     private volatile boolean broken;
     private volatile boolean isEmpty;
     private volatile int fetching;
@@ -567,5 +571,28 @@ public final class FakeNodeView implements NodeView {
     @Override
     public List<RefusedCommand> refusedAtOtherNodes() {
         return refusedElsewhere;
+    }
+
+    public void tune(TunedSetting... settings) {
+        tuned = List.of(settings);
+    }
+
+    @Override
+    public List<TunedSetting> tuned() {
+        return tuned;
+    }
+
+    @Override
+    public Map<String, List<TunedSetting>> tunedAtOtherNodes() {
+        return Map.of();
+    }
+
+    void listKeysWith(KeyListing keyListing) {
+        listing = keyListing;
+    }
+
+    @Override
+    public KeyListing keyListing() {
+        return listing;
     }
 }

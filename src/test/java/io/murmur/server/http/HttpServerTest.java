@@ -122,7 +122,7 @@ final class HttpServerTest {
         assertEquals(
                 "There is no page at this path. The pages are /health/live, /health/ready, /status, /verify, /explain,"
                         + " /cuts, /regions, /databases, /recover, /plan, /transactions, /metrics, /overview,"
-                        + " /commands, and the"
+                        + " /commands, /keys, and the"
                         + " dashboard at /.\n",
                 response.body());
     }

@@ -6,6 +6,7 @@ import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
 import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.load.Tally;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.RefusedCommand;
 import io.murmur.cluster.namespace.Remedy;
 import io.murmur.machine.Message;
@@ -33,6 +34,8 @@ final class LoadSamples {
                 new LoadMessage.Request(-5, 14_000, true),
                 "load-reply",
                 new LoadMessage.Reply(-5, summary, samples, List.of(series)),
+                "load-tuning",
+                new LoadMessage.Tuning(-5, List.of(new TunedSetting(TunedSetting.LOG_LEVEL, "debug", "info"))),
                 "load-refusals",
                 new LoadMessage.Refusals(
                         -5,

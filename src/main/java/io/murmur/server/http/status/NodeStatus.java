@@ -1,6 +1,7 @@
 package io.murmur.server.http.status;
 
 import com.fasterxml.jackson.annotation.JsonInclude;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.RefusedCommand;
 import java.util.Collections;
 import java.util.List;
@@ -32,6 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// @param failureDetection null while the node is not in a cluster, or if it runs an earlier release
 /// @param refusedCommands the commands that leaderless namespaces have refused at this node in the last hour; null if
 ///     there are none
+/// @param tuned the settings that were changed since the node started; null if there are none
 public record NodeStatus(
         int format,
         Self node,
@@ -53,7 +55,8 @@ public record NodeStatus(
         @Nullable SelfRepair selfRepair,
         @Nullable List<SetAsideData> setAside,
         @Nullable FailureDetection failureDetection,
-        @Nullable List<Refused> refusedCommands) {
+        @Nullable List<Refused> refusedCommands,
+        @Nullable List<TunedSetting> tuned) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -67,6 +70,7 @@ public record NodeStatus(
         blockedTransactions = blockedTransactions == null ? null : List.copyOf(blockedTransactions);
         setAside = setAside == null || setAside.isEmpty() ? null : List.copyOf(setAside);
         refusedCommands = refusedCommands == null || refusedCommands.isEmpty() ? null : List.copyOf(refusedCommands);
+        tuned = tuned == null || tuned.isEmpty() ? null : List.copyOf(tuned);
     }
 
     /// The node that returned this status.

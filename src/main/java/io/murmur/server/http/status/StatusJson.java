@@ -32,6 +32,10 @@ public final class StatusJson {
         return toJson(overview);
     }
 
+    public static byte[] write(KeysDocument keys) {
+        return toJson(keys);
+    }
+
     public static byte[] write(CommandsDocument commands) {
         return toJson(commands);
     }

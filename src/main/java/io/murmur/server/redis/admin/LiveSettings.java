@@ -1,5 +1,6 @@
 package io.murmur.server.redis.admin;
 
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.machine.ByteRate;
 import io.murmur.resp.CommandError;
 import java.util.List;
@@ -11,11 +12,6 @@ import java.util.function.UnaryOperator;
 
 /// The settings that `CONFIG SET` changes on one node, until that node restarts. Thread-safe.
 public final class LiveSettings implements ByteRate {
-
-    public static final String REPAIR_RATE = "repair-bytes-per-second";
-    public static final String LOG_LEVEL = "loglevel";
-    public static final String SLOW_THRESHOLD = "slowlog-log-slower-than";
-    public static final List<String> NAMES = List.of(REPAIR_RATE, LOG_LEVEL, SLOW_THRESHOLD);
 
     /// The value that returns a setting to that of the configuration file.
     public static final String CONFIGURED = "default";
@@ -52,23 +48,32 @@ public final class LiveSettings implements ByteRate {
         return current.rate() != configured.rate();
     }
 
+    /// Returns the settings whose values differ from the configuration.
+    public List<TunedSetting> tuned() {
+        Values values = current;
+        return TunedSetting.NAMES.stream()
+                .map(name -> new TunedSetting(name, textOf(values, name), textOf(configured, name)))
+                .filter(setting -> !setting.value().equals(setting.configured()))
+                .toList();
+    }
+
     public long slowNanos() {
         long micros = current.slowMicros();
         return micros < 0 ? Long.MAX_VALUE : TimeUnit.MICROSECONDS.toNanos(micros);
     }
 
-    /// Returns the value of one of [#NAMES].
+    /// Returns the value of one of [TunedSetting#NAMES].
     String get(String name) {
         return textOf(current, name);
     }
 
     private static String textOf(Values values, String name) {
-        return name.equals(LOG_LEVEL)
+        return name.equals(TunedSetting.LOG_LEVEL)
                 ? values.level()
-                : Long.toString(name.equals(REPAIR_RATE) ? values.rate() : values.slowMicros());
+                : Long.toString(name.equals(TunedSetting.REPAIR_RATE) ? values.rate() : values.slowMicros());
     }
 
-    /// Applies all changes, or none. Their keys must be among [#NAMES].
+    /// Applies all changes, or none. Their keys must be among [TunedSetting#NAMES].
     ///
     /// @throws CommandError if a value is not valid
     synchronized void set(Map<String, String> changes) {
@@ -76,15 +81,16 @@ public final class LiveSettings implements ByteRate {
             String text = changes.getOrDefault(name, get(name)).toLowerCase(Locale.ROOT);
             return text.equals(CONFIGURED) ? textOf(configured, name) : text;
         };
-        String level = REDIS_LEVELS.getOrDefault(valueOf.apply(LOG_LEVEL), valueOf.apply(LOG_LEVEL));
+        String level =
+                REDIS_LEVELS.getOrDefault(valueOf.apply(TunedSetting.LOG_LEVEL), valueOf.apply(TunedSetting.LOG_LEVEL));
         if (!LEVELS.contains(level)) {
-            throw invalid(LOG_LEVEL, "one of " + String.join(", ", LEVELS));
+            throw invalid(TunedSetting.LOG_LEVEL, "one of " + String.join(", ", LEVELS));
         }
         current = new Values(
-                number(REPAIR_RATE, valueOf.apply(REPAIR_RATE), RATE_MIN, RATE_MAX),
+                number(TunedSetting.REPAIR_RATE, valueOf.apply(TunedSetting.REPAIR_RATE), RATE_MIN, RATE_MAX),
                 level,
-                number(SLOW_THRESHOLD, valueOf.apply(SLOW_THRESHOLD), -1, Long.MAX_VALUE));
-        if (changes.containsKey(LOG_LEVEL)) {
+                number(TunedSetting.SLOW_THRESHOLD, valueOf.apply(TunedSetting.SLOW_THRESHOLD), -1, Long.MAX_VALUE));
+        if (changes.containsKey(TunedSetting.LOG_LEVEL)) {
             applyLevel.accept(level);
         }
     }
@@ -98,7 +104,8 @@ public final class LiveSettings implements ByteRate {
         } catch (NumberFormatException _) {
             throw invalid(
                     name,
-                    "a whole number of " + (name.equals(REPAIR_RATE) ? "bytes" : "microseconds") + ", without a unit");
+                    "a whole number of " + (name.equals(TunedSetting.REPAIR_RATE) ? "bytes" : "microseconds")
+                            + ", without a unit");
         }
         throw invalid(name, "between " + min + " and " + max + " inclusive");
     }

@@ -1,6 +1,7 @@
 package io.murmur.server.redis.admin;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.load.TunedSetting;
 import io.murmur.machine.LookupTable;
 import io.murmur.messaging.pubsub.EventClasses;
 import io.murmur.resp.CommandError;
@@ -24,7 +25,7 @@ final class ServerCommands {
     private static final String EVENTS_SETTING = "notify-keyspace-events";
     private static final Reply UNSUPPORTED_SETTING = new Reply.Failure(
             "NOTSUPPORTED",
-            "CONFIG SET supports only " + String.join(", ", LiveSettings.NAMES) + " and, in a command of its own, "
+            "CONFIG SET supports only " + String.join(", ", TunedSetting.NAMES) + " and, in a command of its own, "
                     + EVENTS_SETTING + ". Change other settings in the node's configuration file or with bin/murmur.");
     private static final Reply UNSUPPORTED_LIMIT = new Reply.Failure(
             "NOTSUPPORTED",
@@ -53,7 +54,7 @@ final class ServerCommands {
         settings.put("cluster-enabled", _ -> server.cluster().mode() == ServerMode.CLUSTER ? "yes" : "no");
         settings.put("cluster-require-full-coverage", _ -> "no");
         settings.put(EVENTS_SETTING, _ -> server.broker().events().text());
-        LiveSettings.NAMES.forEach(name -> settings.put(name, _ -> server.live().get(name)));
+        TunedSetting.NAMES.forEach(name -> settings.put(name, _ -> server.live().get(name)));
     }
 
     void configGet(Call call) {
@@ -99,7 +100,7 @@ final class ServerCommands {
         for (int i = 2; i < request.size(); i += 2) {
             changes.put(request.text(i).toLowerCase(Locale.ROOT), request.text(i + 1));
         }
-        if (!LiveSettings.NAMES.containsAll(changes.keySet())) {
+        if (!TunedSetting.NAMES.containsAll(changes.keySet())) {
             return UNSUPPORTED_SETTING;
         }
         server.live().set(changes);

@@ -210,7 +210,8 @@ public enum MessageKind {
     LOAD_REQUEST(129, MEMBER, LoadMessage.Request.class, LoadMessage.Request::writeTo, LoadMessage.Request::readFrom),
     LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom),
     LOAD_REFUSALS(
-            131, MEMBER, LoadMessage.Refusals.class, LoadMessage.Refusals::writeTo, LoadMessage.Refusals::readFrom);
+            131, MEMBER, LoadMessage.Refusals.class, LoadMessage.Refusals::writeTo, LoadMessage.Refusals::readFrom),
+    LOAD_TUNING(132, MEMBER, LoadMessage.Tuning.class, LoadMessage.Tuning::writeTo, LoadMessage.Tuning::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -272,6 +273,7 @@ public enum MessageKind {
                     LOAD_REQUEST,
                     LOAD_REPLY,
                     LOAD_REFUSALS,
+                    LOAD_TUNING,
                     USERS_COMPARED,
                     USERS_TOLD,
                     LINK_OFFERED,
