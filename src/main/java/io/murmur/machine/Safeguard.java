@@ -15,6 +15,8 @@ public enum Safeguard {
     /// Rows go directly to the tables only after the delayed rows of their partitions. Protects: an older version of a
     /// row never hides or replaces a newer one.
     SETTLE_BEFORE_DIRECT_WRITE,
+    /// The copy of a damaged database is used only if the replica can tell which rows it lacks. Protects: durability.
+    SALVAGE_ACCOUNTS_FOR_GAPS,
     /// A replica takes the counters for dots from a range that it has durably leased in advance. After a restart it
     /// continues after that range, so a dot is never reused.
     COUNTER_LEASE,

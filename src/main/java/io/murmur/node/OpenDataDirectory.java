@@ -43,14 +43,13 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
             if (settings.selfRepair().isEnabled()) {
                 OldData.setAsideIfLost(path, settings.place().name());
             }
-            Opening opening = DataDirectory.open(
-                    path,
-                    settings.storage(),
-                    acceptLoss || AcceptLossFile.existsIn(path),
-                    new SecureRandom(),
-                    failure -> fatal.accept(
-                            "a write to the data directory failed, and the state of the disk is unknown until the log"
-                                    + " has been read again: " + failure.getMessage()));
+            Opening opening = open(path, settings, acceptLoss, fatal);
+            if (opening instanceof Opening.Refused refused
+                    && refused.reason() == Opening.Reason.DAMAGED
+                    && settings.selfRepair().isEnabled()
+                    && OldData.giveUpIfDamaged(path, settings.place().name(), settings.storage())) {
+                opening = open(path, settings, acceptLoss, fatal);
+            }
             return switch (opening) {
                 case Opening.Refused(_, var message) ->
                     throw new StartRefused(AcceptLossFile.appendHint(message, path));
@@ -67,6 +66,18 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
                             + FileErrors.describe(failure),
                     failure);
         }
+    }
+
+    private static Opening open(Path path, NodeSettings settings, boolean acceptLoss, Consumer<String> fatal)
+            throws IOException {
+        return DataDirectory.open(
+                path,
+                settings.storage(),
+                acceptLoss || AcceptLossFile.existsIn(path),
+                new SecureRandom(),
+                failure -> fatal.accept(
+                        "a write to the data directory failed, and the state of the disk is unknown until the log"
+                                + " has been read again: " + failure.getMessage()));
     }
 
     private static OpenDataDirectory validate(Opening.Opened opened, NodeSettings settings)

@@ -45,8 +45,8 @@ import io.murmur.shard.hosting.ShardThread;
 import io.murmur.shard.peers.Detours;
 import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.FreeSpace;
+import io.murmur.storage.rocks.Damage;
 import io.murmur.storage.rocks.Reclaimable;
-import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
@@ -439,7 +439,7 @@ public final class Shard implements AutoCloseable {
         /// the replicas stop.
         @Override
         public void interrupted(String message, Exception cause) {
-            String damage = RowFiles.describeDamage(cause);
+            String damage = Damage.describe(cause);
             if (damage == null) {
                 thread.fail(message);
             } else if (disk.reportDamage(damage).isPossible()) {

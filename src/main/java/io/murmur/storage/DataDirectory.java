@@ -41,6 +41,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     static final long FORMAT = 1;
     static final String IDENTITY = "identity";
     static final String DATABASE = "db";
+    static final String NEW_DATABASE = "db.new";
     static final String LOCK = "lock";
     static final String OLD_COPY_MARKER = "put-back";
 
@@ -274,6 +275,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                             try {
                                 read.run();
                             } catch (StorageFailure failure) {
+                                // A lane cannot start without its journal and its snapshot.
+                                database.markIfDamaged(failure);
                                 throw new CompletionException(failure);
                             }
                         },

@@ -7,6 +7,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.Remedy;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Committer;
+import io.murmur.storage.rocks.Damage;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
@@ -76,7 +77,7 @@ final class DataDirectoryOpener {
             Path directory, StorageSettings settings, RandomGenerator random, Consumer<StorageFailure> onFatalFailure) {
         this.directory = directory;
         this.databaseDirectory = directory.resolve(DataDirectory.DATABASE);
-        this.newDatabaseDirectory = directory.resolve("db.new");
+        this.newDatabaseDirectory = directory.resolve(DataDirectory.NEW_DATABASE);
         this.settings = settings;
         this.random = random;
         this.onFatalFailure = onFatalFailure;
@@ -131,7 +132,7 @@ final class DataDirectoryOpener {
                             "the data directory " + directory + " has a database but no identity file" + RESTORE_ADVICE)
                     : openBlank(lock);
         }
-        // The first start died after it wrote the identity file. Finish its last step.
+        // The first start or a salvage died before its last step.
         if (!hasDatabase() && Files.exists(newDatabaseDirectory)) {
             moveIntoPlace();
         }
@@ -207,6 +208,7 @@ final class DataDirectoryOpener {
 
     private Opening openExisting(FileChannel lock, Identity identity, boolean acceptLoss) throws IOException {
         boolean hadDatabase = hasDatabase();
+        boolean isMarked = hadDatabase && Damage.isMarked(databaseDirectory);
         String hole;
         OpenedDatabase openedDatabase;
         try {
@@ -214,12 +216,17 @@ final class DataDirectoryOpener {
             if (hole != null && !acceptLoss) {
                 return refuse(Opening.Reason.HOLE_IN_LOG, hole + ACCEPT_LOSS_ADVICE);
             }
+            if (isMarked) {
+                salvage(identity);
+            }
             openedDatabase = openDatabase();
         } catch (StorageFailure damaged) {
             if (damaged.isSystemError()) {
                 throw damaged;
             }
-            return refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL_ADVICE);
+            return !isMarked && hadDatabase && Damage.markIfCauseOf(damaged, databaseDirectory)
+                    ? openExisting(lock, identity, acceptLoss)
+                    : refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL_ADVICE);
         }
         Database database = openedDatabase.database();
         Opening.Refused unknown = checkFormat(openedDatabase, acceptLoss);
@@ -257,6 +264,15 @@ final class DataDirectoryOpener {
                 identity.isClean(),
                 false,
                 dataLost);
+    }
+
+    private void salvage(Identity identity) throws IOException {
+        try {
+            new DamagedDatabase(directory, settings).salvage(identity.level());
+        } catch (StorageFailure failure) {
+            throw new StorageFailure("the damaged database in " + databaseDirectory + " cannot be copied", failure);
+        }
+        moveIntoPlace();
     }
 
     /// Marks the data directory as incomplete, and returns an identity with a new incarnation. The caller persists

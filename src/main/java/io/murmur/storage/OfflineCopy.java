@@ -252,7 +252,9 @@ public final class OfflineCopy {
                 && !name.equals(MANIFEST)
                 && !name.equals("db/LOCK")
                 && !name.startsWith("db/LOG")
-                && !name.startsWith("db.new/")
+                && !name.startsWith(DataDirectory.NEW_DATABASE + "/")
+                && !name.startsWith(DamagedDatabase.UNFINISHED_COPY + "/")
+                && !name.startsWith(DamagedDatabase.OLD + "/")
                 && !name.startsWith(RowFiles.PARTITIONS + RowFiles.DAMAGED_SUFFIX + "/")
                 && !SetAside.contains(name)
                 && !name.endsWith(".new");

@@ -51,6 +51,7 @@ public final class SetAside {
             RowFiles.MARKER_FILE,
             RowFiles.PARTITIONS,
             RowFiles.PARTITIONS + RowFiles.DAMAGED_SUFFIX,
+            DamagedDatabase.OLD,
             DataDirectory.DATABASE,
             "formation");
 
@@ -90,7 +91,7 @@ public final class SetAside {
         }
     }
 
-    private static @Nullable NodeId readNodeId(Path dataDirectory) throws IOException {
+    static @Nullable NodeId readNodeId(Path dataDirectory) throws IOException {
         try {
             byte[] stored = new DurableFile(dataDirectory.resolve(DataDirectory.IDENTITY)).read();
             return stored == null ? null : Identity.decode(stored).node();

@@ -73,6 +73,18 @@ final class ScrubPathTest {
     }
 
     @Test
+    void restoresTheRowsOfABlockThatFailedACompaction() throws Exception {
+        byte[] row = trio.rowOf(0, VICTIM);
+        await("the node has all keys", () -> trio.verify(0, true).verdict() == Verdict.AGREED);
+        trio.failCompaction(1);
+        await("all keys of the only block are restored", () -> trio.scrub(1).restoredCount() >= KEYS);
+        assertArrayEquals(row, trio.rowOf(1, VICTIM));
+        assertEquals(0, trio.scrub(1).lostCount());
+        clients.write(trio, 1, VICTIM, Mutation.set(Value.of("new")));
+        await("the replicas agree", () -> trio.verify(0, true).verdict() == Verdict.AGREED);
+    }
+
+    @Test
     @Full
     void restoresMissingObject() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);

@@ -70,6 +70,7 @@ import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.transport.LocalExchange;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.storage.DamagedTables;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.Opening;
@@ -550,6 +551,13 @@ final class ThreeNodes {
     /// Replaces a node's object of `key` and keeps its index row. Restarts all nodes.
     void restoreOldObject(int index, Key key, StoredObject older) throws Exception {
         tamper(index, operations -> operations.put(Family.OBJECTS, placeOf(key), older.encoded()));
+    }
+
+    /// Damages a block of a node's objects, and lets a compaction fail on it. Restarts all nodes.
+    void failCompaction(int index) throws Exception {
+        close();
+        DamagedTables.failCompaction(folder.resolve("n" + index), Family.OBJECTS, 0);
+        startAll(() -> {}, false);
     }
 
     boolean isIndexed(int index, Key key) throws Exception {

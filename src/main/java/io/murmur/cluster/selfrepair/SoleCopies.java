@@ -3,6 +3,7 @@ package io.murmur.cluster.selfrepair;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -28,6 +29,16 @@ public final class SoleCopies {
             }
         });
         return warnings;
+    }
+
+    /// Returns whether two other disks can supply every acknowledged write of a member, unless its namespace is
+    /// expendable.
+    public static boolean areRuledOut(FormedCluster formed) {
+        return formed.partitionMap().replicaSets().stream()
+                        .allMatch(set -> set.nodes().size() >= REPLICAS_MIN
+                                && Collections.disjoint(set.nodes(), formed.lostNodes()))
+                && SettingsText.parse(formed.rules().settings()).values().stream()
+                        .allMatch(values -> weaknessOf(values) == null || SettingsText.isExpendable(values));
     }
 
     /// Returns a clause that names the weak setting of a namespace, or null if it has none.

@@ -5,12 +5,15 @@ import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.selfrepair.SetAsideRule;
+import io.murmur.cluster.selfrepair.SoleCopies;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.server.http.status.NodeStatus;
+import io.murmur.storage.DamagedDatabase;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.SetAside;
+import io.murmur.storage.rocks.StorageSettings;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -59,6 +62,19 @@ public final class OldData {
                     "This node was declared lost, so it sets its data aside and joins again without data. {}",
                     FormedCluster.Lost.NEWER_DATA_ADVICE);
         }
+    }
+
+    /// Sets a database aside that is damaged beyond a salvage, unless it may hold the only copy of a write. The node
+    /// then returns as after an accepted loss.
+    ///
+    /// @return whether the closed data directory should be opened again
+    public static boolean giveUpIfDamaged(Path dataDirectory, String name, StorageSettings settings)
+            throws IOException {
+        return new DamagedDatabase(dataDirectory, settings)
+                .giveUpIf(
+                        node -> recordIn(dataDirectory, name, node).phase() instanceof BootstrapPhase.Member(var formed)
+                                && node.equals(formed.idOf(name))
+                                && SoleCopies.areRuledOut(formed));
     }
 
     private static BootstrapRecord recordIn(Path directory, String name, NodeId node) throws IOException {

@@ -11,7 +11,7 @@ import io.murmur.shard.rows.RowCache;
 import io.murmur.storage.FreeSpace;
 import io.murmur.storage.log.Log;
 import io.murmur.storage.log.LogSettings;
-import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.rocks.Damage;
 import io.murmur.storage.rows.StoredRows;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -314,7 +314,7 @@ public final class ShardFiles {
             try {
                 readTask.run();
             } catch (UncheckedIOException failed) {
-                String damage = RowFiles.describeDamage(failed);
+                String damage = Damage.describe(failed);
                 thread.runLater(() -> {
                     if (damage == null) {
                         thread.fail(String.valueOf(failed.getMessage()));

@@ -76,6 +76,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// The native objects to close with the database, in the order of their creation.
     private final List<AutoCloseable> nativeResources = new ArrayList<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    private final Path directory;
     private final RocksDB rocks;
     private final ObjectCache objectCache;
     private final DeadSpace deadSpace;
@@ -91,6 +92,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     private boolean closed;
 
     private Database(Path directory, StorageSettings settings, boolean readOnly) throws RocksDBException {
+        this.directory = directory;
         this.objectCache = closeLater(new ObjectCache(settings.objectCacheBytes()));
         long blockBytes = settings.cacheBytes() - settings.objectCacheBytes();
         Cache cache = closeLater(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
@@ -315,10 +317,17 @@ public final class Database implements BatchWriter, AutoCloseable {
             deadSpace.addWritten(batch.length);
             loggedBytes.addAndGet(batch.length);
         } catch (RocksDBException cause) {
-            throw new StorageFailure("a write failed", cause);
+            // All writes fail once a compaction has met a damaged block.
+            throw new StorageFailure(
+                    markIfDamaged(cause) ? "a file is damaged, which the next start repairs" : "a write failed", cause);
         } finally {
             readLock.unlock();
         }
+    }
+
+    /// Marks this database for a repair at the next start if [Damage] has caused `failure`, and returns whether it did.
+    public boolean markIfDamaged(Throwable failure) {
+        return Damage.markIfCauseOf(failure, directory);
     }
 
     /// Syncs earlier writes that were not synced.

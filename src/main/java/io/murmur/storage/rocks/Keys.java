@@ -42,7 +42,7 @@ public final class Keys {
     }
 
     /// Returns the partition in the key of an object, index or dot row that starts at `offset`.
-    static int partitionAt(byte[] bytes, int offset) {
+    public static int partitionAt(byte[] bytes, int offset) {
         return (bytes[offset] & 0xFF) << 8 | (bytes[offset + 1] & 0xFF);
     }
 

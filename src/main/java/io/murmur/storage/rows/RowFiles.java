@@ -6,12 +6,10 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import org.jspecify.annotations.Nullable;
 import org.rocksdb.LiveFileMetaData;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.Status;
 
 /// Operations on the files and directories of [StoredRows]. They do not depend on the contents of the rows.
 public final class RowFiles {
@@ -33,20 +31,6 @@ public final class RowFiles {
     public record Table(Path path, long entries) {}
 
     private RowFiles() {}
-
-    /// Returns RocksDB's message if `failure` was caused by corrupt or unreadable data, and null otherwise.
-    public static @Nullable String describeDamage(Throwable failure) {
-        for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
-            if (cause instanceof RocksDBException rocks && rocks.getStatus() != null) {
-                String message = String.valueOf(rocks.getMessage());
-                // RocksDB has no separate status code for an unreadable sector.
-                boolean isDamage =
-                        rocks.getStatus().getCode() == Status.Code.Corruption || message.contains("While pread");
-                return isDamage ? message : null;
-            }
-        }
-        return null;
-    }
 
     /// Verifies every block of the rows in a data directory that is not in use. Changes nothing.
     public static void verify(Path dataDirectory) throws StorageFailure {

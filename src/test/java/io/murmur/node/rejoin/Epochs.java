@@ -19,9 +19,13 @@ final class Epochs {
     private Epochs() {}
 
     static FormedCluster formedWith(NodeId n3) {
+        return formedWith(n3, 3, "w=2");
+    }
+
+    static FormedCluster formedWith(NodeId n3, int replicas, String settings) {
         return FormedCluster.firstEpoch(
                 new ClusterId(1, 1),
-                new ClusterTerms(List.of("n1", "n2", "n3"), List.of(), 3, PARTITIONS, "w=2"),
+                new ClusterTerms(List.of("n1", "n2", "n3"), List.of(), replicas, PARTITIONS, settings),
                 List.of(
                         new FormedCluster.Member("n1", N1),
                         new FormedCluster.Member("n2", new NodeId(2)),

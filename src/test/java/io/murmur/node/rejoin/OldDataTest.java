@@ -1,6 +1,7 @@
 package io.murmur.node.rejoin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -11,11 +12,13 @@ import io.murmur.cluster.bootstrap.durable.BootstrapPhase;
 import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.machine.NodeId;
+import io.murmur.storage.DamagedTables;
 import io.murmur.storage.DataDirectories;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Directories;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.Opening;
+import io.murmur.storage.rocks.Family;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -71,6 +74,23 @@ final class OldDataTest {
                 new BootstrapRecord("n3", blank.node(), new BootstrapPhase.Barred(lastEpoch.cluster(), old.node())),
                 file().read("n3", blank.node()));
         assertEquals(blank.node(), start().node());
+    }
+
+    @Test
+    void damagedDatabaseIsGivenUpOnlyIfOtherDisksHaveItsWrites() throws IOException {
+        NodeId node = start().node();
+        DamagedTables.failCompaction(folder, Family.META, 0);
+        assertFalse(OldData.giveUpIfDamaged(folder, "n3", DataDirectories.SMALL), "not a member");
+        for (FormedCluster formed : List.of(
+                Epochs.formedWith(node, 2, "default{write-quorum=2}"),
+                Epochs.formedWith(node, 3, "default{write-quorum=1}"),
+                Epochs.formedWith(node, 3, "default{write-quorum=2,durability=os}"),
+                Epochs.declaringLost(node))) {
+            store("n3", node, formed);
+            assertFalse(OldData.giveUpIfDamaged(folder, "n3", DataDirectories.SMALL), formed::toString);
+        }
+        store("n3", node, Epochs.formedWith(node, 3, "default{write-quorum=2} cache{write-quorum=1,expendable=on}"));
+        assertTrue(OldData.giveUpIfDamaged(folder, "n3", DataDirectories.SMALL));
     }
 
     @Test

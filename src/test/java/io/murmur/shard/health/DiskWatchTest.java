@@ -1,5 +1,6 @@
 package io.murmur.shard.health;
 
+import static io.murmur.testing.Await.await;
 import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -20,6 +21,8 @@ import io.murmur.shard.context.ShardClients;
 import io.murmur.shard.peers.DiskStates;
 import io.murmur.storage.Directories;
 import io.murmur.storage.FreeSpace;
+import io.murmur.storage.rocks.Damage;
+import io.murmur.storage.rocks.Reclaimable;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
 import java.io.IOException;
@@ -28,6 +31,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.Test;
@@ -228,6 +232,28 @@ final class DiskWatchTest {
         assertFirstIsWhole(2 * STEPS);
         long before = scrub.rows();
         shards.await(0, _ -> scrub.rows() > before);
+    }
+
+    /// RocksDB refuses all writes after such a compaction, so the next checkpoint finds the damage.
+    @Test
+    void nodeRefetchesRowsAfterACompactionHasFailed() throws IOException {
+        corrupt(0);
+        AtomicReference<Reclaimable> rows = new AtomicReference<>();
+        shards.on(0, shard -> rows.set(shard.space()));
+        await("a compaction fails", () -> {
+            // A deletion makes its file worth a compaction.
+            shards.ask(1, 0, 1, "SET", "deleted", "v").join();
+            shards.ask(1, 0, 1, "DEL", "deleted").join();
+            try {
+                var _ = rows.get().reclaim(_ -> true);
+                return Files.exists(aside(0));
+            } catch (IOException failure) {
+                return Damage.describe(failure) != null;
+            }
+        });
+        ShardWorkload.run(shards, 1, STEPS, STEPS + 8);
+        awaitReplaced();
+        assertFirstIsWhole(STEPS + 8);
     }
 
     @Test
