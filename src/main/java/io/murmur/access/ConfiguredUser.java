@@ -33,18 +33,19 @@ public record ConfiguredUser(String name, List<String> rules, UserLimits limits)
     public void validate(CommandTable table) {
         User.checkName(name);
         rules.stream().filter(rule -> rule.startsWith("#")).forEach(rule -> Passwords.check(rule.substring(1)));
-        withoutPasswords(table);
+        // The configuration reader adds a leading `on`, which must not count in the position of an invalid rule.
+        withoutPasswords(rules.subList(rules.indexOf("on") == 0 ? 1 : 0, rules.size()), table);
     }
 
     /// Returns whether any client can log in as this user and do everything. The rules must have passed [#validate].
     boolean isOpen() {
-        return withoutPasswords(null).isOpen();
+        return withoutPasswords(rules, null).isOpen();
     }
 
     /// Builds the user with an empty hash in place of each password, because hashing is slow.
-    private User withoutPasswords(@Nullable CommandTable table) {
+    private User withoutPasswords(List<String> words, @Nullable CommandTable table) {
         UserEditor editor = new UserEditor(User.withoutPermissions(name), table);
-        rules.forEach(rule -> editor.apply(rule.startsWith(">") ? "#" : rule));
+        words.forEach(rule -> editor.apply(rule.startsWith(">") ? "#" : rule));
         return editor.build();
     }
 

@@ -56,7 +56,7 @@ final class Passwords {
     /// @throws MalformedBytes if `hash` is not a password hash in the format of Redis or Murmur
     static void check(String hash) {
         if (!isHash(hash)) {
-            throw new MalformedBytes("Error in ACL SETUSER modifier '#" + hash + "': a password hash is what ACL LIST"
+            throw new MalformedBytes("Error in ACL SETUSER modifier '#...': a password hash is what ACL LIST"
                     + " shows, or exactly 64 lowercase hexadecimal characters");
         }
     }

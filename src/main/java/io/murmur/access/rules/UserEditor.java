@@ -15,6 +15,12 @@ public final class UserEditor {
                 + " allkeys, resetkeys, &channel, allchannels, resetchannels, +command, -command, +command|subcommand,"
                 + " +@category, -@category, allcommands, nocommands and reset";
 
+    /// In a rule, `>` and `<` precede a password, and `#` and `!` its hash.
+    private static final String PASSWORD_SIGNS = "><#!";
+
+    /// Matches the invalid rules that an error may quote. Any other word may be a password without its `>`.
+    private static final String QUOTABLE = "[~&(].*|%\\w*~.*|[+-]@?[A-Za-z|._-]*";
+
     private final @Nullable CommandTable table;
     private final String name;
     private boolean isEnabled;
@@ -23,6 +29,8 @@ public final class UserEditor {
     private final List<KeyRule> keys;
     private final List<String> channels;
     private final List<CommandRule> commands;
+    private int ruleCount;
+    private boolean hasSeenPassword;
 
     /// @param table the commands and categories that rules may name, or null to also accept those of other releases
     public UserEditor(User original, @Nullable CommandTable table) {
@@ -49,6 +57,8 @@ public final class UserEditor {
     ///
     /// @throws MalformedBytes if the rule is invalid
     public void apply(String ruleText) {
+        ruleCount++;
+        hasSeenPassword |= isPassword(ruleText);
         if (ruleText.chars().anyMatch(character -> character <= ' ' || character == 0x7F)) {
             throw invalidRule(ruleText, "it contains a space or a control character");
         }
@@ -164,7 +174,21 @@ public final class UserEditor {
         commands.add(rule);
     }
 
+    /// Returns whether a rule has a password or the hash of one.
+    public static boolean isPassword(String rule) {
+        return !rule.isEmpty() && PASSWORD_SIGNS.indexOf(rule.charAt(0)) >= 0;
+    }
+
+    /// Returns the text that is shown in place of a secret rule, such as `>...`.
+    public static String masked(String rule) {
+        return isPassword(rule) ? rule.charAt(0) + "..." : "...";
+    }
+
+    /// Names a rule by its position if it could be secret. After a password, it could be the rest of that password.
     private MalformedBytes invalidRule(String ruleText, String reason) {
-        return new MalformedBytes("Error in ACL SETUSER modifier '" + ruleText + "' of user " + name + ": " + reason);
+        String rule = !hasSeenPassword && ruleText.matches(QUOTABLE)
+                ? "'" + ruleText + "'"
+                : "'" + masked(ruleText) + "' (rule " + ruleCount + ")";
+        return new MalformedBytes("Error in ACL SETUSER modifier " + rule + " of user " + name + ": " + reason);
     }
 }

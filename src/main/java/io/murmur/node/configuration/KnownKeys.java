@@ -66,7 +66,12 @@ final class KnownKeys {
             // In a block with freely chosen names, every entry is checked against the model block.
             ConfigValue expected = schema.get(model == null ? entry.getKey() : model);
             ConfigValue actual = entry.getValue();
-            if (expected == null) {
+            boolean isWrongName = expected == null || (model != null && !isBlockOf(expected, actual));
+            if (isWrongName && Secrets.mayBePartOfSecret(path, entry.getKey(), actual)) {
+                problems.add(hiddenKeyMessage(entry.getKey(), actual, schema));
+                // Later checks would name the key.
+                hasValidStructure = false;
+            } else if (expected == null) {
                 problems.add(keyPath + " is not a Murmur setting ("
                         + actual.origin().description() + "); " + adviceFor(keyPath, path, schema));
             } else if (expected instanceof ConfigObject block && actual instanceof ConfigObject inner) {
@@ -80,6 +85,20 @@ final class KnownKeys {
             }
         }
         return hasValidStructure;
+    }
+
+    /// Returns whether `actual` is a block with at least one key of `model`, or with no keys.
+    private static boolean isBlockOf(ConfigValue model, ConfigValue actual) {
+        return model instanceof ConfigObject keys
+                && actual instanceof ConfigObject block
+                && (block.isEmpty() || block.keySet().stream().anyMatch(keys::containsKey));
+    }
+
+    private static String hiddenKeyMessage(String key, ConfigValue value, ConfigObject siblings) {
+        String nearest = nearest(key, sortedKeys(siblings));
+        return "a key is not a Murmur setting (" + value.origin().description()
+                + "). Its name could show a secret. Put passwords in double quotes"
+                + (nearest == null ? "" : "; or did you mean " + nearest + "?");
     }
 
     private String adviceFor(String keyPath, String parent, ConfigObject siblings) {

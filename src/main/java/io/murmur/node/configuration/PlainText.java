@@ -56,7 +56,11 @@ final class PlainText {
         switch (value) {
             case ConfigObject block ->
                 block.forEach((key, inner) -> {
-                    String innerPath = path.isEmpty() ? key : path + "." + key;
+                    // Only a key that will be reported is looked up in the file.
+                    boolean isHidden =
+                            (isUnusable(key) || (inner.unwrapped() instanceof String text && isUnusable(text)))
+                                    && Secrets.mayBePartOfSecret(path, key, inner);
+                    String innerPath = (path.isEmpty() ? "" : path + ".") + (isHidden ? "(hidden)" : key);
                     checkText(key, "the key " + innerPath, inner, problems);
                     check(innerPath, inner, problems);
                 });
@@ -69,12 +73,16 @@ final class PlainText {
         }
     }
 
+    private static boolean isUnusable(String text) {
+        return text.contains(REPLACEMENT_CHARACTER) || (!text.isEmpty() && CURLY_QUOTES.indexOf(text.charAt(0)) >= 0);
+    }
+
     private static void checkText(String text, String name, ConfigValue value, Problems problems) {
         String where = name + " (" + value.origin().description() + ") ";
         if (text.contains(REPLACEMENT_CHARACTER)) {
             problems.add(where + "contains bytes that are not valid UTF-8" + SAVE_AS
                     + ". For a variable, also check that the locale is UTF-8");
-        } else if (!text.isEmpty() && CURLY_QUOTES.indexOf(text.charAt(0)) >= 0) {
+        } else if (isUnusable(text)) {
             problems.add(where + "begins with a typographic quote; write plain ones: \"");
         }
     }

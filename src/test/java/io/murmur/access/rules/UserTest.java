@@ -82,12 +82,19 @@ class UserTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"hallo", "%X~a", "%~a", "%R", "~* ~a", "&* &a", "+", "-", "!none", "(~a +get)", "+get\t"})
+    @ValueSource(strings = {"%X~a", "%~a", "~* ~a", "&* &a", "+", "-", "(~a +get)"})
     void errorNamesInvalidRuleAndUser(String rules) {
         String message = messageOf(() -> User.parse("tim", rules));
         String wrong = rules.substring(rules.lastIndexOf(' ') + 1);
         assertTrue(message.contains(wrong.startsWith("+get)") ? "(~a" : wrong), message);
         assertTrue(message.contains("user tim"), message);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"on hunter", "on %hunter", "on !hunter", "on +hunter\t", "#hash (hunter"})
+    void errorNamesOnlyThePositionOfAPossiblePassword(String rules) {
+        String message = messageOf(() -> User.parse("tim", rules));
+        assertTrue(message.contains("...' (rule 2) of user tim") && !message.contains("hunter"), message);
     }
 
     @ParameterizedTest

@@ -196,7 +196,7 @@ class ConfigCommandTest {
     @Test
     void printsNoPasswords() throws Exception {
         String file = write("murmur.access.users.ann { password = hidden1, passwords = [hidden2],"
-                + " rules = \"~app:* >hidden3 +get\" }");
+                + " rules = \"~app:* >hidden3 +get >a hidden2 >b\\\"hidden1\" }");
         assertEquals(
                 ExitCode.OK,
                 run(Map.of("MURMUR_ACCESS_USERS_DEFAULT_PASSWORD", "hidden4"), "print", file),

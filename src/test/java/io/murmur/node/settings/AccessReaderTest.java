@@ -92,7 +92,13 @@ final class AccessReaderTest {
                 "ann { password = hidden1, rules = \"~a +gett\" } | murmur.access.users.ann: Error in ACL SETUSER"
                         + " modifier '+gett' of user ann: Unknown command",
                 "ann { password = hidden1, rules = \"~a read\" } | murmur.access.users.ann: Error in ACL SETUSER"
-                        + " modifier 'read' of user ann: allowed are on, off",
+                        + " modifier '...' (rule 2) of user ann: allowed are on, off",
+                "ann.rules = \">a hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
+                "ann.rules = \">a -hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
+                "ann.rules = \"off %hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
+                "ann.rules = \"off <hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '<...' (rule 2)",
+                "ann.rules = \"off !hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '!...' (rule 2)",
+                "ann.rules = \"#hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '#...': a password",
                 "ann { password = hidden1, passwords = hidden2, rules = \"+get\" }"
                         + " | murmur.access.users.ann.passwords is \"(hidden)\"",
                 "\"a b\" { password = hidden1, rules = \"+get\" } | murmur.access.users.\"a b\": Usernames can't",

@@ -350,6 +350,37 @@ final class SettingsFilesTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
+                "murmur.access.users.default { password = hunter,xyzzy=1 }",
+                "murmur.access.users.default { password = hunter,xyzzy\uFFFD=1 }",
+                "murmur.access.users.default { password hunter=xyzzy }",
+                "murmur.access.users.default { password hunter }",
+                "murmur.access.users { default.password = hunter,xyzzy:1 }",
+                "murmur.access.users { default.password = hunter,xyzzy.hunter=1 }",
+                "murmur.access.users.ann { password = a, rules = [\">a\", xyzzy] }",
+                "murmur.access.users = hunter",
+                "murmur.cluster { join-token = hunter,xyzzy=1 }",
+                "murmur.cluster.replicas { join-token = hunter }",
+                "# Old line ends.\rmurmur.tls { key-password = hunter,xyzzy=1 }",
+                "# Old line ends.\rmurmur.tls { key-password = hunter,xyzzy }",
+                "requirepass hunter"
+            })
+    void noErrorQuotesAPasswordThatBecameAKeyOrIsMisplaced(String written) throws Exception {
+        String said = refusalOf(good(written));
+        assertTrue(said.contains("good.conf: "), said);
+        assertFalse(said.contains("hunter") || said.contains("xyzzy"), said);
+    }
+
+    @Test
+    void namesAMisspelledKeyBesideAPassword() throws Exception {
+        String said = refusalOf(good("murmur.access.users.default { password = a, rulez = b }"));
+        assertTrue(said.contains("did you mean rules?"), said);
+        said = refusalOf(good("murmur.access.users.default.pasword = a"));
+        assertTrue(said.contains("default.pasword is not a Murmur setting"), said);
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
                 "\"hunter\uFFFDxyzzy\"",
                 "\u201Chunter-xyzzy\u201D",
                 "hunter@xyzzy",

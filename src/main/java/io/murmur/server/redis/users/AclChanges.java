@@ -3,6 +3,7 @@ package io.murmur.server.redis.users;
 import io.murmur.access.UserStore;
 import io.murmur.access.Users;
 import io.murmur.access.rules.User;
+import io.murmur.access.rules.UserEditor;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
@@ -76,9 +77,7 @@ final class AclChanges {
     private static String withoutPasswords(List<String> arguments) {
         StringJoiner masked = new StringJoiner(" ", " ", "");
         for (String rule : arguments) {
-            // In ACL rules, > and < add and remove a password, and # and ! add and remove a password hash.
-            boolean isSecret = !rule.isEmpty() && "><#!".indexOf(rule.charAt(0)) >= 0;
-            masked.add(isSecret ? rule.charAt(0) + "..." : rule);
+            masked.add(UserEditor.isPassword(rule) ? UserEditor.masked(rule) : rule);
         }
         return masked.toString();
     }
