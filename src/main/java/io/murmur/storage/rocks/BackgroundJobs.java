@@ -1,5 +1,8 @@
 package io.murmur.storage.rocks;
 
+import org.rocksdb.Env;
+import org.rocksdb.Priority;
+
 /// Decides how many flushes and compactions RocksDB may run at once.
 public final class BackgroundJobs {
 
@@ -13,10 +16,26 @@ public final class BackgroundJobs {
     /// can take a minute, during which level 0 would fill up and stop the writes.
     private static final long SMALL_CACHE_BYTES_MAX = 64L << 20;
 
+    /// A node has one database for the leaderless namespaces, and one for the others.
+    private static final int DATABASES = 2;
+
     private BackgroundJobs() {}
 
+    /// Returns the number of jobs for a database, after adding the threads for them. The native library must be loaded.
+    ///
+    /// The databases of a process share RocksDB's thread pools, which RocksDB sizes for only one of them. A long
+    /// compaction in one database would then keep the other from compacting, until its writes stall.
+    public static int reserve(long cacheBytes) {
+        int jobs = forCache(cacheBytes);
+        // RocksDB divides the jobs of a database in the same way.
+        int flushes = Math.max(1, jobs / 4);
+        Env.getDefault().incBackgroundThreadsIfNeeded(DATABASES * flushes, Priority.HIGH);
+        Env.getDefault().incBackgroundThreadsIfNeeded(DATABASES * (jobs - flushes), Priority.LOW);
+        return jobs;
+    }
+
     /// Returns the number of jobs for a database on this machine, which is one per two cores.
-    public static int forCache(long cacheBytes) {
+    static int forCache(long cacheBytes) {
         long jobs = Math.min(Runtime.getRuntime().availableProcessors() / 2, cacheBytes / CACHE_BYTES_PER_JOB);
         return Math.clamp(jobs, cacheBytes > SMALL_CACHE_BYTES_MAX ? JOBS_MIN + 1 : JOBS_MIN, JOBS_MAX);
     }

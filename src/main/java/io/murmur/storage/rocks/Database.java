@@ -105,7 +105,7 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setRecycleLogFileNum(RECYCLED_LOGS)
                 .setMaxTotalWalSize(settings.logBytesMax())
                 .setWriteBufferManager(memtables)
-                .setMaxBackgroundJobs(BackgroundJobs.forCache(settings.cacheBytes()))
+                .setMaxBackgroundJobs(BackgroundJobs.reserve(settings.cacheBytes()))
                 .setMaxOpenFiles(settings.tablesMax())
                 .setKeepLogFileNum(4)
                 .setMaxLogFileSize(1L << 20));

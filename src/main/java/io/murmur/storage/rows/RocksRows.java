@@ -186,7 +186,7 @@ public final class RocksRows implements StoredRows {
                 .setLevel0StopWritesTrigger(CompactionBacklog.FILES_MAX + 2 * LEVEL_0_FILES)
                 .setMaxOpenFiles(tablesMax)
                 .setBytesPerSync(WRITE_BACK_BYTES)
-                .setMaxBackgroundJobs(BackgroundJobs.forCache(cacheBytes))
+                .setMaxBackgroundJobs(BackgroundJobs.reserve(cacheBytes))
                 .setTableFormatConfig(TableFormat.of(
                         closeLater(TableFormat.newCache(cacheBytes)), closeLater(TableFormat.newFilter()))));
         try {

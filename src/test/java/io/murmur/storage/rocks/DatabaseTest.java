@@ -3,6 +3,7 @@ package io.murmur.storage.rocks;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.failure.StorageFailure;
 import java.io.IOException;
@@ -15,6 +16,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.rocksdb.Env;
+import org.rocksdb.Priority;
 
 /// The database together with its cache of objects.
 final class DatabaseTest {
@@ -55,6 +58,15 @@ final class DatabaseTest {
             write(database, operations -> operations.delete(Family.OBJECTS, KEY));
             assertNull(database.get(Family.OBJECTS, KEY));
         }
+    }
+
+    @Test
+    void leavesAsManyBackgroundThreadsToTheOtherDatabaseAsItMayUse() throws IOException {
+        open().close();
+        int jobs = BackgroundJobs.forCache(StorageSettings.DEFAULT.cacheBytes());
+        int flushThreads = Env.getDefault().getBackgroundThreads(Priority.HIGH);
+        assertTrue(flushThreads >= 2);
+        assertTrue(flushThreads + Env.getDefault().getBackgroundThreads(Priority.LOW) >= 2 * jobs);
     }
 
     @Test
