@@ -1,6 +1,7 @@
 package io.murmur.backup.fit;
 
 import io.murmur.backup.load.Payloads;
+import io.murmur.backup.load.Pieces;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
@@ -169,6 +170,9 @@ public final class Fit {
         IntSummaryStatistics sizes = stringsOf(content).mapToInt(Value::length).summaryStatistics();
         if (sizes.getMax() > cluster.valueBytesMax()) {
             return "a string or element that is larger than murmur.redis.value-bytes-max";
+        } else if (key.payload().length() > cluster.valueBytesMax()
+                && !Pieces.canBegin(content, namespace.isLeaderless(), cluster.valueBytesMax())) {
+            return "a value whose first part needs a larger murmur.redis.value-bytes-max";
         }
         // Only a `paxos` namespace also limits the size of the value as a whole.
         return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)

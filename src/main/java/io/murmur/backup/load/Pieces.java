@@ -28,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Splits a value that is too large for one command into pieces. The first piece is a small value for `RESTORE`. Each
 /// further piece is a list of commands that add to the value.
-final class Pieces {
+public final class Pieces {
 
     private static final int PIECE_BYTES_MAX = 1 << 20;
     private static final int PIECE_COMMANDS_MAX = 2_000;
@@ -42,12 +42,15 @@ final class Pieces {
     private final Iterator<TargetCommand> remainingCommands;
 
     /// @param valueBytesMax the largest command argument that the cluster accepts, in bytes
-    Pieces(Key key, Content content, int valueBytesMax) {
+    Pieces(Key key, Content value, int valueBytesMax) {
+        Content content = withShortMemberFirst(value, valueBytesMax);
+        Content first = firstPieceOf(content);
+        boolean fits = fits(first, valueBytesMax);
         this.key = key;
-        this.firstPiece = firstPieceOf(content);
-        this.remainingCommands = switch (content) {
-            case Content.Text(var value) ->
-                remainingCommandsOf(value, valueBytesMax).iterator();
+        this.firstPiece = fits ? first : emptied(first);
+        Iterable<TargetCommand> others = () -> switch (content) {
+            case Content.Text(var text) ->
+                remainingCommandsOf(text, valueBytesMax).iterator();
             case Content.Items(var items) -> addCommands("RPUSH", items.iterator(), List::of);
             case Content.Elements elements -> remainingCommandsOf(elements);
             case Content.ExpiringHash hash -> remainingCommandsOf(hash).iterator();
@@ -55,12 +58,63 @@ final class Pieces {
             case Content.Unsupported(var description) ->
                 throw new IllegalArgumentException(description + " has no pieces");
         };
+        this.remainingCommands = Stream.concat(
+                        fits ? Stream.empty() : commandsThatFill(key, first),
+                        StreamSupport.stream(others.spliterator(), false))
+                .iterator();
     }
 
     private Pieces(Key key, Content firstPiece, List<TargetCommand> remainingCommands) {
         this.key = key;
         this.firstPiece = firstPiece;
         this.remainingCommands = remainingCommands.iterator();
+    }
+
+    /// Returns whether some beginning of a value fits into the `RESTORE` that creates its key.
+    public static boolean canBegin(Content content, boolean isLeaderless, int valueBytesMax) {
+        Content first = firstPieceOf(withShortMemberFirst(content, valueBytesMax));
+        // No command changes an element of a leaderless list.
+        return fits(isLeaderless && first instanceof Content.Items ? first : emptied(first), valueBytesMax);
+    }
+
+    /// A payload is some bytes longer than its elements, so an element of a legal size may not fit.
+    private static boolean fits(Content piece, int valueBytesMax) {
+        return DumpWriter.writeExactly(piece).length <= valueBytesMax;
+    }
+
+    /// Moves the shortest member of a set or sorted set to the front, if the first one does not fit into a payload.
+    private static Content withShortMemberFirst(Content content, int valueBytesMax) {
+        if (!(content instanceof Content.Elements(var type, var entries))
+                || type == KeyType.HASH
+                || fits(firstPieceOf(content), valueBytesMax)) {
+            return content;
+        }
+        Value shortest = Collections.min(entries.keySet(), Comparator.comparingInt(Value::length));
+        SequencedMap<Value, Value> reordered = new LinkedHashMap<>(entries);
+        reordered.putFirst(shortest, Objects.requireNonNull(entries.get(shortest)));
+        return new Content.Elements(type, reordered);
+    }
+
+    /// Returns the first piece of a list or hash with an empty value in its element. Other pieces stay as they are.
+    private static Content emptied(Content first) {
+        return switch (first) {
+            case Content.Items _ -> new Content.Items(List.of(Value.EMPTY));
+            case Content.Elements(var type, var entries)
+            when type == KeyType.HASH ->
+                new Content.Elements(
+                        type, new LinkedHashMap<>(Map.of(entries.firstEntry().getKey(), Value.EMPTY)));
+            default -> first;
+        };
+    }
+
+    /// Returns the commands that give an [#emptied] piece its value.
+    private static Stream<TargetCommand> commandsThatFill(Key key, Content first) {
+        return switch (first) {
+            case Content.Items(var items) -> Stream.of(TargetCommand.forKey(key, "LSET", 0, items.getFirst()));
+            case Content.Elements(var type, var entries) ->
+                Stream.of(addCommand(key, type, entries.firstEntry(), null));
+            default -> Stream.empty();
+        };
     }
 
     /// Splits a leaderless collection that has more elements than `SADD`, `HSET` and `ZADD` accept, or whose fields
@@ -97,6 +151,10 @@ final class Pieces {
         }
         merged.forEach(piece -> commands.add(mergeCommand(key, 0, contentOf(elements.type(), piece, expiresAt))));
         SequencedMap<Value, Value> firstPiece = new LinkedHashMap<>(Map.of(first.getKey(), first.getValue()));
+        if (elements.type() == KeyType.HASH && !fits(contentOf(KeyType.HASH, firstPiece, expiresAt), valueBytesMax)) {
+            firstPiece.put(first.getKey(), Value.EMPTY);
+            commands.addFirst(addCommand(key, KeyType.HASH, first, expiresAt.get(first.getKey())));
+        }
         return new Pieces(key, contentOf(elements.type(), firstPiece, expiresAt), commands);
     }
 

@@ -2,9 +2,11 @@ package io.murmur.backup.load;
 
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.fit.Fit;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpReader;
@@ -26,6 +28,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -249,6 +252,34 @@ final class KeyLoaderTest {
         assertEquals(ExistingKeys.State.OTHER_EXPIRY, skipped.remove(Key.of("active:large-set")));
         assertEquals(Set.of(ExistingKeys.State.OTHER_VALUE), Set.copyOf(skipped.values()), skipped::toString);
         assertEquals(Reply.number(MANY - 1), session.send(2, "LLEN", "large-list"));
+    }
+
+    @Test
+    void loadsCollectionsWhoseFirstElementHasTheLargestSize() throws Exception {
+        Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
+        SequencedMap<Value, Value> members = new LinkedHashMap<>(Map.of(largest, Value.EMPTY));
+        members.put(Value.of("short"), Value.EMPTY);
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>(Map.of(Value.of("f"), largest));
+        List<DumpedKey> keys = new ArrayList<>();
+        Content list = new Content.Items(List.of(largest, Value.of("second")));
+        keys.add(key(0, "edge-list", FAR, list));
+        keys.add(key(0, "paxos:edge-list", FAR, list));
+        for (String prefix : List.of("edge-", "active:edge-")) {
+            keys.add(key(0, prefix + "hash", FAR, new Content.Elements(KeyType.HASH, fields)));
+            keys.add(key(0, prefix + "set", FAR, new Content.Elements(KeyType.SET, members)));
+            keys.add(key(0, prefix + "fields", FAR, new Content.ExpiringHash(fields, Map.of(Value.of("f"), FAR + 1))));
+        }
+        Fit fit = new Fit(cluster, session, true);
+        assertEquals(List.of(), load(cluster, false, keys).refusals());
+        for (DumpedKey key : keys) {
+            assertNull(fit.misfitReason(key, "raft"));
+            assertHolds(key);
+        }
+        Content onlyLargest = new Content.Elements(KeyType.SET, new LinkedHashMap<>(Map.of(largest, Value.EMPTY)));
+        for (DumpedKey key : List.of(key(0, "edge", FAR, onlyLargest), key(0, "active:edge", FAR, list))) {
+            String reason = fit.misfitReason(key, "raft");
+            assertTrue(String.valueOf(reason).contains("first part"), reason);
+        }
     }
 
     /// One list exceeds the size of a payload, and the other the number of elements in one.
