@@ -112,9 +112,9 @@ final class SettingsReader {
         SizeLimitSettings.checkDatabaseNames(murmurConfig.at("databases"));
         ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
         TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
-        long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
+        TransferLimits usableTransfer = Objects.requireNonNullElse(transfer, TransferLimits.DEFAULT);
         long heapBytes = memory == null ? Runtime.getRuntime().maxMemory() : memory.heapBytes();
-        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax, heapBytes);
+        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, usableTransfer, heapBytes);
         AccessSettings access = AccessReader.read(murmurConfig.at("access"));
         LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
@@ -130,7 +130,7 @@ final class SettingsReader {
         ReplicaLimits replica = limits.replica(membership);
         int coordinators = limits.coordinators();
         CoordinatorSettings coordinator = limits.coordinator(replica);
-        ExchangeSettings exchange = limits.exchange(messageBytesMax);
+        ExchangeSettings exchange = limits.exchange(usableTransfer.messageBytesMax());
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();
         BootstrapLimits bootstrap = limits.bootstrap();
@@ -154,8 +154,7 @@ final class SettingsReader {
         if (memory != null) {
             warnings.addAll(memory.warnings());
         }
-        warnings.addAll(RedisReader.warningsOf(
-                Objects.requireNonNull(redis), Objects.requireNonNull(transfer).forHeap(heapBytes)));
+        warnings.addAll(RedisReader.warningsOf(murmurConfig.at("redis"), Objects.requireNonNull(redis)));
         return new NodeSettings(
                 place,
                 Objects.requireNonNull(cluster),
@@ -177,7 +176,7 @@ final class SettingsReader {
                 exchange,
                 scrub,
                 frames,
-                transfer,
+                Objects.requireNonNull(transfer),
                 membership,
                 placement,
                 selfRepair,
