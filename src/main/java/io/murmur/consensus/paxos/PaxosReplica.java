@@ -34,11 +34,20 @@ public final class PaxosReplica {
 
     private static final int CATCH_UP_REQUEST_INTERVAL_TICKS = 3;
 
+    /// While this many bytes of requests wait for the disk, further requests that need the disk are dropped or
+    /// declined. Their senders retry, so the queue would otherwise grow for as long as the disk is slow.
+    static final long PARKED_BYTES_MAX = 512 << 10;
+
+    /// The bytes that each parked request counts in addition to its key and value.
+    static final long REQUEST_OVERHEAD_BYTES = 256;
+
     /// A reply that is sent when the first `entries` entries of the ledger are on disk.
     private record DeferredReply(NodeId to, Message answer, long entries) {}
 
     /// Work that is waiting for rows to be read from disk.
-    private record ParkedWork(WantedRows rows, Runnable work) {}
+    ///
+    /// @param bytes the size of its request, or 0 for this replica's own work, which has other limits
+    private record ParkedWork(WantedRows rows, Runnable work, long bytes) {}
 
     private final ReplicaContext context;
     private final Ledger ledger;
@@ -57,6 +66,7 @@ public final class PaxosReplica {
     private final List<GroupTask> tasks = new ArrayList<>();
     private final ArrayDeque<DeferredReply> deferred = new ArrayDeque<>();
     private final ArrayDeque<ParkedWork> parked = new ArrayDeque<>();
+    private long parkedBytes;
     /// The number of ledger entries that are on disk.
     private long synced;
 
@@ -150,7 +160,7 @@ public final class PaxosReplica {
 
     public void receive(NodeId from, Message message) {
         switch (message) {
-            case PaxosMessage.InEpoch request -> runInMemory(() -> handleRequest(from, request));
+            case PaxosMessage.InEpoch request -> runOrPark(() -> handleRequest(from, request), bytesOf(request));
             case PaxosMessage.Answer answer -> {
                 proposer.onReply(from, answer);
                 if (answer instanceof PaxosMessage.Holds holds) {
@@ -254,7 +264,7 @@ public final class PaxosReplica {
         Command command = new Command(submit, target.use(), context.step.arrivedNanos());
         command.sample = sample;
         if (!acceptor.isVoter() || !context.reachesMajority()) {
-            context.step.send(command.callerNode(), new GroupMessage.Declined(submit.attemptId(), false, null));
+            decline(command);
         } else if (Target.isGroupTask(submit.operation())) {
             // Do not start a second task for a retry. The caller accepts the reply to any attempt of a read.
             if (tasks.stream().noneMatch(task -> task.isFor(submit.attemptId()))) {
@@ -281,10 +291,29 @@ public final class PaxosReplica {
     }
 
     private void propose(Key key, Command command) {
-        runInMemory(() -> {
+        Runnable work = () -> {
             acceptor.requireInMemory(key);
             proposer.submit(key, command);
-        });
+        };
+        long bytes = REQUEST_OVERHEAD_BYTES;
+        for (Request request : command.submit.operation().commands()) {
+            bytes += request.weight();
+        }
+        if (!runOrPark(work, bytes)) {
+            decline(command);
+        }
+    }
+
+    private void decline(Command command) {
+        context.step.send(command.callerNode(), new GroupMessage.Declined(command.submit.attemptId(), false, null));
+    }
+
+    private static long bytesOf(PaxosMessage.InEpoch request) {
+        return REQUEST_OVERHEAD_BYTES
+                + (request instanceof PaxosMessage.Ask ask ? ask.key().length() : 0)
+                + (request instanceof PaxosMessage.Accept accept
+                        ? accept.proposal().state().length()
+                        : 0);
     }
 
     private GroupTask.Work workFor(GroupOperation operation, GroupTask task) {
@@ -300,12 +329,26 @@ public final class PaxosReplica {
     /// Runs work immediately. If the work needs rows that are not in memory, it runs again when they have been
     /// loaded.
     private void runInMemory(Runnable work) {
+        runOrPark(work, 0);
+    }
+
+    /// Like [#runInMemory], for a request of this size. Returns false if the request cannot wait for the disk.
+    private boolean runOrPark(Runnable work, long bytes) {
         try {
             work.run();
         } catch (RowOnDisk missing) {
-            parked.add(new ParkedWork(missing.wanted(), work));
-            context.step.load(missing.wanted());
+            if (bytes > 0 && parkedBytes >= PARKED_BYTES_MAX) {
+                return false;
+            }
+            park(missing, work, bytes);
         }
+        return true;
+    }
+
+    private void park(RowOnDisk missing, Runnable work, long bytes) {
+        parked.add(new ParkedWork(missing.wanted(), work, bytes));
+        parkedBytes += bytes;
+        context.step.load(missing.wanted());
     }
 
     /// Resumes the work whose rows have been read from disk.
@@ -321,7 +364,12 @@ public final class PaxosReplica {
             if (context.step.isLoading(item.rows())) {
                 parked.add(item);
             } else {
-                runInMemory(item.work());
+                parkedBytes -= item.bytes();
+                try {
+                    item.work().run();
+                } catch (RowOnDisk missing) {
+                    park(missing, item.work(), item.bytes());
+                }
             }
         }
         return true;

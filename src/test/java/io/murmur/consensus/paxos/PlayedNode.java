@@ -49,6 +49,11 @@ final class PlayedNode implements PaxosStep {
     /// Is called for each read that must not wait for the disk. See [MemoryRows].
     Predicate<Key> isOnDisk = _ -> false;
 
+    /// Whether the replica may ask for rows from the disk. The test then calls [PaxosReplica#onRowsLoaded].
+    boolean hasSlowDisk;
+
+    int loads;
+
     NavigableMap<Key, Row> rows = new TreeMap<>();
 
     final TestCapacity capacity = new TestCapacity();
@@ -201,7 +206,10 @@ final class PlayedNode implements PaxosStep {
 
     @Override
     public void load(WantedRows wanted) {
-        throw new AssertionError("all rows are in memory");
+        if (!hasSlowDisk) {
+            throw new AssertionError("all rows are in memory");
+        }
+        loads++;
     }
 
     @Override
