@@ -50,6 +50,7 @@ service:
   type: ClusterIP
   ports: []
   loadBalancerSourceRanges: []
+  externalTrafficPolicy: ""
   annotations: {}
 networkPolicy:
   enabled: false

@@ -111,6 +111,10 @@ service:
   ports: []
   # The networks that may connect to a LoadBalancer, such as 203.0.113.0/24. Empty means all.
   loadBalancerSourceRanges: []
+  # Cluster or Local, for a NodePort or LoadBalancer. Empty means Cluster, with which nodes and network policies can see
+  # the address of a machine instead of the client's. Local keeps the client's address unless the load balancer is a
+  # proxy, but only machines with a ready node accept connections.
+  externalTrafficPolicy: ""
   annotations: {}
 
 # Restricts who can connect to the nodes. The nodes and the chart's jobs always can. Both lists have the entries of a

@@ -68,6 +68,10 @@ the StatefulSet has it as an annotation, because Argo CD and "helm template" sho
   {{- if and (ne $type "ClusterIP") (not .Values.networkPolicy.clients) -}}
     {{- $warnings = append $warnings (printf
       "The network policy may block the clients of the %s. List them in networkPolicy.clients." $type) -}}
+  {{- else if and (ne $type "ClusterIP") (ne .Values.service.externalTrafficPolicy "Local") -}}
+    {{- $warnings = append $warnings (printf
+      "The network policy may not see the clients' addresses behind the %s. Set service.externalTrafficPolicy=Local."
+      $type) -}}
   {{- end -}}
 {{- end -}}
 {{- if eq (int .Values.nodes) 1 -}}

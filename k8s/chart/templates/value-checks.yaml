@@ -81,6 +81,8 @@
 {{- end -}}
 {{- if and .Values.service.loadBalancerSourceRanges (ne .Values.service.type "LoadBalancer") -}}
   {{- include "murmur.refuse" (list "service.loadBalancerSourceRanges needs service.type=LoadBalancer.") -}}
+{{- else if and .Values.service.externalTrafficPolicy (eq .Values.service.type "ClusterIP") -}}
+  {{- include "murmur.refuse" (list "service.externalTrafficPolicy needs service.type=NodePort or LoadBalancer.") -}}
 {{- else if and .Values.service.ports (not (has "single" .Values.service.ports)) -}}
   {{- include "murmur.refuse" (list "service.ports must contain single, the port for ordinary Redis clients.") -}}
 {{- end -}}

@@ -1,6 +1,8 @@
 package io.murmur.k8s;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.kubernetes.client.openapi.JSON;
 import io.kubernetes.client.openapi.models.V1LabelSelector;
@@ -57,6 +59,16 @@ final class ChartNetworkPolicyTest {
                     openPorts(release, labels),
                     id);
         }
+    }
+
+    @Test
+    void warnsUnlessTheLoadBalancerKeepsTheAddressesOfClients() throws IOException {
+        Release hidden = Helm.in(folder).render(RESTRICTED + "service: {type: LoadBalancer}");
+        assertTrue(hidden.warnings().contains("service.externalTrafficPolicy=Local"), hidden.warnings());
+        Release kept =
+                Helm.in(folder).render(RESTRICTED + "service: {type: LoadBalancer, externalTrafficPolicy: Local}");
+        assertFalse(kept.warnings().contains("externalTrafficPolicy"), kept.warnings());
+        assertEquals("Local", Release.text(kept.object("Service/murmur"), "spec", "externalTrafficPolicy"));
     }
 
     private static Set<Integer> openPorts(Release release, Map<String, String> labels) {

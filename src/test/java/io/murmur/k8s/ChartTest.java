@@ -343,6 +343,7 @@ final class ChartTest {
         cpuLimits: {nodes: 500m}                           | at least 1
         service: {ports: [redis]}                          | must contain single
         service: {loadBalancerSourceRanges: [10.0.0.0/8]}  | needs service.type
+        service: {externalTrafficPolicy: Local}            | needs service.type
         tls: {trustBundle: {secret: a, configMap: b}}      | only one of
         """)
     void refusesWrongValues(String values, String reason) throws IOException {
