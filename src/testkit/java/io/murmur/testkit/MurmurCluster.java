@@ -17,7 +17,10 @@ import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
 import org.junit.jupiter.api.extension.BeforeAllCallback;
 import org.junit.jupiter.api.extension.BeforeEachCallback;
+import org.junit.jupiter.api.extension.DynamicTestInvocationContext;
 import org.junit.jupiter.api.extension.ExtensionContext;
+import org.junit.jupiter.api.extension.InvocationInterceptor;
+import org.junit.jupiter.api.extension.TestInstancePreDestroyCallback;
 
 /// A JUnit 5 extension that runs real Murmur nodes on free ports. A test can kill them and cut their links.
 ///
@@ -27,7 +30,13 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 /// Nodes are counted from 1. A method that causes a fault returns when the running nodes have noticed it. A method
 /// throws an `IllegalStateException` if the nodes do not react within two minutes. Thread-safe.
 public final class MurmurCluster
-        implements BeforeAllCallback, BeforeEachCallback, AfterEachCallback, AfterAllCallback, AutoCloseable {
+        implements BeforeAllCallback,
+                BeforeEachCallback,
+                AfterEachCallback,
+                AfterAllCallback,
+                InvocationInterceptor,
+                TestInstancePreDestroyCallback,
+                AutoCloseable {
 
     private final int size;
     private final StringBuilder settings = new StringBuilder();
@@ -213,6 +222,26 @@ public final class MurmurCluster
         leave(context);
     }
 
+    /// JUnit calls [#afterEach] only once for all dynamic tests of a factory.
+    @Override
+    public void interceptDynamicTest(
+            Invocation<Void> invocation, DynamicTestInvocationContext test, ExtensionContext context) throws Throwable {
+        try {
+            invocation.proceed();
+        } finally {
+            healFaults();
+        }
+    }
+
+    /// JUnit creates an instance even for a disabled test, and then calls only this method. The instance's fields may
+    /// have started the cluster.
+    @Override
+    public synchronized void preDestroyTestInstance(ExtensionContext context) {
+        if (users.isEmpty() && !isStartedByHand) {
+            close();
+        }
+    }
+
     private synchronized void enter(ExtensionContext context) {
         users.add(context.getUniqueId());
         isStopped = false;
@@ -223,7 +252,13 @@ public final class MurmurCluster
         users.remove(context.getUniqueId());
         if (users.isEmpty() && !isStartedByHand) {
             close();
-        } else if (running != null && running.hasFaults()) {
+        } else {
+            healFaults();
+        }
+    }
+
+    private synchronized void healFaults() {
+        if (running != null && running.hasFaults()) {
             running.heal();
         }
     }

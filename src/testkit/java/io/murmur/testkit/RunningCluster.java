@@ -13,6 +13,9 @@ import java.util.concurrent.ConcurrentHashMap;
 /// The nodes and clients of a [MurmurCluster] between its start and its stop. Thread-safe.
 final class RunningCluster implements AutoCloseable {
 
+    /// A busy machine can need several attempts. A longer timeout for one attempt would slow down each failover.
+    private static final Duration CONNECT_TIMEOUT = Duration.ofMinutes(2);
+
     private final ClusterProcess process;
     private final List<MurmurNode> nodes = new ArrayList<>();
     private final Map<String, MurmurClient> clientsByUrl = new ConcurrentHashMap<>();
@@ -48,14 +51,20 @@ final class RunningCluster implements AutoCloseable {
 
     /// Also returns a client for killed nodes. Otherwise a test would depend on whether an earlier one has created it.
     private MurmurClient connect(String url) {
-        try {
-            return MurmurClient.connect(url);
-        } catch (NotExecutedException failure) {
-            if (!hasFaults) {
-                throw failure;
+        long deadlineNanos = System.nanoTime() + CONNECT_TIMEOUT.toNanos();
+        while (true) {
+            try {
+                return MurmurClient.connect(url);
+            } catch (NotExecutedException failure) {
+                if (hasFaults) {
+                    return MurmurClient.connect(
+                            ClientSettings.builder().url(url).lazyConnect(true).build());
+                } else if (!failure.errorCode().isEmpty()
+                        || System.nanoTime() - deadlineNanos >= 0
+                        || Thread.currentThread().isInterrupted()) {
+                    throw failure;
+                }
             }
-            return MurmurClient.connect(
-                    ClientSettings.builder().url(url).lazyConnect(true).build());
         }
     }
 
