@@ -23,6 +23,7 @@ import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.salvage.Salvage;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -235,6 +236,7 @@ final class DamagedDatabaseTest {
     }
 
     @Test
+    @Full
     void keepsTheFilesOfEarlierDamageAndRepeatsAnInterruptedCopy() throws IOException {
         DamagedTables.failCompaction(data, Family.INDEX, 0.5);
         Path earlier = Files.createDirectory(data.resolve(DamagedDatabase.OLD));

@@ -25,6 +25,7 @@ import io.murmur.storage.rocks.Damage;
 import io.murmur.storage.rocks.Reclaimable;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.rows.RowScrub;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -236,6 +237,7 @@ final class DiskWatchTest {
 
     /// RocksDB refuses all writes after such a compaction, so the next checkpoint finds the damage.
     @Test
+    @Full
     void nodeRefetchesRowsAfterACompactionHasFailed() throws IOException {
         corrupt(0);
         AtomicReference<Reclaimable> rows = new AtomicReference<>();
