@@ -5,7 +5,6 @@ import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.EventClasses;
 import io.murmur.node.configuration.ConfigReader;
-import io.murmur.node.configuration.Sizes;
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.RedisServerSettings.ArgumentLimit;
 import io.murmur.server.redis.RedisServerSettings.ValueLimit;
@@ -39,11 +38,11 @@ final class RedisReader {
     /// Reads the settings of the Redis server. Returns null if they have problems.
     ///
     /// @param redis the settings below `murmur.redis`
-    /// @param transfer the limits of messages between nodes. A message must have space for a value
+    /// @param messageBytesMax the maximum size of a message between nodes. A message must have space for a value
     ///     and one sibling.
     /// @param heapBytes the maximum heap of the node
     static @Nullable RedisServerSettings read(
-            ConfigReader redis, NodePlace place, TransferLimits transfer, long heapBytes) {
+            ConfigReader redis, NodePlace place, long messageBytesMax, long heapBytes) {
         int problemsBefore = redis.problems().count();
         long totalBytesMax = redis.valueOf(TOTAL_BYTES_KEY) == null
                 ? RedisServerSettings.defaultTotalBytesForHeap(heapBytes)
@@ -60,7 +59,7 @@ final class RedisReader {
             // The largest value that the other limits allow: it must fit into a request with its key, twice into a
             // message between nodes, and several times into the server's total.
             long capacityBytes = Math.min(
-                    Math.min(requestBytesMax - keyBytesMax, transfer.messageBytesMax() / 2),
+                    Math.min(requestBytesMax - keyBytesMax, messageBytesMax / 2),
                     totalBytesMax / CONCURRENT_VALUES_MIN);
             int threads = redis.integer("threads", 1, 256);
             // Each thread for subscribers has its own limit of unread messages, which more cores must not multiply.
@@ -75,7 +74,7 @@ final class RedisReader {
                     redis.integer("connections-max", 1, 1_000_000),
                     redis.integer("backlog", 1, 65_535),
                     keyBytesMax,
-                    readValueLimit(redis, heapBytes, capacityBytes, transfer),
+                    readValueLimit(redis, heapBytes, capacityBytes),
                     requestBytesMax,
                     redis.valueOf(ARGUMENTS_KEY) == null
                             ? ArgumentLimit.defaultForHeap(heapBytes)
@@ -117,31 +116,20 @@ final class RedisReader {
         return names.stream().distinct().toList();
     }
 
-    /// Returns a warning if the limit of a value is lower than the configured one.
-    ///
-    /// @param redis the settings below `murmur.redis`, which have no problems
-    static List<String> warningsOf(ConfigReader redis, RedisServerSettings settings) {
-        if (redis.valueOf(VALUE_BYTES_KEY) == null || configuredValueBytes(redis) == settings.valueBytesMax()) {
+    /// Returns a warning if clients may write a value that cannot be sent to another node.
+    static List<String> warningsOf(RedisServerSettings redis, TransferLimits transfer) {
+        if (redis.value().bytesMax() < transfer.oversizedBytesMax()) {
             return List.of();
         }
-        return List.of(
-                "murmur.redis.value-bytes-max allows values that cannot be replicated, so this node accepts only "
-                        + Sizes.text(settings.valueBytesMax()) + ". Lower the setting, or raise murmur.node.memory");
+        return List.of("murmur.redis.value-bytes-max allows values that cannot be replicated, so a passive write could"
+                + " stay on one disk. Set it below " + transfer.oversizedBytesMax() / MIB
+                + " MiB, or raise murmur.node.memory");
     }
 
-    private static int configuredValueBytes(ConfigReader redis) {
-        return (int) redis.size(VALUE_BYTES_KEY, 64, 512 * MIB);
-    }
-
-    /// Reads the limit of a value. A value that fits into no message between nodes would stay on one disk.
-    private static ValueLimit readValueLimit(
-            ConfigReader redis, long heapBytes, long capacityBytes, TransferLimits transfer) {
-        if (redis.valueOf(VALUE_BYTES_KEY) == null) {
-            return ValueLimit.defaultForHeap(heapBytes, capacityBytes);
-        }
-        // The last MiB is for the key and the context.
-        long replicableBytes = Math.max(1, transfer.forHeap(heapBytes).oversizedBytesMax() / MIB - 1) * MIB;
-        return new ValueLimit((int) Math.min(configuredValueBytes(redis), replicableBytes), true);
+    private static ValueLimit readValueLimit(ConfigReader redis, long heapBytes, long capacityBytes) {
+        return redis.valueOf(VALUE_BYTES_KEY) == null
+                ? ValueLimit.defaultForHeap(heapBytes, capacityBytes)
+                : new ValueLimit((int) redis.size(VALUE_BYTES_KEY, 64, 512 * MIB), true);
     }
 
     private static RedisServerSettings.Pipeline pipeline(ConfigReader pipeline) {

@@ -112,9 +112,9 @@ final class SettingsReader {
         SizeLimitSettings.checkDatabaseNames(murmurConfig.at("databases"));
         ClusterSettings cluster = clusterReader.cluster(replicas, namespaces.canonical());
         TransferLimits transfer = TransferReader.read(murmurConfig.at("transfer"));
-        TransferLimits usableTransfer = Objects.requireNonNullElse(transfer, TransferLimits.DEFAULT);
+        long messageBytesMax = transfer == null ? TransferLimits.DEFAULT.messageBytesMax() : transfer.messageBytesMax();
         long heapBytes = memory == null ? Runtime.getRuntime().maxMemory() : memory.heapBytes();
-        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, usableTransfer, heapBytes);
+        RedisServerSettings redis = RedisReader.read(murmurConfig.at("redis"), place, messageBytesMax, heapBytes);
         AccessSettings access = AccessReader.read(murmurConfig.at("access"));
         LimitReader limits = new LimitReader(murmurConfig);
         HttpServerSettings http = limits.http(place);
@@ -130,7 +130,7 @@ final class SettingsReader {
         ReplicaLimits replica = limits.replica(membership);
         int coordinators = limits.coordinators();
         CoordinatorSettings coordinator = limits.coordinator(replica);
-        ExchangeSettings exchange = limits.exchange(usableTransfer.messageBytesMax());
+        ExchangeSettings exchange = limits.exchange(messageBytesMax);
         ScrubSettings scrub = limits.scrub();
         FrameLimits frames = limits.frames();
         BootstrapLimits bootstrap = limits.bootstrap();
@@ -154,7 +154,8 @@ final class SettingsReader {
         if (memory != null) {
             warnings.addAll(memory.warnings());
         }
-        warnings.addAll(RedisReader.warningsOf(murmurConfig.at("redis"), Objects.requireNonNull(redis)));
+        warnings.addAll(RedisReader.warningsOf(
+                Objects.requireNonNull(redis), Objects.requireNonNull(transfer).forHeap(heapBytes)));
         return new NodeSettings(
                 place,
                 Objects.requireNonNull(cluster),
@@ -176,7 +177,7 @@ final class SettingsReader {
                 exchange,
                 scrub,
                 frames,
-                Objects.requireNonNull(transfer),
+                transfer,
                 membership,
                 placement,
                 selfRepair,

@@ -67,15 +67,13 @@ final class MemorySettingsTest {
     }
 
     @Test
-    void acceptsNoValueThatIsTooLargeToReplicate() throws Exception {
+    void warnsOfValuesThatAreTooLargeToReplicate() throws Exception {
         String large = """
             redis { value-bytes-max = 40 MiB, request-bytes-max = 41 MiB }
             redis { pipeline.bytes-hard = 41 MiB, total-bytes-max = 41 MiB }
             """;
-        NodeSettings small = load(large + "node.memory = 512 MiB");
-        assertEquals(32 << 20, small.redis().valueBytesMax());
-        assertTrue(small.warnings().toString().contains("accepts only 32 MiB"), small.warnings()::toString);
-        assertEquals(40 << 20, load(large + "node.memory = 2 GiB").redis().valueBytesMax());
+        String warnings = load(large + "node.memory = 512 MiB").warnings().toString();
+        assertTrue(warnings.contains("could stay on one disk. Set it below 33 MiB"), warnings);
         assertEquals(List.of(), load(large + "node.memory = 2 GiB").warnings());
     }
 
