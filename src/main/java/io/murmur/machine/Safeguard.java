@@ -61,7 +61,7 @@ public enum Safeguard {
     IDLE_REMOVAL_KEEPS_DEADLINE,
     /// A new value of an element replaces its expired events too. Protects: a renewal revives no replaced count.
     REPLACE_EXPIRED_ELEMENT,
-    /// A merge that empties a large collection keeps the values of other types. Protects: unseen writes survive.
+    /// A merge that empties a large collection keeps its deadlines and the values of other types. Protects: G14.
     MERGE_KEEPS_HIDDEN_VALUES,
     /// A large hash ends with its last value, even an older concurrent one. Protects: G12.
     END_WITH_LAST_VALUE,

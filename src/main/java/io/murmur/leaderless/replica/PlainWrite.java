@@ -68,9 +68,11 @@ final class PlainWrite {
         boolean isLarge = mutation instanceof ElementChange
                 && current.hasRows()
                 && terms.isEnabled(Safeguard.REPEAT_CHANGE_ON_ROWS);
+        // The key may have expired since the first round, whose increment belongs to its earlier life.
+        RowEdit rows = draft.editOf(key).at(terms.wallMillis());
         result = first.resultOf(mutation, before, current, terms);
         withdrawal = first.refusalOf(mutation, before, terms);
-        if (withdrawal == null && isLarge && draft.editOf(key).refusalOf(mutation) == Refusal.NOT_A_NUMBER) {
+        if (withdrawal == null && isLarge && rows.refusalOf(mutation) == Refusal.NOT_A_NUMBER) {
             withdrawal = Refusal.NOT_A_NUMBER;
         }
         if (withdrawal != null) {
@@ -88,7 +90,7 @@ final class PlainWrite {
                         mutation.events(),
                         events -> first.redo(mutation, before, current, events, terms));
         if (isLarge && mutation instanceof AddToElement increment) {
-            result = new WriteResult(result.existed(), draft.editOf(key).numberAfter(increment));
+            result = new WriteResult(result.existed(), rows.numberAfter(increment));
         }
         return refusal;
     }

@@ -160,18 +160,17 @@ public final class HeadMarks {
     /// other types end with it. A deadline that has passed stays, because it may hide elements that other replicas
     /// hold.
     ///
-    /// @param isByCommand false if a merge has emptied the collection. No client has seen the hidden values then,
-    ///     so they stay
+    /// @param isByCommand false if a merge has emptied the collection. No client has ended the key then, so its
+    ///     deadlines and hidden values stay
     public static StoredObject endRows(
             StoredObject head, KeyType type, boolean isByCommand, NewEvents event, Terms terms) {
         long wallMillis = terms.wallMillis();
         Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
-        boolean sparesHidden = !isByCommand && terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES);
         boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
+                && (isByCommand || !terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES))
                 && head.siblings().stream()
                         .filter(isAlive)
-                        .noneMatch(
-                                value -> Addition.typeOf(value) == type ? value.elementName() != null : sparesHidden);
+                        .noneMatch(value -> Addition.typeOf(value) == type && value.elementName() != null);
         List<Sibling> pending = head.deadlines().pending(wallMillis);
         return write(
                 head,

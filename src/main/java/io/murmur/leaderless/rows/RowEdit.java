@@ -82,9 +82,18 @@ public final class RowEdit {
     private @Nullable Read lastRead;
 
     public RowEdit(Draft draft, Key owner) {
+        this(draft, owner, draft.termsOf(Attempt.FIRST, CausalPast.EMPTY));
+    }
+
+    private RowEdit(Draft draft, Key owner, Terms terms) {
         this.draft = draft;
         this.owner = owner;
-        this.terms = draft.termsOf(Attempt.FIRST, CausalPast.EMPTY);
+        this.terms = terms;
+    }
+
+    /// Returns an edit that judges expiry at another time.
+    public RowEdit at(long wallMillis) {
+        return new RowEdit(draft, owner, terms.at(wallMillis));
     }
 
     /// Returns whether a write must be applied by this class.

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.replica.ThreeNodes;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.change.Addition;
 import io.murmur.machine.Safeguard;
@@ -68,6 +69,7 @@ class DerivedExpiryTest {
         also if that count goes on | b HSET k g 1 h 1;b HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 | REPLACE_EXPIRED_ELEMENT
         the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |
         a merge that empties a set keeps an unseen string | a SADD k x y | b SET k text;a SADD k z;a SREM k z | text | MERGE_KEEPS_HIDDEN_VALUES
+        and the time of unseen members | a SADD k x y z;a PEXPIREAT k @900 | cut c;c SADD k v w;a SREM k x y;b SREM k z;exchange;wait 5 | {v w} @900 | MERGE_KEEPS_HIDDEN_VALUES
         an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} | END_WITH_LAST_VALUE
         a renewal of the key revives no expired field | b HSET k f 1 g 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
@@ -105,6 +107,19 @@ class DerivedExpiryTest {
                 "a INCRBY k 5;heal;a PEXPIREAT k @50;b PEXPIREAT k @900;heal;wait 100;a INCRBY k 1;b PEXPIREAT k @60";
         assertEquals("1", shownAfter(history, false, Safeguards.ALL));
         assertEquals("none", shownAfter(history, false, Safeguards.without(Safeguard.NEW_COUNT_AFTER_PASSED_EXPIRY)));
+    }
+
+    /// `a` has missed that the hash is large, so its increment has two rounds.
+    @Test
+    void anIncrementRepliesWithItsNumberIfTheKeyExpiresBetweenItsRounds() {
+        var nodes = new ThreeNodes("k", true, Safeguards.ALL);
+        nodes.run("a HINCRBY k f 2;cut a;b HSET k f 100 g 1 h 1;b PEXPIREAT k @50;join");
+        int ticket = nodes.submit("a HINCRBY k f 64");
+        nodes.deliverUntil(ReplicaRequest.ExecuteWrite.class::isInstance);
+        nodes.advance(100);
+        nodes.run("");
+        assertEquals("164", nodes.replyTo(ticket));
+        assertEquals("none", nodes.shown());
     }
 
     /// `a` has missed a renewal, and cannot reach the other replicas to clean up.

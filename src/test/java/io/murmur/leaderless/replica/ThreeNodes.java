@@ -179,12 +179,15 @@ public final class ThreeNodes {
 
     private void pass(long passed) {
         deliverUntil(_ -> false);
-        millis += passed;
-        for (NodeId id : IDS) {
-            node(id).lane.advance(passed);
-        }
+        advance(passed);
         IDS.forEach(id -> step(id, new CoordinatorInput.Ticked()));
         deliverUntil(_ -> false);
+    }
+
+    /// Moves all clocks forward, and does nothing else.
+    public void advance(long passedMillis) {
+        millis += passedMillis;
+        IDS.forEach(id -> node(id).lane.advance(passedMillis));
     }
 
     /// Lets time pass while the messages that are under way wait, as they do for a busy lane.

@@ -18,6 +18,7 @@ import java.util.stream.Collectors;
 /// - The time of a field applies only to the values that its replica showed.
 final class Lifetimes {
     private final Choices choices;
+    private final List<Event> events;
     private final List<Datum> data;
 
     /// The deadlines that apply to each unit.
@@ -31,6 +32,7 @@ final class Lifetimes {
     /// @param data the data whose times are needed
     Lifetimes(List<Event> events, List<Datum> data, Choices choices) {
         this.choices = choices;
+        this.events = events;
         this.data = data;
         for (Event event : events) {
             long millis = event.step().millis();
@@ -133,7 +135,19 @@ final class Lifetimes {
         } else if (!deadline.isOfSet() && has(event.expired(), unit)) {
             return (isAlive || hasSeenFieldExpire(event, unit)) && choices.deviates(Choices.Corner.EXPIRED_ONLY_THERE);
         }
-        return isAlive || (expiresAt > deadline.seriesMillis() && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+        return isAlive
+                || (expiresAt > earliestSeriesSince(event) && choices.deviates(Choices.Corner.SERIES_OF_RENEWALS));
+    }
+
+    /// A series that extends a unit keeps it alive for the deadlines between its renewals too.
+    private long earliestSeriesSince(Event event) {
+        return events.stream()
+                .filter(later -> later.step().index() >= event.step().index())
+                .map(Event::deadline)
+                .filter(deadline -> deadline != null && !deadline.isOfFields())
+                .mapToLong(Event.Deadline::seriesMillis)
+                .min()
+                .orElseThrow();
     }
 
     /// Such a field shows only if a concurrent command has renewed it.
