@@ -70,11 +70,10 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         Sibling newest = null;
         boolean endsKey = !terms.isEnabled(Safeguard.IDLE_REMOVAL_KEEPS_DEADLINE);
         for (Sibling sibling : current.siblings()) {
-            if (!isElementOf(change.type(), sibling) || !isAlive(sibling)) {
-                continue;
-            } else if (replaced.test(sibling)) {
+            boolean isShown = isElementOf(change.type(), sibling) && isAlive(sibling);
+            if (isShown && replaced.test(sibling)) {
                 endsKey = true;
-            } else {
+            } else if (isShown) {
                 newest = newest == null ? sibling : Sibling.lastWriter(newest, sibling);
             }
         }
