@@ -59,7 +59,7 @@ public enum Safeguard {
     END_KEY_WITH_LAST_ELEMENT,
     /// A removal that finds nothing leaves the pending deadlines. Protects: unseen additions expire.
     IDLE_REMOVAL_KEEPS_DEADLINE,
-    /// A new value of an element replaces its expired events too. Protects: a renewal revives no replaced count.
+    /// Setting or removing an element replaces its expired events too. Protects: a renewal does not undo that write.
     REPLACE_EXPIRED_ELEMENT,
     /// A merge that empties a large collection keeps its deadlines and the values of other types. Protects: G14.
     MERGE_KEEPS_HIDDEN_VALUES,

@@ -214,7 +214,7 @@ public final class RowEdit {
         boolean isIncrement = change instanceof AddToElement || change instanceof AddFractionToElement;
         boolean isRemoval = change instanceof RemoveElements;
         boolean isPut = change instanceof PutElements;
-        boolean replacesExpired = isPut && terms.isEnabled(Safeguard.REPLACE_EXPIRED_ELEMENT);
+        boolean replacesExpired = (isPut || isRemoval) && terms.isEnabled(Safeguard.REPLACE_EXPIRED_ELEMENT);
         List<Sibling> conversions = ConversionMark.allIn(head());
         // A conversion must be able to finish with the fields that clients overwrite all the time.
         boolean leavesHead = isPut && !conversions.isEmpty();
@@ -228,7 +228,7 @@ public final class RowEdit {
             boolean seesCopies = !conversions.isEmpty() && (hasOriginal || isRemoval || leavesHead);
             StoredObject row = seesCopies ? rowOf(state.name(), withCopies) : state.row();
             boolean isInHead = hasOriginal && !(isIncrement && countsInRow(state, row, conversions));
-            // A new value also replaces an original that has expired, which a concurrent renewal could bring back.
+            // A write also replaces an original that has expired, which a concurrent renewal could bring back.
             if (isInHead && leavesHead) {
                 leaving.add(state.name());
             } else if (isInHead || (replacesExpired && state.inHead().isAlive())) {
@@ -313,7 +313,7 @@ public final class RowEdit {
                 .limit(HeadMarks.keepsExpiredRows(terms) ? Addition.EXPIRED_LIVES_MAX : 0);
     }
 
-    /// A new value must record the totals that it replaces, because their writers may have continued the counts.
+    /// A write must record the totals that it replaces, because their writers may have continued the counts.
     private static StoredObject withExpiredCounts(StoredObject row, List<Sibling> expired, Element element) {
         return expired.isEmpty()
                 ? row

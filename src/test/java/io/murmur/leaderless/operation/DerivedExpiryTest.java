@@ -65,6 +65,8 @@ class DerivedExpiryTest {
         removing the newest element uncovers nothing | '' | a SADD k x;wait 5;b SET k old;wait 5;a SADD k y;heal;a SREM k y | {x} | END_KEY_WITH_LAST_ELEMENT
         expiry does not uncover it | a SET k old;b SADD k x y | a PEXPIREAT k @50;wait 100 | none |
         a late value replaces an expired count | a HINCRBY k f 4;a HSET k g 1 h 1 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 | REPLACE_EXPIRED_ELEMENT
+        a removal takes an expired value along | a HSET k e 1 g 1 f 7;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a HSET k h 1;a HINCRBY k f 2;a HDEL k f | {e=1 g=1 h=1} @900 | REPLACE_EXPIRED_ELEMENT
+        also from the head | a HSET k f 7;a HSET k e 1 g 1;a PEXPIREAT k @50 | b PEXPIREAT k @900;wait 100;a HSET k h 1;a HINCRBY k f 2;a HDEL k f | {e=1 g=1 h=1} @900 | REPLACE_EXPIRED_ELEMENT
         also in a row | a HSET k g 1 h 1;a HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 |
         also if that count goes on | b HSET k g 1 h 1;b HINCRBY k f 4 | a PEXPIREAT k @50;wait 100;a HSET k h 2;a HSET k f 100;b HINCRBY k f 64;b PEXPIREAT k @900 | {f=164 g=1 h=2} @900 | REPLACE_EXPIRED_ELEMENT
         the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |

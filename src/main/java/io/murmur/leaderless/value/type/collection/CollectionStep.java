@@ -46,8 +46,10 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
                             .equals(ElementSum.continuedTotalOf(
                                     current, Objects.requireNonNull(value.element()), terms));
         }
-        // For its writer, a removal does not find an expired element. Another replica may have renewed it.
-        return isInPast(value) && change.replaces(value, terms) && (change instanceof PutElements || isAlive(value));
+        // An expired value goes too, or a concurrent renewal would bring it back.
+        return isInPast(value)
+                && change.replaces(value, terms)
+                && (isAlive(value) || terms.isEnabled(Safeguard.REPLACE_EXPIRED_ELEMENT));
     }
 
     /// The general route spares the events that other clients have added since the first round.
