@@ -57,6 +57,7 @@ class DerivedExpiryTest {
         expired members do not return | '' | a SADD k old older;a PEXPIREAT k @50;wait 100;b SADD k new newer;b PEXPIREAT k @900 | {new newer} @900 | EXPIRE_SPARES_EXPIRED
         an expired count does not return | '' | a INCRBY k 50;a PEXPIREAT k @50;wait 100;b INCRBY k 1;b PEXPIREAT k @900 | 1 @900 | EXPIRE_SPARES_EXPIRED
         nor after a delete | a SADD k x y;a PEXPIREAT k @50 | b SADD k z;wait 100;a DEL k | none | KEEP_PASSED_DEADLINE
+        nor if a delete removes the later of two times | a SADD k x y | c PEXPIREAT k @50;c SADD k old;b PEXPIREAT k @200;cut c;exchange;a DEL k;cut a;exchange;wait 300;b SADD k new;b PEXPIREAT k @900 | {new} @900 | KEEP_PASSED_DEADLINE
         nor after two renewals | a SADD k x y;a PEXPIREAT k @50 | b SADD k z;wait 100;a SADD k new;a PEXPIREAT k @500;a PEXPIREAT k @900 | {new} @900 |
         the longer of two times wins | a SADD k x y | a PEXPIREAT k @900;b PEXPIREAT k @50;wait 100 | {x y} @900 |
         a renewal keeps what both keep | a SADD k x y | a PEXPIREAT k @500;b PEXPIREAT k @50;heal;wait 100;b PEXPIREAT k @900 | {x y} @900 |

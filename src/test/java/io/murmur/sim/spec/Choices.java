@@ -31,7 +31,7 @@ final class Choices {
         /// A `SET` has seen a time that had passed, or a delete has seen such a time of a `SET`.
         REMOVED_PASSED_TIME,
 
-        /// A removal or a delete finds only data that had expired at its replica, or the last removal leaves such data.
+        /// A removal or a delete finds no data but expired ones, or the last removal leaves such data.
         REMOVED_EXPIRED_DATA,
 
         /// An `HEXPIRE` drops a concurrent value of its field that had expired, although another `HEXPIRE` has renewed

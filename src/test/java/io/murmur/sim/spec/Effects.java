@@ -27,10 +27,7 @@ record Effects(Step step, Replica replica, boolean hasRows, Choices choices) {
             case SET_PXAT -> set(command.atMillis());
             case SET_KEEPTTL -> set(view.expiresAt());
             case SET_NX -> view.exists() ? nothing() : set(View.NEVER);
-            case DEL ->
-                view.exists() || replica.data().isEmpty() || !choices.deviates(Choices.Corner.REMOVED_EXPIRED_DATA)
-                        ? delete()
-                        : nothing();
+            case DEL -> view.exists() || !choices.deviates(Choices.Corner.REMOVED_EXPIRED_DATA) ? delete() : nothing();
             case GETDEL -> view.exists() ? delete() : nothing();
             case PEXPIREAT, HPEXPIREAT -> view.exists() ? expire(command.atMillis()) : nothing();
             case PERSIST -> view.expiresAt() == View.NEVER ? nothing() : expire(View.NEVER);

@@ -12,8 +12,6 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
-import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /// The rules for writes that affect the whole key: values, deletes and expiries.
@@ -86,15 +84,6 @@ final class WholeKey {
         for (Sibling event : pending) {
             longest = Math.max(longest, Objects.requireNonNull(event.expiry()).longestMillis());
         }
-        Set<Long> endsOfExpired = new TreeSet<>();
-        for (int i = 0;
-                current.holdsExpiredAt(wallMillis) && i < current.siblings().size();
-                i++) {
-            Sibling value = current.siblings().get(i);
-            if (hasEnded(value, current, wallMillis)) {
-                endsOfExpired.add(current.keyExpiryTimeOf(value));
-            }
-        }
         Sibling lastPassed = lastPassed(current, terms);
         var expiry = new Expiry(
                 atMillis,
@@ -108,7 +97,7 @@ final class WholeKey {
                 current.lostToLastWriter(terms.conflict())
                         .or(sibling -> sibling.isExpiry()
                                 && !sibling.equals(lastPassed)
-                                && !endsOfExpired.contains(sibling.storedExpiryTime())),
+                                && !mayEndExpiredValue(sibling, current, terms)),
                 List.of(new Sibling(events.first(), events.hybridTime(), terms.operation(), null, expiry)),
                 terms);
         Invariant.check(
@@ -120,6 +109,21 @@ final class WholeKey {
                                         hasEnded(value, current, wallMillis) == hasEnded(value, after, wallMillis)),
                 "a new expiry time must neither end a live value nor revive an expired one");
         return after;
+    }
+
+    /// Returns whether a value has expired at the time of an event, or would have without a concurrent later one. A
+    /// delete that this replica has not seen may remove that later one.
+    private static boolean mayEndExpiredValue(Sibling event, StoredObject current, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        long atMillis = event.storedExpiryTime();
+        boolean keepsEarlier = terms.isEnabled(Safeguard.KEEP_PASSED_DEADLINE);
+        return current.holdsExpiredAt(wallMillis)
+                && current.siblings().stream()
+                        .filter(value -> hasEnded(value, current, wallMillis))
+                        .anyMatch(value -> atMillis == current.keyExpiryTimeOf(value)
+                                || (keepsEarlier
+                                        && atMillis < current.keyExpiryTimeOf(value)
+                                        && current.deadlines().reaches(event, value)));
     }
 
     private static boolean hasEnded(Sibling sibling, StoredObject object, long wallMillis) {
