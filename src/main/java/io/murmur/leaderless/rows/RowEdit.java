@@ -286,7 +286,7 @@ public final class RowEdit {
         return visible == null ? Expiry.NEVER : object.fieldExpiryTimeOf(visible);
     }
 
-    /// Returns the events of a row that a change must leave alone: the hidden values of a copy, and for an increment
+    /// Returns the events of a row that a change must leave alone: the hidden values of copies, and for an increment
     /// the counts that a delete has cut. Such a count may never get its deleted sum, so a new one begins.
     private List<Sibling> sparedIn(Key key, StoredObject shown, boolean isIncrement) {
         List<Sibling> spared = new ArrayList<>(0);
@@ -295,7 +295,8 @@ public final class RowEdit {
                     ? isIncrement
                             && ElementRows.isCut(head(), event)
                             && terms.isEnabled(Safeguard.NEW_COUNT_AFTER_DELETE)
-                    : RowStage.hides(RowStage.allIn(head()), event)) {
+                    : RowStage.hides(RowStage.allIn(head()), event)
+                            || ConversionMark.hides(ConversionMark.allIn(head()), event)) {
                 spared.add(event);
             }
         }
