@@ -1,10 +1,14 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.value.Expiry;
+import io.murmur.leaderless.value.RunningTotal;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.type.collection.CollectionView;
+import io.murmur.leaderless.value.type.counter.CounterView;
 import io.murmur.leaderless.version.Dot;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,9 +33,25 @@ record ElementCopy(ElementState state, Sibling visible, long fieldExpiryTime) {
                         && inHead.expiryTimeOf(value) > wallMillis);
         boolean hasCompetitor = state.row().holdsExpiredAt(wallMillis)
                 || state.row().siblings().stream().anyMatch(event -> event.isValue() && event.elementTotal() == null);
-        return visible == null || !isUniform || hasCompetitor || state.changesAt(wallMillis) != Expiry.NEVER
+        return visible == null
+                        || !isUniform
+                        || hasCompetitor
+                        || hidesCounts(visible, state)
+                        || state.changesAt(wallMillis) != Expiry.NEVER
                 ? null
                 : new ElementCopy(state, visible, inHead.fieldExpiryTimeOf(visible));
+    }
+
+    /// Readers add whole increments to the fractional counts of a field, but not to a plain value with a fraction.
+    private static boolean hidesCounts(Sibling copy, ElementState state) {
+        List<RunningTotal> counts = state.row().siblings().stream()
+                .map(Sibling::elementTotal)
+                .filter(Objects::nonNull)
+                .toList();
+        return state.element().type() == KeyType.HASH
+                && !counts.isEmpty()
+                && counts.stream().allMatch(count -> count.fraction() == null)
+                && CounterView.parseNumber(copy.value()) == null;
     }
 
     /// Returns the copy as an event. It keeps the timestamp, on which expiry and later conflicts depend.

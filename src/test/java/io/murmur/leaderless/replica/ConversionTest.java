@@ -195,6 +195,21 @@ class ConversionTest {
     }
 
     @Test
+    void keepsAWholeIncrementInARowBesideAFractionInTheHead() {
+        start(Safeguards.ALL, HASH);
+        second().features = BEFORE_ROWS;
+        second().run("HINCRBYFLOAT k n 0.5");
+        second().features = CommonFeatures.ALL;
+        first().run("HINCRBY k n 2");
+        heal();
+        assertEquals("2.5", shown("HGET k n"));
+
+        finish(first(), 0);
+
+        assertEquals("1 2 3 2.5", shown("HMGET k a b c n"));
+    }
+
+    @Test
     void busyCountersEndInRows() {
         start(Safeguards.ALL, "HINCRBY k a 1; HINCRBY k b 1; HINCRBY k c 1; HEXPIRE k 50 FIELDS 1 c");
         int rounds = 0;
