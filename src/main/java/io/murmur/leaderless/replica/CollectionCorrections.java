@@ -93,7 +93,12 @@ final class CollectionCorrections {
         } else {
             var note = new RowNote(
                     type, local.bytes(), endsAt, endsAt == Expiry.NEVER ? VersionVector.EMPTY : head.context());
-            createEvent(collection.owner(), (event, terms) -> HeadMarks.note(head, note, event, terms));
+            boolean endsKey = isByCommand && local.count() == 0;
+            createEvent(
+                    collection.owner(),
+                    (event, terms) -> endsKey
+                            ? HeadMarks.endKey(head, note, event, terms)
+                            : HeadMarks.note(head, note, event, terms));
         }
         return true;
     }

@@ -156,6 +156,12 @@ public final class HeadMarks {
         return write(head, note, event, terms, _ -> false);
     }
 
+    /// Ends a collection whose last element a command has removed, but keeps its expired rows, which another replica
+    /// may have renewed.
+    public static StoredObject endKey(StoredObject head, RowNote note, NewEvents event, Terms terms) {
+        return write(head, note, event, terms, endingWithKey(head, note.type(), terms));
+    }
+
     /// Deletes all rows of a collection that is empty or has expired. Its pending deadlines and the hidden values of
     /// other types end with it. A deadline that has passed stays, because it may hide elements that other replicas
     /// hold.
@@ -164,23 +170,29 @@ public final class HeadMarks {
     ///     deadlines and hidden values stay
     public static StoredObject endRows(
             StoredObject head, KeyType type, boolean isByCommand, NewEvents event, Terms terms) {
-        long wallMillis = terms.wallMillis();
-        Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
-        boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
-                && (isByCommand || !terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES))
-                && head.siblings().stream()
-                        .filter(isAlive)
-                        .noneMatch(value -> Addition.typeOf(value) == type && value.elementName() != null);
-        List<Sibling> pending = head.deadlines().pending(wallMillis);
+        Predicate<Sibling> isOfRows = sibling -> sibling.part() instanceof RowSpan
+                || sibling.part() instanceof RowNote
+                || sibling.part() instanceof RowStage;
+        boolean keyEnds = isByCommand || !terms.isEnabled(Safeguard.MERGE_KEEPS_HIDDEN_VALUES);
         return write(
                 head,
                 new Element(type, null),
                 event,
                 terms,
-                sibling -> sibling.part() instanceof RowSpan
-                        || sibling.part() instanceof RowNote
-                        || sibling.part() instanceof RowStage
-                        || (keyEnds && (pending.contains(sibling) || isAlive.test(sibling))));
+                keyEnds ? isOfRows.or(endingWithKey(head, type, terms)) : isOfRows);
+    }
+
+    /// Selects the pending deadlines and the hidden values of other types, unless the head has a live element.
+    private static Predicate<Sibling> endingWithKey(StoredObject head, KeyType type, Terms terms) {
+        long wallMillis = terms.wallMillis();
+        Predicate<Sibling> isAlive = sibling -> sibling.isValue() && head.expiryTimeOf(sibling) > wallMillis;
+        boolean keyEnds = terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)
+                && head.siblings().stream()
+                        .filter(isAlive)
+                        .noneMatch(value -> Addition.typeOf(value) == type && value.elementName() != null);
+        List<Sibling> pending = head.deadlines().pending(wallMillis);
+        return sibling ->
+                keyEnds && (pending.contains(sibling) || (isAlive.test(sibling) && Addition.typeOf(sibling) != type));
     }
 
     /// Returns whether the head holds this value of an element, although the [history][#pastOf] leaves it out. That

@@ -73,6 +73,7 @@ class DerivedExpiryTest {
         the renewed rest of a deleted count stays | a INCRBY k 2 | b PEXPIREAT k @50;wait 100;a INCRBY k 4;a PEXPIREAT k @900;a INCRBY k 16;b DEL k | 20 @900 |
         a merge that empties a set keeps an unseen string | a SADD k x y | b SET k text;a SADD k z;a SREM k z | text | MERGE_KEEPS_HIDDEN_VALUES
         and the time of unseen members | a SADD k x y z;a PEXPIREAT k @900 | cut c;c SADD k v w;a SREM k x y;b SREM k z;exchange;wait 5 | {v w} @900 | MERGE_KEEPS_HIDDEN_VALUES
+        the last removal ends a time beside expired members | a SADD k x y;a PEXPIREAT k @50;wait 100 | b SADD k unseen;a SADD k v w;a PEXPIREAT k @900;a SREM k v w | {unseen} | END_KEY_WITH_LAST_ELEMENT
         an older value outlasts the last field | a HSET k f 1 g 1 | b HSET k g 2;a HSET k g 3;a HPEXPIREAT k @50 FIELDS 2 f g;heal;wait 100 | {g=2} | END_WITH_LAST_VALUE
         a renewal of the key revives no expired field | b HSET k f 1 g 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
         nor one in the head | b HSET k g 1;b HSET k f 1 | a PEXPIREAT k @50;a HPEXPIREAT k @150 FIELDS 1 g;wait 100;a HSET k f 2;b PEXPIREAT k @900;wait 100 | {f=2} @900 |
