@@ -103,7 +103,8 @@ public final class Pieces {
             when type == KeyType.HASH ->
                 new Content.Elements(
                         type, new LinkedHashMap<>(Map.of(entries.firstEntry().getKey(), Value.EMPTY)));
-            default -> first;
+            case Content.Elements _, Content.Text _, Content.ExpiringHash _, StreamContent _, Content.Unsupported _ ->
+                first;
         };
     }
 
@@ -113,7 +114,7 @@ public final class Pieces {
             case Content.Items(var items) -> Stream.of(TargetCommand.forKey(key, "LSET", 0, items.getFirst()));
             case Content.Elements(var type, var entries) ->
                 Stream.of(addCommand(key, type, entries.firstEntry(), null));
-            default -> Stream.empty();
+            case Content.Text _, Content.ExpiringHash _, StreamContent _, Content.Unsupported _ -> Stream.empty();
         };
     }
 
