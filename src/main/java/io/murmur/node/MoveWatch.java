@@ -11,7 +11,9 @@ final class MoveWatch {
     private static final long REPORT_SECONDS = 30;
 
     private Map<Integer, Long> unfinished = Map.of();
-    private boolean isStarted;
+    /// Nobody checks between two plans, so the time must start again after an idle check.
+    private boolean wasIdle = true;
+
     private long sinceNanos;
     private long reports;
 
@@ -24,12 +26,13 @@ final class MoveWatch {
     String check(Map<Integer, Long> moving, Set<Integer> done, @Nullable String leaderless, long nanos) {
         Map<Integer, Long> left = new TreeMap<>(moving);
         left.keySet().removeAll(done);
-        if (!isStarted || !left.equals(unfinished) || (left.isEmpty() && leaderless == null)) {
-            isStarted = true;
+        boolean isIdle = left.isEmpty() && leaderless == null;
+        if (wasIdle || isIdle || !left.equals(unfinished)) {
             unfinished = left;
             sinceNanos = nanos;
             reports = 0;
         }
+        wasIdle = isIdle;
         long seconds = TimeUnit.NANOSECONDS.toSeconds(nanos - sinceNanos);
         if (seconds / REPORT_SECONDS <= reports) {
             return null;

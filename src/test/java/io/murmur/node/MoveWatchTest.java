@@ -31,6 +31,12 @@ class MoveWatchTest {
     }
 
     @Test
+    void doesNotCountTheTimeBetweenPlans() {
+        assertNull(watch.check(Map.of(), Set.of(), null, 0));
+        assertNull(watch.check(Map.of(), Set.of(), "partition 0 lacks 9 events", TimeUnit.SECONDS.toNanos(100)));
+    }
+
+    @Test
     void isSilentWhileStagesEnd() {
         assertNull(at(0, Set.of(), null));
         assertNull(at(20, Set.of(3), null));
