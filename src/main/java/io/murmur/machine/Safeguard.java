@@ -357,6 +357,9 @@ public enum Safeguard {
     /// rows that it has dropped.
     FETCH_FROM_REPLICAS,
 
+    /// A sweep over the keys fetches each object with an unknown event before it adopts the peer's clock.
+    FETCH_BEFORE_SWEEP_ADOPTS,
+
     /// A replica that was filled in a recovery needs the votes of all remaining replicas, until it has the leader's
     /// whole log.
     FILLED_NEEDS_ALL_VOTES,

@@ -33,6 +33,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.Status;
 
 /// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
 /// operations ([DataPath]) and their [BackgroundWork]. Thread-safe.
@@ -73,7 +74,9 @@ final class LeaderlessModel implements ReplicationModel {
                 actors.guardian(),
                 boot,
                 dataPath,
-                settings.exchange().withRate(repairRate),
+                settings.exchange()
+                        .withRate(repairRate)
+                        .withFeatures(cluster.order().features()),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
                 () -> cluster.order().features().has(Feature.SIZE_LIMITS),

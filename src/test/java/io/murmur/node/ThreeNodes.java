@@ -40,6 +40,7 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.antientropy.SweepSettings;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.KeyReport;
 import io.murmur.leaderless.execution.TestRunners;
@@ -151,7 +152,18 @@ final class ThreeNodes {
     private final Set<NodeId> full = ConcurrentHashMap.newKeySet();
     private long boots;
     private static final ExchangeSettings EXCHANGE = new ExchangeSettings(
-            100, 100, 500, 4, 64 * 1024, 4 << 20, new ByteRate.Fixed(16L << 20), 60_000, 64, 256, Safeguards.ALL);
+            100,
+            100,
+            500,
+            4,
+            64 * 1024,
+            4 << 20,
+            new ByteRate.Fixed(16L << 20),
+            60_000,
+            64,
+            256,
+            SweepSettings.DEFAULT,
+            Safeguards.ALL);
 
     ThreeNodes(Path folder) throws Exception {
         this(folder, ReplicationLimits.DEFAULT);

@@ -218,6 +218,7 @@ class ActiveReplicationSimulationTest {
                     REFUSE_OTHER_EPOCH,
                     FILL_FROM_ENOUGH,
                     FILL_FROM_SCRATCH,
+                    FETCH_BEFORE_SWEEP_ADOPTS,
                     FORGET_BEFORE_JOINING,
                     COMMIT_WHILE_MOVING,
                     BLANK_STEWARD_IS_SILENT,

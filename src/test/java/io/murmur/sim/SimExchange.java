@@ -9,6 +9,7 @@ import io.murmur.leaderless.antientropy.ExchangeMachine;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.FillMachine;
+import io.murmur.leaderless.antientropy.SweepSettings;
 import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.antientropy.answer.LaneSurveyor;
 import io.murmur.leaderless.antientropy.answer.Responder;
@@ -112,8 +113,21 @@ final class SimExchange implements Holdings {
         this.self = actor.node();
         this.shell = shell;
         this.partitions = cluster.partitionMap().partitions();
+        // Few simulated clients would outrun a catch-up, so every third process starts with a sweep.
+        var sweep = new SweepSettings(Math.floorMod(boot, 3), feature -> cluster.batchesPurges());
         ExchangeSettings settings = new ExchangeSettings(
-                500, 150, 200, 4, 256, 4 << 20, new ByteRate.Fixed(1 << 20), 3_000, 64, 256, cluster.safeguards());
+                500,
+                150,
+                200,
+                4,
+                256,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                3_000,
+                64,
+                256,
+                sweep,
+                cluster.safeguards());
         this.dialogues = new DialogueTable(boot);
         this.machine = new ExchangeMachine(shell.known(), settings, dialogues);
         this.exchanges = cluster.options().exchanges();

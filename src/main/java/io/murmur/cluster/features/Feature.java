@@ -143,7 +143,10 @@ public enum Feature {
     DERIVED_EXPIRY(19),
 
     /// The tree of a large leaderless collection can lag behind rows that hold only a part of a write.
-    HIDDEN_WRITES(19);
+    HIDDEN_WRITES(19),
+
+    /// A move or a rebuild can fetch the objects of many keys by name.
+    KEY_SWEEPS(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 19;

@@ -12,7 +12,6 @@ import io.murmur.machine.Budget;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.SortedMap;
@@ -27,8 +26,11 @@ import org.jspecify.annotations.Nullable;
 /// 2. Read this node's clocks. They are read again periodically, because client writes keep arriving.
 /// 3. Request a page of the events that the peer has beyond these clocks, with room for the [HotObjects].
 /// 4. Store the page while the next page is requested. If the node is busy with clients, pause after each page
-///    ([Budget]). A move speeds up if it does not gain on the writers ([MovePace]).
+///    ([Budget]).
 /// 5. When no partition is left, wait until all pages are stored.
+///
+/// Under heavy writes, the last page may never come. If a [KeySweep] can follow, this phase therefore watches its
+/// [Lag], and leaves the partitions in which the clients outrun it to that sweep.
 ///
 /// Once all pages of a partition are stored, this node *adopts* the requested dots: it adds them to its clock. This
 /// is safe for the following reason. Each dot was either live at the peer, and is now stored here, or it was
@@ -36,9 +38,6 @@ import org.jspecify.annotations.Nullable;
 /// moment, so the superseding event was also requested or already known. Every such chain ends in an event that is
 /// stored here.
 public final class ClockCatchUp implements ExchangePhase {
-
-    /// The maximum number of adoption requests that an exchange sends to the lanes at once.
-    private static final int ADOPTION_BATCH_SIZE = 256;
 
     private static final long REFRESH_MILLIS = 2_000;
     private static final int FEW_SIBLINGS_MAX = 16;
@@ -48,7 +47,7 @@ public final class ClockCatchUp implements ExchangePhase {
         SETTLING,
         /// Reading this node's clocks.
         ASKING_SELF,
-        /// Reading the peer's clock, for the [MovePace].
+        /// Reading the peer's clock, for the [Lag].
         MEASURING,
         WAITING_FOR_BUDGET,
         FETCHING,
@@ -63,11 +62,11 @@ public final class ClockCatchUp implements ExchangePhase {
     private final Context context;
     private final List<Integer> partitions;
     private final @Nullable PartitionClock copied;
-    private final @Nullable MovePace pace;
+    private final boolean maySweep;
     private final PartitionClock fetched = new PartitionClock();
     private final TreeMap<Integer, PartitionProgress> remaining = new TreeMap<>();
-    /// Dots to adopt once all pages so far are stored.
-    private final ArrayDeque<FetchedObjects.Adoption> adoptions = new ArrayDeque<>();
+    private final Adoptions adoptions;
+    private final TreeMap<Integer, KeySweep.Outrun> outrun = new TreeMap<>();
     private final TreeMap<Integer, FetchedObjects.ReplicaEpochs> replicaEpochs = new TreeMap<>();
     private final List<Integer> caughtUp = new ArrayList<>();
     private final List<Integer> inSync = new ArrayList<>();
@@ -98,7 +97,10 @@ public final class ClockCatchUp implements ExchangePhase {
 
         private final @Nullable PartitionClock copied;
 
-        PartitionProgress(ReplicaClock localClock, @Nullable PartitionClock copied) {
+        private final Lag lag;
+
+        PartitionProgress(ReplicaClock localClock, @Nullable PartitionClock copied, Lag lag) {
+            this.lag = lag;
             this.copied = copied;
             this.localClock = localClock;
             this.firstClock = localClock.clock();
@@ -122,15 +124,16 @@ public final class ClockCatchUp implements ExchangePhase {
 
     /// @param context the context of the exchange, which names the peer
     public ClockCatchUp(Context context, List<Integer> partitions) {
-        this(context, partitions, null, null);
+        this(context, partitions, null, false);
     }
 
     /// @param copied the events that need not be fetched, or null to use this node's clock instead. Allowed only
     ///     with a single partition. The fetched events are added to it once all of them are stored
-    /// @param pace null unless a move waits for this phase. Allowed only with a single partition
-    ClockCatchUp(Context context, List<Integer> partitions, @Nullable PartitionClock copied, @Nullable MovePace pace) {
+    /// @param maySweep whether the caller runs a [KeySweep] for the partitions that were [#outrun]
+    ClockCatchUp(Context context, List<Integer> partitions, @Nullable PartitionClock copied, boolean maySweep) {
         this.copied = copied;
-        this.pace = pace;
+        this.maySweep = maySweep && context.settings().sweep().showsKeys();
+        this.adoptions = new Adoptions(context.stores());
         this.context = context;
         this.partitions = List.copyOf(partitions);
     }
@@ -146,14 +149,8 @@ public final class ClockCatchUp implements ExchangePhase {
             nextClockReadNanos = now.nanosAfterMillis(REFRESH_MILLIS);
             clocks.forEach(this::updateLocalClock);
             fetchNext(now, out);
-        } else if (phase == Phase.MEASURING
-                && pace != null
-                && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
-            PartitionProgress progress = remaining.firstEntry().getValue();
-            pace.onLagMeasured(clocks.stream()
-                    .mapToLong(peer -> peer.clock().minus(progress.known).size())
-                    .sum());
-
+        } else if (phase == Phase.MEASURING && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
+            onLagMeasured(clocks);
             fetchNext(now, out);
         } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent page) {
             pendingPage = page;
@@ -162,6 +159,30 @@ public final class ClockCatchUp implements ExchangePhase {
         } else {
             context.requests().failOnUnexpectedReply(reply);
         }
+    }
+
+    /// Measures the first remaining partition, because it gets the room of each page.
+    private void onLagMeasured(List<ReplicaClock> peerClocks) {
+        int partition = remaining.firstKey();
+        PartitionProgress progress = remaining.firstEntry().getValue();
+        if (peerClocks.isEmpty() || peerClocks.getFirst().epoch() != progress.localClock.epoch()) {
+            finish(partition);
+            return;
+        }
+        ReplicaClock peer = peerClocks.getFirst();
+        progress.lag.onMeasured(peer.clock().minus(progress.known).size());
+        if (progress.lag.isOutrun()) {
+            unexplained.add(partition);
+            outrun.put(
+                    partition,
+                    new KeySweep.Outrun(peer, progress.known, peer.clock().minus(progress.localClock.clock())));
+            finish(partition);
+        }
+    }
+
+    private void finish(int partition) {
+        remaining.remove(partition);
+        hotObjects.clear();
     }
 
     @Override
@@ -174,7 +195,7 @@ public final class ClockCatchUp implements ExchangePhase {
             }
             case WAITING_FOR_BUDGET -> fetchNext(now, out);
             case HOLDING -> {
-                if (pendingPage != null && drainAdoptions(now, out)) {
+                if (pendingPage != null && adoptions.drain(now, out)) {
                     store(pendingPage, now, out);
                 }
             }
@@ -185,7 +206,7 @@ public final class ClockCatchUp implements ExchangePhase {
                 }
             }
             case ENDING -> {
-                if (drainAdoptions(now, out) && context.stores().isDone()) {
+                if (adoptions.drain(now, out) && context.stores().isDone()) {
                     phase = Phase.DONE;
                     if (copied != null && !caughtUp().isEmpty()) {
                         copied.addAll(fetched);
@@ -206,7 +227,8 @@ public final class ClockCatchUp implements ExchangePhase {
         replicaEpochs.put(clock.partition(), FetchedObjects.ReplicaEpochs.of(clock));
         PartitionProgress progress = remaining.get(clock.partition());
         if (progress == null) {
-            remaining.put(clock.partition(), new PartitionProgress(clock, copied));
+            var lag = new Lag(context.settings().sweep().pagesPerMeasurement());
+            remaining.put(clock.partition(), new PartitionProgress(clock, copied, lag));
         } else {
             progress.refresh(clock);
         }
@@ -220,19 +242,18 @@ public final class ClockCatchUp implements ExchangePhase {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (now.hasReached(nextClockReadNanos)) {
             requestLocalClocks(List.copyOf(remaining.keySet()), now, out);
-        } else if (pace != null && pace.isMeasurementDue()) {
+        } else if (maySweep && remaining.firstEntry().getValue().lag.isMeasurementDue()) {
             phase = Phase.MEASURING;
-            var request = new SyncRequest.ShowClocks(context.requests().nextCorrelation(), partitions);
+            var request =
+                    new SyncRequest.ShowClocks(context.requests().nextCorrelation(), List.of(remaining.firstKey()));
             context.requests().send(context.peer(), request, now, out);
         } else {
             phase = Phase.FETCHING;
             List<ReplicaClock> known = remaining.values().stream()
                     .map(PartitionProgress::toRequestClock)
                     .toList();
-            int pageBytes = context.settings().pageBytes();
-            long extraBytes = hotObjects.extraBytes() + (pace == null ? 0 : pace.extraBytes(pageBytes));
-            int bytes = context.budget().begin(pageBytes, now)
-                    + (int) Math.min(extraBytes, context.settings().hotBytesMax());
+            int bytes = context.budget().begin(context.settings().pageBytes(), now)
+                    + (int) Math.min(hotObjects.extraBytes(), context.settings().hotBytesMax());
             var request = new SyncRequest.SendMissing(context.requests().nextCorrelation(), known, bytes);
             context.requests().send(context.peer(), request, now, out);
         }
@@ -252,7 +273,7 @@ public final class ClockCatchUp implements ExchangePhase {
                     .mapToLong(keyed -> keyed.object().encoded().length)
                     .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
-            if (hotObjects.hasRows() || isChasing()) {
+            if (hotObjects.hasRows()) {
                 // Clients can change more than a page between two requests, but their writes arrive here too.
                 progress.trustsArrivals = true;
                 nextClockReadNanos = now.nanos();
@@ -272,19 +293,15 @@ public final class ClockCatchUp implements ExchangePhase {
             remaining.clear();
         }
         if (!context.settings().safeguards().has(Safeguard.ADOPT_WHEN_STORED)) {
-            sendAdoptions(now, out);
+            adoptions.sendNext(now, out);
         }
         // On an idle node, request the next page while this one is being stored.
-        if (context.budget().hasNoClients() || isChasing()) {
+        if (context.budget().hasNoClients()) {
             fetchNext(now, out);
         } else {
             phase = Phase.STORING;
             advance(now, out);
         }
-    }
-
-    private boolean isChasing() {
-        return pace != null && pace.isChasing();
     }
 
     /// Returns the events that the clock will have after the adoption, if this is the last page of the partition. A
@@ -339,9 +356,7 @@ public final class ClockCatchUp implements ExchangePhase {
         if (progress == null) {
             return;
         }
-        if (pace != null) {
-            pace.onPage(looked.dots().size());
-        }
+        progress.lag.onPage(looked.dots().size());
         progress.known.addAll(looked.dots());
         progress.looked.addAll(looked.dots());
         if (copied != null) {
@@ -350,15 +365,14 @@ public final class ClockCatchUp implements ExchangePhase {
         boolean shouldAdopt =
                 looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
         if (shouldAdopt) {
-            queueAdoptions(progress);
+            adoptions.add(looked.partition(), progress.localClock.epoch(), progress.looked.minus(progress.merged));
         }
         if (looked.complete()) {
             classify(progress, looked);
         }
         // No progress: the peer cannot read the rows of the missing events. Another replica may be able to.
         if (looked.complete() || looked.dots().isEmpty()) {
-            remaining.remove(looked.partition());
-            hotObjects.clear();
+            finish(looked.partition());
         }
     }
 
@@ -377,34 +391,14 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    private void queueAdoptions(PartitionProgress progress) {
-        ReplicaClock localClock = progress.localClock;
-        progress.looked.minus(progress.merged).byActor().forEach((actor, counters) -> {
-            for (int i = 0; i < counters.intervalCount(); i++) {
-                long from = counters.from(i);
-                adoptions.add(new FetchedObjects.Adoption(
-                        localClock.partition(), localClock.epoch(), actor, from, counters.to(i)));
-            }
-        });
+    /// Returns the number of events that this node lacks in the current partition, or -1 if that is not known yet.
+    long lag() {
+        return remaining.isEmpty() ? -1 : remaining.firstEntry().getValue().lag.events();
     }
 
-    /// Returns whether all pages so far are stored and no adoption is left to send. Once the pages are stored, it
-    /// sends the adoptions of finished partitions.
-    private boolean drainAdoptions(Now now, Outputs<ExchangeNotice> out) {
-        if (context.stores().isDone()) {
-            sendAdoptions(now, out);
-            return adoptions.isEmpty();
-        }
-        return false;
-    }
-
-    private void sendAdoptions(Now now, Outputs<ExchangeNotice> out) {
-        for (int i = 0; i < ADOPTION_BATCH_SIZE && !adoptions.isEmpty(); i++) {
-            FetchedObjects.Adoption next = adoptions.remove();
-            if (!context.stores().isIncomplete(next.partition())) {
-                context.stores().adopt(next, now, out);
-            }
-        }
+    /// Returns the partitions that a [KeySweep] must complete.
+    SortedMap<Integer, KeySweep.Outrun> outrun() {
+        return outrun;
     }
 
     /// Returns whether the rate limit or a pause for clients delays the next page.

@@ -24,12 +24,13 @@ import org.jspecify.annotations.Nullable;
 /// The phases are listed below. A failure in any phase ends the exchange.
 /// 1. [Comparison] finds the partitions that differ.
 /// 2. [ClockCatchUp] fetches the events that the clocks show to be missing.
-/// 3. [PurgedKeyCleanup] runs only if this node has lost data.
+/// 3. [KeySweep], with the [PurgedKeyCleanup], runs only if this node has lost data.
 /// 4. [KeyCatchUp] runs only if the clocks do not explain all differences.
 final class Exchange {
 
     private final ExchangePhase.Context context;
     private final ClusterState cluster;
+    private final PurgedKeyCleanup cleanup;
     private ExchangePhase phase;
     private boolean done;
     private int differingCount;
@@ -45,6 +46,7 @@ final class Exchange {
     Exchange(ExchangePhase.Context context, ClusterState cluster) {
         this.context = context;
         this.cluster = cluster;
+        this.cleanup = new PurgedKeyCleanup(context, cluster);
         // Each node lists the partitions that it shares with the other node.
         this.phase = new Comparison(context, new Scope.Shared(context.peer()), new Scope.Shared(context.self()));
     }
@@ -101,7 +103,7 @@ final class Exchange {
         switch (phase) {
             case Comparison partitions -> afterPartitions(partitions, now, out);
             case ClockCatchUp clocks -> afterClocks(clocks, now, out);
-            case PurgedKeyCleanup cleanup -> afterCleanup(cleanup, now, out);
+            case KeySweep sweep -> afterSweep(sweep, now, out);
             case KeyCatchUp keys -> {
                 if (keys.isInSync()) {
                     reportAgreement(
@@ -125,7 +127,7 @@ final class Exchange {
         if (differingPartitions.isEmpty()) {
             end(out);
         } else {
-            begin(new ClockCatchUp(context, List.copyOf(differingPartitions)), now, out);
+            begin(new ClockCatchUp(context, List.copyOf(differingPartitions), null, needsCleanup()), now, out);
         }
     }
 
@@ -168,17 +170,19 @@ final class Exchange {
             }
         }
         context.agreements().limit(context.peer(), suspects, context.settings().partitionsMax());
-        boolean needsCleanup =
-                !context.hasLostNoData() && context.settings().safeguards().has(Safeguard.DROP_PURGED_AFTER_LOSS);
-        if (needsCleanup && !clocks.caughtUp().isEmpty()) {
-            begin(new PurgedKeyCleanup(context, clocks.caughtUp(), cluster), now, out);
+        if (needsCleanup() && !(clocks.caughtUp().isEmpty() && clocks.outrun().isEmpty())) {
+            begin(new KeySweep(context, clocks, cleanup, cluster), now, out);
         } else {
             catchUpByKeys(now, out);
         }
     }
 
-    private void afterCleanup(PurgedKeyCleanup cleanup, Now now, Outputs<ExchangeNotice> out) {
-        List<Integer> compared = cleanup.partitions();
+    private boolean needsCleanup() {
+        return !context.hasLostNoData() && context.settings().safeguards().has(Safeguard.DROP_PURGED_AFTER_LOSS);
+    }
+
+    private void afterSweep(KeySweep sweep, Now now, Outputs<ExchangeNotice> out) {
+        List<Integer> compared = sweep.partitions();
         compared.forEach(partition -> context.purgeEvidence().recordAsked(context.peer(), partition));
         List<Integer> cleaned =
                 compared.stream().filter(cleanup::hasAskedEnough).toList();

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy;
 
+import io.murmur.cluster.features.CommonFeatures;
 import io.murmur.machine.ByteRate;
 import io.murmur.machine.Safeguards;
 
@@ -11,12 +12,13 @@ import io.murmur.machine.Safeguards;
 /// @param retryMillis the timeout after which a request is retried
 /// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
-/// @param hotBytesMax the most room that a page gets in addition, while clients keep changing its objects
+/// @param hotBytesMax the most room that a page gets in addition, for large objects that keep changing
 /// @param rate the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
 ///     if the clocks explain the differences
 /// @param partitionsMax the maximum number of trees that one exchange compares
 /// @param segmentsMax the maximum number of segments whose keys are compared at a time
+/// @param sweep when a move or a rebuild changes from clocks to keys
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record ExchangeSettings(
         long intervalMillis,
@@ -29,6 +31,7 @@ public record ExchangeSettings(
         long compareAllMillis,
         int partitionsMax,
         int segmentsMax,
+        SweepSettings sweep,
         Safeguards safeguards) {
 
     /// Returns the same settings with another `settleMillis`.
@@ -44,6 +47,7 @@ public record ExchangeSettings(
                 compareAllMillis,
                 partitionsMax,
                 segmentsMax,
+                sweep,
                 safeguards);
     }
 
@@ -59,9 +63,37 @@ public record ExchangeSettings(
                 compareAllMillis,
                 partitionsMax,
                 segmentsMax,
+                sweep,
+                safeguards);
+    }
+
+    public ExchangeSettings withFeatures(CommonFeatures features) {
+        return new ExchangeSettings(
+                intervalMillis,
+                settleMillis,
+                retryMillis,
+                attemptsMax,
+                pageBytes,
+                hotBytesMax,
+                rate,
+                compareAllMillis,
+                partitionsMax,
+                segmentsMax,
+                new SweepSettings(sweep.pagesPerMeasurement(), features),
                 safeguards);
     }
 
     public static final ExchangeSettings DEFAULT = new ExchangeSettings(
-            1_000, 500, 500, 4, 128 * 1024, 4 << 20, new ByteRate.Fixed(16L << 20), 60_000, 64, 256, Safeguards.ALL);
+            1_000,
+            500,
+            500,
+            4,
+            128 * 1024,
+            4 << 20,
+            new ByteRate.Fixed(16L << 20),
+            60_000,
+            64,
+            256,
+            SweepSettings.DEFAULT,
+            Safeguards.ALL);
 }

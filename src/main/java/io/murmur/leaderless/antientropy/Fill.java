@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Phases:
 /// 1. [ClockCatchUp] fetches the missing events.
-/// 2. [PurgedKeyCleanup] runs if this node is about to count as a replica.
+/// 2. [KeySweep] runs if the clients have outrun that phase. It also runs, with the [PurgedKeyCleanup], if this node is
+///    about to count as a replica.
 /// 3. After that cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
 final class Fill {
 
@@ -29,7 +30,6 @@ final class Fill {
     private final ExchangePhase.Context context;
     private final Task task;
     private final ClusterState cluster;
-    private final MovePace pace = new MovePace();
     private ExchangePhase phase;
     /// Whether all phases are done, so that only replies of the local replica are outstanding.
     private boolean isFinishing;
@@ -39,7 +39,7 @@ final class Fill {
         this.context = context;
         this.task = task;
         this.cluster = cluster;
-        this.phase = new ClockCatchUp(context, List.of(task.partition()), task.copied(), pace);
+        this.phase = new ClockCatchUp(context, List.of(task.partition()), task.copied(), true);
     }
 
     void begin(Now now, Outputs<ExchangeNotice> out) {
@@ -75,20 +75,29 @@ final class Fill {
         if (!phase.isDone()) {
             return;
         }
-        List<Integer> completedPartitions =
-                phase instanceof PurgedKeyCleanup cleanup ? cleanup.partitions() : ((ClockCatchUp) phase).caughtUp();
-        // A fill has a single partition, so an empty list means that the phase could not complete it.
-        if (completedPartitions.isEmpty()) {
-            failure = "the epoch has changed, or a row could not be read or stored";
-        } else if (task.needsCleanup() && phase instanceof ClockCatchUp) {
-            phase = new PurgedKeyCleanup(context, completedPartitions, cluster);
+        if (phase instanceof ClockCatchUp clocks && needsSweep(clocks)) {
+            var cleanup = task.needsCleanup() ? new PurgedKeyCleanup(context, cluster) : null;
+            phase = new KeySweep(context, clocks, cleanup, cluster);
             phase.begin(now, out);
-        } else {
-            isFinishing = true;
-            if (task.needsCleanup() && task.isLast()) {
-                context.stores().notifyJoined(task.partition(), task.epoch(), now, out);
-            }
+            return;
         }
+        // A fill has a single partition, so an empty list means that the phase could not complete it.
+        if ((phase instanceof KeySweep sweep ? sweep.partitions() : ((ClockCatchUp) phase).caughtUp()).isEmpty()) {
+            failure = "the epoch has changed, or a row could not be read or stored";
+            return;
+        }
+        isFinishing = true;
+        if (phase instanceof KeySweep sweep && task.copied() != null) {
+            task.copied().addAll(sweep.adopted(task.partition()));
+        }
+        if (task.needsCleanup() && task.isLast()) {
+            context.stores().notifyJoined(task.partition(), task.epoch(), now, out);
+        }
+    }
+
+    private boolean needsSweep(ClockCatchUp clocks) {
+        return !clocks.outrun().isEmpty()
+                || (task.needsCleanup() && !clocks.caughtUp().isEmpty());
     }
 
     Task task() {
@@ -107,12 +116,13 @@ final class Fill {
 
     /// Says what the fill is doing, for the log.
     String describe() {
-        if (!(phase instanceof ClockCatchUp catchUp)) {
-            return "removes purged keys";
+        String waiting = ", and waits for clients or the rate limit (murmur tune)";
+        if (phase instanceof KeySweep sweep) {
+            return "has fetched " + sweep.visitedKeys() + " differing keys" + (sweep.waitsForBudget() ? waiting : "");
         }
-        return (pace.lag() < 0 ? "fetches its first pages" : "lacks " + pace.lag() + " events")
-                + (pace.isChasing() ? ", while clients add more than half as many as it fetches" : "")
-                + (catchUp.waitsForBudget() ? ", and waits for clients or the rate limit (murmur tune)" : "");
+        var clocks = (ClockCatchUp) phase;
+        return (clocks.lag() < 0 ? "fetches its first pages" : "lacks " + clocks.lag() + " events")
+                + (clocks.waitsForBudget() ? waiting : "");
     }
 
     boolean isDone() {

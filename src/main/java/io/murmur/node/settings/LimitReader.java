@@ -202,6 +202,7 @@ final class LimitReader {
                 exchange.millis("compare-all-after", SECOND, 24 * HOUR),
                 defaults.partitionsMax(),
                 defaults.segmentsMax(),
+                defaults.sweep(),
                 Safeguards.ALL);
     }
 

@@ -41,6 +41,7 @@ public final class LargeMessages {
             MessageKind.MISSING_SENT,
             MessageKind.OBJECTS_SENT,
             MessageKind.KEY_SHOWN,
+            MessageKind.KEYS_SHOWN,
             MessageKind.KEY_EXPLAINED,
             MessageKind.HELD);
 

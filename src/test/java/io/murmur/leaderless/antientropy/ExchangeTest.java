@@ -160,7 +160,18 @@ class ExchangeTest {
     @Test
     void progressesWhilePeerReceivesWrites() {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 1024, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, Safeguards.ALL));
+                1_000,
+                500,
+                500,
+                4,
+                1024,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                60_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                Safeguards.ALL));
         writeTo(a, 0, 500);
         Random random = new Random(5);
         for (int second = 0; second < 20; second++) {
@@ -176,7 +187,18 @@ class ExchangeTest {
     @ValueSource(ints = {1, 3})
     void finishesWhileValuesLargerThanPageKeepChanging(int count) {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(16 << 20), 60_000, 64, 256, Safeguards.ALL));
+                1_000,
+                500,
+                500,
+                4,
+                4096,
+                4 << 20,
+                new ByteRate.Fixed(16 << 20),
+                60_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                Safeguards.ALL));
         List<Key> keys = IntStream.range(0, KEYS)
                 .mapToObj(ExchangeTest::key)
                 .filter(key -> partitions.of(key) == 0)
@@ -254,7 +276,18 @@ class ExchangeTest {
 
     private boolean adoptsWithoutStoring(Safeguards safeguards) {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, safeguards));
+                1_000,
+                500,
+                500,
+                4,
+                4096,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                60_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                safeguards));
         counters.clear();
         writeTo(a, 0, 1);
         Dot first = a.rowOf(key(0)).siblings().getFirst().dot();
@@ -282,7 +315,18 @@ class ExchangeTest {
     @Test
     void respectsFetchRateLimit() {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(20_000), 60_000, 64, 256, Safeguards.ALL));
+                1_000,
+                500,
+                500,
+                4,
+                4096,
+                4 << 20,
+                new ByteRate.Fixed(20_000),
+                60_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                Safeguards.ALL));
         writeTo(a, 0, 1_000);
         long bytes = 1_000L * a.rowOf(key(0)).encoded().length;
         assertFalse(become(bytes / 20_000 * 900));
@@ -293,7 +337,18 @@ class ExchangeTest {
     @Test
     void findsLostRowsWhileClocksNeverAgree() {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 5_000, 64, 256, Safeguards.ALL));
+                1_000,
+                500,
+                500,
+                4,
+                4096,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                5_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                Safeguards.ALL));
         writeBoth(0, 1_000);
         b.lose(key(3));
         for (int number = 1_000; number < 1_400 && b.rowOf(key(3)).context().size() == 0; number++) {
@@ -314,7 +369,18 @@ class ExchangeTest {
     @Test
     void postponesTreesForALimitedTimeWhileRowsAreFreed() {
         start(new ExchangeSettings(
-                1_000, 500, 500, 4, 4096, 4 << 20, new ByteRate.Fixed(1 << 20), 1_000, 64, 256, Safeguards.ALL));
+                1_000,
+                500,
+                500,
+                4,
+                4096,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                1_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                Safeguards.ALL));
         writeBoth(0, 100);
         b.lose(key(3));
         b.setFreeing(IntStream.range(0, 16).boxed().collect(Collectors.toSet()));

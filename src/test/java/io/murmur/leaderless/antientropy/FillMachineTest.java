@@ -88,7 +88,18 @@ class FillMachineTest {
     private static FillMachine machine(int writeQuorum, Safeguards safeguards) {
         return new FillMachine(
                 new ExchangeSettings(
-                        500, 150, 200, 4, 256, 4 << 20, new ByteRate.Fixed(1 << 20), 3_000, 64, 256, safeguards),
+                        500,
+                        150,
+                        200,
+                        4,
+                        256,
+                        4 << 20,
+                        new ByteRate.Fixed(1 << 20),
+                        3_000,
+                        64,
+                        256,
+                        SweepSettings.DEFAULT,
+                        safeguards),
                 new Namespaces(TestNamespace.active("default", writeQuorum, 2), List.of()),
                 new DialogueTable(1));
     }

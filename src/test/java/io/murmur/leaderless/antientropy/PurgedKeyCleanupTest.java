@@ -45,7 +45,18 @@ class PurgedKeyCleanupTest {
 
     private static ExchangeSettings paced(Safeguards safeguards) {
         return new ExchangeSettings(
-                1_000, 100, 500, 4, 4_096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, safeguards);
+                1_000,
+                100,
+                500,
+                4,
+                4_096,
+                4 << 20,
+                new ByteRate.Fixed(1 << 20),
+                60_000,
+                64,
+                256,
+                SweepSettings.DEFAULT,
+                safeguards);
     }
 
     @BeforeEach

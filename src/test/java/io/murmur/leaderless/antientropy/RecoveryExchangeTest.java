@@ -29,7 +29,18 @@ class RecoveryExchangeTest {
     private static final ActorId WRITER_C = new ActorId(C, 1);
     private static final long MINUTE = 60_000;
     private static final ExchangeSettings PACE = new ExchangeSettings(
-            1_000, 100, 500, 4, 4_096, 4 << 20, new ByteRate.Fixed(1 << 20), 60_000, 64, 256, Safeguards.ALL);
+            1_000,
+            100,
+            500,
+            4,
+            4_096,
+            4 << 20,
+            new ByteRate.Fixed(1 << 20),
+            60_000,
+            64,
+            256,
+            SweepSettings.DEFAULT,
+            Safeguards.ALL);
 
     private final Partitions partitions = new Partitions(1);
     private final PartitionMap partitionMap = Planner.firstMap(List.of(A, B, C), partitions, 3);

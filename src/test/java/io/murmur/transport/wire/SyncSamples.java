@@ -108,6 +108,15 @@ final class SyncSamples {
         named.put(
                 "sync-key-shown",
                 new SyncReply.KeyShown(CORRELATION, object, new ReplicaClock(255, 300, 5, 200, other)));
+        named.put("sync-show-keys", new SyncRequest.ShowKeys(CORRELATION, 255, List.of(Key.of("a"), Key.of("b")), 300));
+        named.put(
+                "sync-keys-shown",
+                new SyncReply.KeysShown(
+                        CORRELATION,
+                        List.of(object, StoredObject.ABSENT),
+                        List.of(new KeyedObject(255, Key.of("a"), object)),
+                        true,
+                        new ReplicaClock(255, 300, 5, 200, other)));
         named.put("sync-explain-key", new SyncRequest.ExplainKey(CORRELATION, 255, Key.of("user:{42}")));
         named.put(
                 "sync-key-explained",
@@ -133,7 +142,7 @@ final class SyncSamples {
     /// @param object creates random objects
     Message next(Supplier<StoredObject> object) {
         long correlation = random.nextLong();
-        return switch (random.nextInt(21)) {
+        return switch (random.nextInt(23)) {
             case 0 -> new SyncMessage.Announced(correlation, random.nextLong(), random.nextLong());
             case 1 -> new SyncRequest.DescribeHoldings(correlation, scope(), random.nextInt(100));
             case 2 -> new SyncRequest.ShowClocks(correlation, partitions());
@@ -161,6 +170,19 @@ final class SyncSamples {
             case 17 -> new SyncMessage.Pulled(correlation);
             case 18 -> new SyncRequest.ExplainKey(correlation, partition(), Key.of("key" + random.nextInt(100)));
             case 19 -> new SyncReply.KeyExplained(keyShown(correlation, object), arrival());
+            case 20 ->
+                new SyncRequest.ShowKeys(
+                        correlation,
+                        partition(),
+                        listedKeys().stream().map(ListedKey::key).toList(),
+                        amount());
+            case 21 ->
+                new SyncReply.KeysShown(
+                        correlation,
+                        List.of(object.get(), object.get()),
+                        objects(object),
+                        random.nextBoolean(),
+                        keyShown(correlation, object).clock());
             default -> new SyncReply.Declined(correlation, refusal());
         };
     }

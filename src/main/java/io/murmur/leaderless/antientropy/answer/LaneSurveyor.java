@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 /// could cover an event whose row does not exist yet, and other nodes would conclude that the event was superseded.
 public final class LaneSurveyor {
 
-    /// The number of ranges of events that a survey may look up, or a quarter of its events if that is more.
+    /// Maximum number of ranges of events to look up in a survey.
     private static final int LOOKUPS_MAX = 256;
 
     private final DotTable dots;
@@ -168,11 +168,10 @@ public final class LaneSurveyor {
     /// The number of live events and of range lookups that a survey may still use.
     private static final class LookupBudget {
         private int dots;
-        private int lookups;
+        private int lookups = LOOKUPS_MAX;
 
         LookupBudget(int dots) {
             this.dots = dots;
-            this.lookups = Math.max(LOOKUPS_MAX, dots / 4);
         }
 
         boolean hasRemaining() {

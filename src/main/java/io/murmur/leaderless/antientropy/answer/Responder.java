@@ -32,8 +32,8 @@ import org.jspecify.annotations.Nullable;
 public final class Responder {
 
     /// The maximum number of live events to look up at a time. They are adjacent in the index, but clients wait
-    /// while the lane reads them. Only a page that has grown beyond the default size reaches more than 1,024.
-    private static final int DOTS_MAX = 8_192;
+    /// while the lane reads them.
+    private static final int DOTS_MAX = 1_024;
 
     private static final int DOTS_MIN = 16;
 
@@ -70,6 +70,7 @@ public final class Responder {
             case SyncRequest.SendMissing(_, var known, var bytesMax) ->
                 new Survey.OfMissing(known, Math.clamp(bytesMax / ASSUMED_OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
             case SyncRequest.ShowKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
+            case SyncRequest.ShowKeys(_, var partition, _, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.ExplainKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.Inspect(_, var partition, var segment, _) ->
                 new Survey.OfInspection(partition, segment);
@@ -105,6 +106,11 @@ public final class Responder {
                 clocks.isEmpty()
                         ? new SyncReply.Declined(correlation, Refusal.NOT_AN_OWNER)
                         : new SyncReply.KeyShown(correlation, holdings.object(partition, key), clocks.getFirst());
+            case SyncRequest.ShowKeys show
+            when surveyAnswer instanceof SurveyAnswer.OfClocks(var clocks) ->
+                clocks.isEmpty()
+                        ? new SyncReply.Declined(correlation, Refusal.NOT_AN_OWNER)
+                        : new KeysAnswer(holdings, show).build(clocks.getFirst());
             case SyncRequest.ExplainKey(_, var partition, var key) -> {
                 // Read before the object: a change in between is then reported with the origin of the previous
                 // version.
@@ -120,6 +126,7 @@ public final class Responder {
                     SyncRequest.ShowClocks _,
                     SyncRequest.SendMissing _,
                     SyncRequest.ShowKey _,
+                    SyncRequest.ShowKeys _,
                     SyncRequest.Inspect _ -> {
                 Invariant.check(false, () -> "the lanes have not answered what " + request + " needs");
                 yield new SyncReply.Declined(correlation, Refusal.OVERLOADED);

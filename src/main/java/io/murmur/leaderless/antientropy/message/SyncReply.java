@@ -94,6 +94,25 @@ public sealed interface SyncReply extends SyncMessage {
     /// @param clock the replica's clock at the same moment or slightly earlier
     record KeyShown(long correlation, @Nullable StoredObject object, ReplicaClock clock) implements SyncReply {}
 
+    /// A replica's state of the first requested keys.
+    ///
+    /// @param objects the objects, in the order of the request
+    /// @param heads the head of each collection with rows in `objects`, read after them
+    /// @param hasLostRows whether an absent object is still in the index
+    /// @param clock the replica's clock before the objects were read
+    record KeysShown(
+            long correlation,
+            List<StoredObject> objects,
+            List<KeyedObject> heads,
+            boolean hasLostRows,
+            ReplicaClock clock)
+            implements SyncReply {
+        public KeysShown {
+            objects = List.copyOf(objects);
+            heads = List.copyOf(heads);
+        }
+    }
+
     /// A [KeyShown] reply, together with how the object reached the replica.
     ///
     /// @param arrival how the object reached the replica, or null if that was not recorded

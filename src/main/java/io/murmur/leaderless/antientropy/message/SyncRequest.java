@@ -61,6 +61,16 @@ public sealed interface SyncRequest extends SyncMessage {
     /// Requests the replica's state of a key.
     record ShowKey(long correlation, int partition, Key key) implements SyncRequest {}
 
+    /// Requests the replica's state of the first of these keys.
+    ///
+    /// @param keys at least one key. The rows of a large collection are adjacent
+    /// @param bytesMax the total size of the objects at which the reply ends
+    record ShowKeys(long correlation, int partition, List<Key> keys, int bytesMax) implements SyncRequest {
+        public ShowKeys {
+            keys = List.copyOf(keys);
+        }
+    }
+
     /// Requests the replica's object and clock for a key, and how the object reached the replica. `murmur explain`
     /// sends it.
     record ExplainKey(long correlation, int partition, Key key) implements SyncRequest {}

@@ -10,13 +10,16 @@ import io.murmur.leaderless.antientropy.message.SyncReply.Inspected;
 import io.murmur.leaderless.antientropy.message.SyncReply.KeyExplained;
 import io.murmur.leaderless.antientropy.message.SyncReply.KeyShown;
 import io.murmur.leaderless.antientropy.message.SyncReply.KeysListed;
+import io.murmur.leaderless.antientropy.message.SyncReply.KeysShown;
 import io.murmur.leaderless.antientropy.message.SyncRequest.ExplainKey;
 import io.murmur.leaderless.antientropy.message.SyncRequest.Inspect;
 import io.murmur.leaderless.antientropy.message.SyncRequest.ListKeys;
 import io.murmur.leaderless.antientropy.message.SyncRequest.ShowKey;
+import io.murmur.leaderless.antientropy.message.SyncRequest.ShowKeys;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -77,11 +80,50 @@ final class InspectionBodies {
     static KeyShown readKeyShown(BytesReader in) {
         long correlation = in.i64();
         StoredObject object = Fields.readFlag(in) ? Fields.readObject(in) : null;
+        return new KeyShown(correlation, object, readOneClock(in));
+    }
+
+    private static ReplicaClock readOneClock(BytesReader in) {
         List<ReplicaClock> clocks = ClockList.read(in);
         if (clocks.size() != 1) {
             throw new MalformedBytes("a key is shown with one clock, not " + clocks.size());
         }
-        return new KeyShown(correlation, object, clocks.getFirst());
+        return clocks.getFirst();
+    }
+
+    static void writeShowKeys(ShowKeys request, BytesWriter out) {
+        out.i64(request.correlation())
+                .varint(request.partition())
+                .varint(request.keys().size());
+        request.keys().forEach(key -> Fields.writeKey(key, out));
+        Fields.writeAmount(request.bytesMax(), out);
+    }
+
+    static ShowKeys readShowKeys(BytesReader in) {
+        long correlation = in.i64();
+        int partition = Fields.readPartition(in);
+        List<Key> keys = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            keys.add(Fields.readKey(in));
+        }
+        return new ShowKeys(correlation, partition, keys, Fields.readAmount(in));
+    }
+
+    static void writeKeysShown(KeysShown shown, BytesWriter out) {
+        out.i64(shown.correlation()).varint(shown.objects().size());
+        shown.objects().forEach(object -> Fields.writeObject(object, out));
+        SyncBodies.writeObjects(shown.heads(), out);
+        Fields.writeFlag(shown.hasLostRows(), out);
+        ClockList.write(List.of(shown.clock()), out);
+    }
+
+    static KeysShown readKeysShown(BytesReader in) {
+        long correlation = in.i64();
+        List<StoredObject> objects = new ArrayList<>();
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            objects.add(Fields.readObject(in));
+        }
+        return new KeysShown(correlation, objects, SyncBodies.readObjects(in), Fields.readFlag(in), readOneClock(in));
     }
 
     static void writeExplainKey(ExplainKey explain, BytesWriter out) {

@@ -111,6 +111,9 @@ public enum MessageKind {
     READ_CLOCK(90, MEMBER, ReplicaRequest.ReadClock.class, RequestBodies::writeReadClock, RequestBodies::readReadClock),
     CLOCK_HELD(91, MEMBER, ReplicaReply.ClockHeld.class, ReplyBodies::writeClockHeld, ReplyBodies::readClockHeld),
     NEEDS_TIME(92, MEMBER, ReplicaReply.NeedsTime.class, ReplyBodies::writeNeedsTime, ReplyBodies::readNeedsTime),
+    SHOW_KEYS(93, MEMBER, SyncRequest.ShowKeys.class, InspectionBodies::writeShowKeys, InspectionBodies::readShowKeys),
+    KEYS_SHOWN(
+            94, MEMBER, SyncReply.KeysShown.class, InspectionBodies::writeKeysShown, InspectionBodies::readKeysShown),
 
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),

@@ -199,7 +199,7 @@ final class SyncBodies {
         return new Declined(in.i64(), Codes.REFUSAL.read(in));
     }
 
-    private static void writeObjects(List<KeyedObject> objects, BytesWriter out) {
+    static void writeObjects(List<KeyedObject> objects, BytesWriter out) {
         out.varint(objects.size());
         for (KeyedObject object : objects) {
             out.varint(object.partition());
@@ -208,7 +208,7 @@ final class SyncBodies {
         }
     }
 
-    private static List<KeyedObject> readObjects(BytesReader in) {
+    static List<KeyedObject> readObjects(BytesReader in) {
         int count = in.count(in.remaining() / OBJECT_BYTES_MIN);
         List<KeyedObject> objects = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {

@@ -1,0 +1,19 @@
+package io.murmur.leaderless.antientropy;
+
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
+
+/// Decides when a [KeySweep] takes over from a [ClockCatchUp].
+///
+/// @param pagesPerMeasurement the number of pages after which the [Lag] is measured. With 0, the sweep takes over at
+///     once, which only tests want
+/// @param features the features of the cluster
+public record SweepSettings(int pagesPerMeasurement, CommonFeatures features) {
+
+    public static final SweepSettings DEFAULT = new SweepSettings(8, CommonFeatures.ALL);
+
+    /// Returns whether peers can show several keys at once. Otherwise a sweep is too slow to copy data.
+    boolean showsKeys() {
+        return features.has(Feature.KEY_SWEEPS);
+    }
+}
