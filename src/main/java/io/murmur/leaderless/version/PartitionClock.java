@@ -127,7 +127,7 @@ public final class PartitionClock {
         put(actor, appliedOf(actor).union(counters));
     }
 
-    /// Adds dots in any order. Many dots are joined in halves, because each single one would copy all intervals.
+    /// Adds dots in any order. Many dots are joined in halves, which copies fewer intervals.
     public void addAll(List<Dot> dots) {
         if (dots.size() <= SINGLE_DOTS_MAX) {
             dots.forEach(this::add);

@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.InvariantViolation;
 import java.util.BitSet;
@@ -56,6 +58,37 @@ class IntervalSetTest {
     void keepsAddedCountersInAsFewIntervalsAsPossible() {
         for (int seed = 0; seed < SEEDS; seed++) {
             Modelled.draw(new Random(seed)).check("seed " + seed);
+        }
+    }
+
+    /// The set grows into a tree of many gaps, and shrinks again as they are filled.
+    @Test
+    void largeSetMatchesTheModel() {
+        for (int seed = 0; seed < 6; seed++) {
+            Random random = new Random(seed);
+            int range = 6_000;
+            var large = new Modelled(IntervalSet.EMPTY, new BitSet(), 0);
+            for (int i = 0; i < 2 * range; i++) {
+                // Odd seeds add in order, which unbalances the tree.
+                int from = 1 + (seed % 2 == 1 ? 3 * i % (range + 1) : random.nextInt(range));
+                int to = from + (i > range && random.nextInt(100) == 0 ? random.nextInt(500) : 0);
+                IntervalSet before = large.set();
+                large.model().set(from, to + 1);
+                large = new Modelled(before.with(from, to), large.model(), 0);
+                int probe = 1 + random.nextInt(range);
+                assertEquals(large.model().get(probe), large.set().contains(probe), "seed " + seed);
+                if (i % 200 == 0) {
+                    large.check("seed " + seed);
+                    IntervalSet added = IntervalSet.EMPTY.with(from, to);
+                    assertEquals(large.model().cardinality(), large.set().size());
+                    assertEquals(large.set(), before.union(added));
+                    assertEquals(large.set().hashCode(), before.union(added).hashCode());
+                    assertEquals(added.minus(before), large.set().minus(before));
+                    BytesWriter out = new BytesWriter(16);
+                    large.set().writeTo(out);
+                    assertEquals(large.set(), IntervalSet.readFrom(new BytesReader(out.toByteArray())));
+                }
+            }
         }
     }
 
