@@ -26,7 +26,7 @@ final class DifferingKeys {
     /// list.
     private static final int PARTITIONS_MAX = 16;
 
-    private static final int SEGMENTS_MAX = 32;
+    private static final int SEGMENTS_MAX = 256;
     private static final int FIRST_SEGMENTS = 8;
 
     /// The number of keys that a list should have. Large partitions therefore list fewer segments at a time.
@@ -43,7 +43,7 @@ final class DifferingKeys {
     private final ArrayDeque<Scope.Segment> remainingSegments = new ArrayDeque<>();
     private @Nullable Comparison comparison;
     private List<Scope.Segment> segments = List.of();
-    private int segmentsMax = FIRST_SEGMENTS;
+    private int segmentsMax;
     private @Nullable List<ListedKey> localKeys;
 
     DifferingKeys(ExchangePhase.Context context, Collection<Integer> partitions) {
@@ -68,6 +68,9 @@ final class DifferingKeys {
             return;
         }
         int partition = remainingSegments.getFirst().partition();
+        if (segments.isEmpty() || segments.getFirst().partition() != partition) {
+            segmentsMax = FIRST_SEGMENTS;
+        }
         segments = new ArrayList<>();
         while (segments.size() < segmentsMax
                 && !remainingSegments.isEmpty()

@@ -63,14 +63,14 @@ final class Exchange {
     }
 
     void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (!done && context.onStored(reply)) {
+        if (!done && context.onStored(reply, now, out)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
         if (!done) {
-            context.requests().tick(now, out);
+            context.tick(now, out);
             advance(now, out);
         }
     }

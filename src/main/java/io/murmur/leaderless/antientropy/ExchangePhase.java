@@ -40,8 +40,14 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
         /// Handles a reply from a replica of this node.
         ///
         /// @return whether the reply belongs to a request of this exchange
-        public boolean onStored(ReplicaReply reply) {
-            return stores.onReply(reply);
+        public boolean onStored(ReplicaReply reply, Now now, Outputs<?> out) {
+            return stores.onReply(reply, now, out);
+        }
+
+        /// Retries the requests that are due.
+        public void tick(Now now, Outputs<?> out) {
+            requests.tick(now, out);
+            stores.tick(out);
         }
 
         /// Returns why the exchange cannot continue, for example because a request timed out or an object was

@@ -15,6 +15,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
+import java.util.ArrayDeque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,10 +23,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Sends fetched objects to the replicas of this node, and tracks which of them have been stored.
+/// Sends fetched objects to the replicas of this node, and tracks which of them have been stored. If a lane
+/// is overloaded, the request is retried, so that a long transfer does not start again.
 final class FetchedObjects {
 
-    /// Timeout of a request to a lane, which may wait for a slow disk.
+    /// The most requests that clients can find ahead of them in the lanes' queues.
+    private static final int IN_FLIGHT_MAX = 1_024;
+
+    /// How long the lanes may store nothing. They may wait for a slow disk.
     private static final long TIMEOUT_MILLIS = 10_000;
 
     /// A purge epoch that no replica has.
@@ -34,8 +39,11 @@ final class FetchedObjects {
     private final NodeId self;
     private final RequestSender requests;
     private final boolean skipsMoved;
-    /// The partition of each unanswered request, by correlation id.
-    private final TreeMap<Long, Integer> pendingRequests = new TreeMap<>();
+    /// The unanswered requests, by correlation id.
+    private final TreeMap<Long, ReplicaRequest> pendingRequests = new TreeMap<>();
+
+    private final ArrayDeque<ReplicaRequest> unsent = new ArrayDeque<>();
+    private boolean isOverloaded;
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
     private long deadlineNanos;
     private @Nullable Refusal refusal;
@@ -70,11 +78,12 @@ final class FetchedObjects {
 
     /// Sends an object to the replica of its partition, to be merged.
     void merge(KeyedObject fetched, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
-        Routing routing = routing(fetched.partition(), epochsAtRequest.epoch(), now);
-        out.send(
-                self,
+        Routing routing = routing(fetched.partition(), epochsAtRequest.epoch());
+        submit(
                 new ReplicaRequest.Merge(
-                        routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()));
+                        routing, fetched.key(), fetched.object(), List.of(), epochsAtRequest.purgeEpoch()),
+                now,
+                out);
     }
 
     /// Sends one object, or a head and its rows.
@@ -92,23 +101,24 @@ final class FetchedObjects {
             rows.put(row.key(), row.object());
             newest = newest.merge(row.object().context());
         }
-        out.send(
-                self,
+        submit(
                 new ReplicaRequest.MergeRows(
-                        routing(head.partition(), epochsAtRequest.epoch(), now),
+                        routing(head.partition(), epochsAtRequest.epoch()),
                         head.key(),
                         0,
                         new RowDelta(
                                 head.object(), rows, List.of(), VersionVector.EMPTY, reached.intersect(newest), false),
-                        epochsAtRequest.purgeEpoch()));
+                        epochsAtRequest.purgeEpoch()),
+                now,
+                out);
     }
 
     /// Events of a key that other nodes know to be purged.
     record PurgedEvents(int partition, long epoch, Key key, List<Dot> dots) {}
 
     void removePurged(PurgedEvents purged, Now now, Outputs<?> out) {
-        Routing routing = routing(purged.partition(), purged.epoch(), now);
-        out.send(self, new ReplicaRequest.RemovePurged(routing, purged.key(), purged.dots()));
+        Routing routing = routing(purged.partition(), purged.epoch());
+        submit(new ReplicaRequest.RemovePurged(routing, purged.key(), purged.dots()), now, out);
     }
 
     /// A range of one writer's dots that a replica may add to its clock, because the live events among them are
@@ -116,32 +126,62 @@ final class FetchedObjects {
     record Adoption(int partition, long epoch, ActorId actor, long from, long to) {}
 
     void adopt(Adoption dots, Now now, Outputs<?> out) {
-        Routing routing = routing(dots.partition(), dots.epoch(), now);
+        Routing routing = routing(dots.partition(), dots.epoch());
         // The replica adds these dots to its clock in the same way as counters that have no event.
-        out.send(self, new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()));
+        submit(new ReplicaRequest.FillVoid(routing, dots.actor(), dots.from(), dots.to()), now, out);
     }
 
     /// Notifies the replica that it has finished joining the other replicas.
     void notifyJoined(int partition, long epoch, Now now, Outputs<?> out) {
-        out.send(self, new ReplicaRequest.Joined(routing(partition, epoch, now)));
+        submit(new ReplicaRequest.Joined(routing(partition, epoch)), now, out);
     }
 
-    /// Returns the routing of a new request, records that request as pending, and restarts the timeout.
-    private Routing routing(int partition, long epoch, Now now) {
-        long correlation = requests.nextCorrelation();
-        pendingRequests.put(correlation, partition);
-        deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
-        return new Routing(correlation, partition, epoch);
+    private Routing routing(int partition, long epoch) {
+        return new Routing(requests.nextCorrelation(), partition, epoch);
+    }
+
+    private void submit(ReplicaRequest request, Now now, Outputs<?> out) {
+        if (isDone()) {
+            deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
+        }
+        unsent.add(request);
+        sendNext(out);
+    }
+
+    private void sendNext(Outputs<?> out) {
+        while (!isOverloaded && pendingRequests.size() < IN_FLIGHT_MAX && !unsent.isEmpty()) {
+            ReplicaRequest request = unsent.remove();
+            pendingRequests.put(request.routing().correlation(), request);
+            out.send(self, request);
+        }
+    }
+
+    /// Retries the requests that an overloaded lane has rejected.
+    void tick(Outputs<?> out) {
+        isOverloaded = false;
+        sendNext(out);
     }
 
     /// Handles a reply from a replica of this node.
     ///
     /// @return whether the reply belongs to a request of this object
-    boolean onReply(ReplicaReply reply) {
-        Integer partition = pendingRequests.remove(reply.correlation());
-        if (partition == null) {
+    boolean onReply(ReplicaReply reply, Now now, Outputs<?> out) {
+        ReplicaRequest request = pendingRequests.remove(reply.correlation());
+        if (request == null) {
             return false;
         }
+        if (reply instanceof ReplicaReply.Refused(_, Refusal reason) && reason == Refusal.OVERLOADED) {
+            isOverloaded = true;
+            unsent.add(request);
+        } else {
+            deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
+            recordResult(request.routing().partition(), reply);
+            sendNext(out);
+        }
+        return true;
+    }
+
+    private void recordResult(int partition, ReplicaReply reply) {
         switch (reply) {
             case ReplicaReply.Stored _ -> {}
             // A replica that lacks data stores the object but does not acknowledge it.
@@ -158,7 +198,6 @@ final class FetchedObjects {
             case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
             case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
         }
-        return true;
     }
 
     /// Returns whether an object of `partition` was not stored, because the local row of its key is corrupt or
@@ -168,7 +207,7 @@ final class FetchedObjects {
     }
 
     boolean isDone() {
-        return pendingRequests.isEmpty();
+        return pendingRequests.isEmpty() && unsent.isEmpty();
     }
 
     /// Returns why an object could not be stored, or null if nothing has failed so far.
@@ -177,8 +216,6 @@ final class FetchedObjects {
         if (refusal != null) {
             return "this node rejected fetched data: " + refusal;
         }
-        return !pendingRequests.isEmpty() && now.hasReached(deadlineNanos)
-                ? "this node did not store the fetched data"
-                : null;
+        return !isDone() && now.hasReached(deadlineNanos) ? "this node did not store the fetched data" : null;
     }
 }

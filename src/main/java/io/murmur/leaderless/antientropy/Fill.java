@@ -55,13 +55,13 @@ final class Fill {
     }
 
     void onStored(ReplicaReply reply, Now now, Outputs<ExchangeNotice> out) {
-        if (context.onStored(reply)) {
+        if (context.onStored(reply, now, out)) {
             advance(now, out);
         }
     }
 
     void tick(Now now, Outputs<ExchangeNotice> out) {
-        context.requests().tick(now, out);
+        context.tick(now, out);
         advance(now, out);
     }
 

@@ -41,7 +41,10 @@ import org.jspecify.annotations.Nullable;
 /// An adopted clock was read before step 1. Each of its events was thus live or superseded in the object that the peer
 /// held when its key was visited, and that object is now stored here.
 final class KeySweep implements ExchangePhase {
-    private static final int KEYS_PER_REQUEST_MAX = 1_024;
+    private static final int KEYS_PER_REQUEST_MAX = 4_096;
+
+    /// A sweep runs beside many clients, whose queues delay each round trip. Its pages are therefore larger.
+    private static final int PAGE_FACTOR = 8;
 
     /// A partition that the [ClockCatchUp] has not completed.
     ///
@@ -135,11 +138,11 @@ final class KeySweep implements ExchangePhase {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (!localObjects.isEmpty()) {
             phase = Phase.SHOWING_PEERS;
-            int bytes = context.budget().begin(context.settings().pageBytes(), now);
+            int bytes = context.budget().begin(pageBytes(), now);
             show(context.peer(), localObjects.stream().map(KeyedObject::key).toList(), bytes, now, out);
         } else if (!unreadKeys.isEmpty()) {
             phase = Phase.SHOWING_OWN;
-            show(context.self(), unreadKeys, context.settings().pageBytes(), now, out);
+            show(context.self(), unreadKeys, pageBytes(), now, out);
         } else if (differingKeys.hasNext()) {
             phase = Phase.LISTING;
             differingKeys.requestNext(now, out);
@@ -151,6 +154,11 @@ final class KeySweep implements ExchangePhase {
         } else {
             phase = Phase.DONE;
         }
+    }
+
+    private int pageBytes() {
+        ExchangeSettings settings = context.settings();
+        return Math.min(PAGE_FACTOR * settings.pageBytes(), settings.pageBytes() + settings.hotBytesMax());
     }
 
     private void show(NodeId node, Collection<Key> keys, int bytesMax, Now now, Outputs<ExchangeNotice> out) {

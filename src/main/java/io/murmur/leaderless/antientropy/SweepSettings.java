@@ -10,7 +10,7 @@ import io.murmur.cluster.features.Feature;
 /// @param features the features of the cluster
 public record SweepSettings(int pagesPerMeasurement, CommonFeatures features) {
 
-    public static final SweepSettings DEFAULT = new SweepSettings(8, CommonFeatures.ALL);
+    public static final SweepSettings DEFAULT = new SweepSettings(4, CommonFeatures.ALL);
 
     /// Returns whether peers can show several keys at once. Otherwise a sweep is too slow to copy data.
     boolean showsKeys() {

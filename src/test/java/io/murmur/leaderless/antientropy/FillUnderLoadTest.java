@@ -12,7 +12,9 @@ import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
@@ -57,6 +59,9 @@ class FillUnderLoadTest {
     private final List<SyncRequest> requests = new ArrayList<>();
     private UnaryOperator<SyncReply> alteration = UnaryOperator.identity();
     private long counter;
+    /// The lane rejects one in this many requests, or none if this is 0.
+    private int overloadPeriod;
+    private int changes;
 
     /// A page has room for 16 keys while there are clients.
     private static ExchangeSettings settings(Safeguards safeguards, boolean sweeps) {
@@ -92,6 +97,12 @@ class FillUnderLoadTest {
         assertEquals(source.rowOf(UNCHANGED), target.rowOf(UNCHANGED));
         assertTrue(target.hasApplied(new Dot(LATER_WRITER, 1), UNCHANGED));
         assertEquals(writesPerPage > 1, hasSwept(), "keys are compared only if the clients outrun the pages");
+    }
+
+    @Test
+    void retriesWhatAnOverloadedLaneRejects() {
+        overloadPeriod = 3;
+        finishesWithEveryEarlierWrite(20);
     }
 
     @Test
@@ -177,7 +188,10 @@ class FillUnderLoadTest {
     private void deliver(Fill fill, int writesPerPage, Now now) {
         for (Output<ExchangeNotice> output : out.drain()) {
             if (output instanceof Output.Send<ExchangeNotice>(_, ReplicaRequest.Change change, _)) {
-                target.repliesTo(change, now).forEach(reply -> fill.onStored(reply, now, out));
+                List<ReplicaReply> replies = overloadPeriod > 0 && ++changes % overloadPeriod == 0
+                        ? List.of(new ReplicaReply.Refused(change.routing().correlation(), Refusal.OVERLOADED))
+                        : target.repliesTo(change, now);
+                replies.forEach(reply -> fill.onStored(reply, now, out));
             } else if (output instanceof Output.Send<ExchangeNotice>(var to, SyncRequest request, _)) {
                 requests.add(request);
                 boolean isPage = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.ShowKeys;
