@@ -32,6 +32,10 @@ ENV PATH=/opt/murmur/bin:/opt/java/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:
     MALLOC_ARENA_MAX=2 \
     MALLOC_MMAP_THRESHOLD_=1048576
 USER 10001:10001
+# Run a node and the launcher in the finished image, so that a missing library, module or locale fails the build.
+RUN ["/opt/java/bin/java", "--enable-native-access=ALL-UNNAMED", "--sun-misc-unsafe-memory-access=allow", \
+    "-XX:-UsePerfData", "-XX:TieredStopAtLevel=1", "-jar", "/opt/murmur/lib/murmur.jar", "self-test"]
+RUN ["/opt/murmur/bin/murmur", "--version"]
 VOLUME /data
 EXPOSE 7355 7378 7379 7380
 # The heap size is derived from the container's memory. Add further options with JDK_JAVA_OPTIONS.

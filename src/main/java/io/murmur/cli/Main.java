@@ -28,6 +28,7 @@ import io.murmur.cli.recover.RecoverCommand;
 import io.murmur.cli.regions.RegionsCommand;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.cli.secrets.SecretsCommand;
+import io.murmur.cli.selftest.SelfTestCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.cli.training.TrainingCommand;
 import io.murmur.cli.transactions.TransactionsCommand;
@@ -101,6 +102,7 @@ public final class Main {
                 .addSubcommand(new RecoverCommand(environment))
                 .addSubcommand(new TestClusterCommand(context))
                 .addSubcommand(new TrainingCommand(launcher))
+                .addSubcommand(new SelfTestCommand(launcher))
                 .registerConverter(Path.class, new PathConverter())
                 .setExecutionExceptionHandler(new ErrorMessages());
     }

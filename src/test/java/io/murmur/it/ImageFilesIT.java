@@ -1,8 +1,10 @@
 package io.murmur.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.storage.Directories;
 import io.murmur.testing.Full;
 import io.murmur.testing.InstalledTool.Result;
 import java.io.IOException;
@@ -15,16 +17,16 @@ import org.junit.jupiter.api.io.TempDir;
 @Full
 class ImageFilesIT {
 
-    /// The password is built here, because this JVM may have an ASCII locale itself.
-    private static final String CHECK_INSIDE = """
-        mkdir "$0/proc" "$0/dev" && mount --bind "$0" "$0" && mount --rbind /proc "$0/proc" &&
+    /// Runs `murmur $1` in the root `$0`. The password is built here, because this JVM may have an ASCII locale.
+    private static final String RUN_INSIDE = """
+        mkdir -p "$0/proc" "$0/dev" && mount --bind "$0" "$0" && mount --rbind /proc "$0/proc" &&
           mount --rbind /dev "$0/dev" &&
           exec env -i LC_ALL=C.UTF-8 "PASSWORD=$(printf 'gr\\303\\274n-1234567890')" "$(command -v chroot)" "$0" \\
-            /opt/murmur/bin/murmur config check /n1.conf
+            /opt/murmur/bin/murmur $1
         """;
 
     @Test
-    void acceptsAPasswordOutsideAscii(@TempDir Path root) throws IOException {
+    void runsANodeAndAcceptsAPasswordOutsideAscii(@TempDir Path root) throws IOException {
         Path unshare = Tools.installed("unshare");
         assumeTrue(Tools.run(10, unshare, "--mount", "true").exitCode() == 0, "a mount namespace needs root");
         Result built = Tools.run(
@@ -45,8 +47,19 @@ class ImageFilesIT {
             }
             """);
 
-        Result checked = Tools.run(120, unshare, "--mount", "sh", "-c", CHECK_INSIDE, root.toString());
-
+        Result checked = murmur(root, "config check /n1.conf");
         assertEquals(0, checked.exitCode(), checked.toString());
+        Result tested = murmur(root, "self-test");
+        assertEquals(0, tested.exitCode(), tested.toString());
+
+        Directories.delete(root.resolve("usr/lib/locale"));
+        Result broken = murmur(root, "self-test");
+        assertEquals(1, broken.exitCode(), broken.toString());
+        assertTrue(broken.output().contains("not as UTF-8"), broken.toString());
+    }
+
+    private static Result murmur(Path root, String arguments) throws IOException {
+        return Tools.run(
+                180, Tools.installed("unshare"), "--mount", "sh", "-c", RUN_INSIDE, root.toString(), arguments);
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.lab.local;
 
 import com.typesafe.config.ConfigUtil;
+import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
@@ -36,6 +37,16 @@ public record DevNode(int number, Ports ports, Path config, Path data, Path log)
                     base + SENTINEL_OFFSET + number,
                     base + HTTP_OFFSET + number,
                     base + INTERNAL_OFFSET + number);
+        }
+
+        /// Reserves free ports, none of which `others` use.
+        public static Ports reserve(FreePorts free, List<DevNode> others) throws IOException {
+            return new Ports(
+                    free.reserveNext(others),
+                    free.reserveNext(others),
+                    free.reserveNext(others),
+                    free.reserveNext(others),
+                    free.reserveNext(others));
         }
 
         /// Returns all ports with their configuration keys.
