@@ -42,7 +42,7 @@ public final class LabCommand implements Callable<Integer> {
 
     /// The JVM flag that turns off the optimising compiler in a short run. The compilers of several new JVMs would
     /// keep a small machine busy for the whole run and distort the measurements.
-    private static final String QUICK_COMPILER_FLAG = "-XX:CompilationMode=quick-only";
+    private static final String QUICK_COMPILER_FLAG = "-XX:TieredStopAtLevel=1";
 
     @Mixin
     private final LabOptions options = new LabOptions();

@@ -77,10 +77,11 @@ final class LauncherTest {
     @Test
     void usesOnlyC1ForShortCommands() throws Exception {
         file(home.resolve("target/murmur.jar"), Instant.now());
-        assertFalse(run(home.resolve("bin/murmur"), "node").output.contains("CompilationMode"));
-        assertFalse(run(home.resolve("bin/murmur"), "backup").output.contains("CompilationMode"));
-        assertTrue(run(home.resolve("bin/murmur"), "dev").output.contains("[-XX:CompilationMode=quick-only]"));
-        assertTrue(run(home.resolve("bin/murmur"), "status").output.contains("[-XX:CompilationMode=quick-only]"));
+        assertFalse(run(home.resolve("bin/murmur"), "node").output.contains("TieredStopAtLevel"));
+        assertFalse(run(home.resolve("bin/murmur"), "backup").output.contains("TieredStopAtLevel"));
+        String flags = "[-XX:TieredStopAtLevel=1][-Dmurmur.short-command=true]";
+        assertTrue(run(home.resolve("bin/murmur"), "dev").output.contains(flags));
+        assertTrue(run(home.resolve("bin/murmur"), "status").output.contains(flags));
     }
 
     @Test
