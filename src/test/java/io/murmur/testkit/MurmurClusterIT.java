@@ -112,7 +112,8 @@ final class MurmurClusterIT {
     void namesMistakesInSettings() {
         assertFails("chooses murmur.ports.single", () -> startWith("murmur.ports.single = 1"));
         assertFails("protocl", () -> startWith("murmur.namespaces.a.protocl = raft"));
-        assertFails("has no password", () -> startWith("murmur.access.users.default.password = a-long-secret-word"));
+        assertFails(
+                "tls() or password()", () -> startWith("murmur.access.users.default.password = a-long-secret-word"));
     }
 
     private static void startWith(String settings) {

@@ -1,9 +1,12 @@
 package io.murmur.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.DynamicTest.dynamicTest;
 
 import java.io.IOException;
+import java.net.URLDecoder;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -69,6 +72,36 @@ final class MurmurClusterTest {
     @Test
     void disabledTestLeavesNoClusterRunning() throws IOException {
         assertEquals(List.of("heal", "describe 1", "ended"), requestsOf("disabled"));
+    }
+
+    @Test
+    void urlsHavePasswordAndTlsIndependently() throws IOException {
+        Path program = Files.writeString(folder.resolve("urls"), SERVER);
+        try (MurmurCluster plain = MurmurCluster.oneNode().program(program);
+                MurmurCluster withPassword =
+                        MurmurCluster.oneNode().program(program).password("ü +@");
+                MurmurCluster withTls = MurmurCluster.oneNode().program(program).tls()) {
+            assertEquals("murmur://127.0.0.1:1", plain.url());
+            assertEquals("murmur://127.0.0.1:1?seeds-only=true", plain.node(1).url());
+            assertEquals("redis://127.0.0.1:1", plain.node(1).redisUrl());
+            assertThrows(IllegalStateException.class, plain::sslContext);
+
+            assertEquals("murmur://default:%C3%BC%20%2B%40@127.0.0.1:1", withPassword.url());
+            assertEquals(
+                    "redis://default:%C3%BC%20%2B%40@127.0.0.1:1",
+                    withPassword.node(1).redisUrl());
+
+            assertEquals(
+                    "murmurs://127.0.0.1:1?seeds-only=true&tls-ca=" + withTls.authorityFile(),
+                    URLDecoder.decode(withTls.node(1).url(), StandardCharsets.UTF_8));
+            assertEquals("rediss://127.0.0.1:1", withTls.node(1).redisUrl());
+        }
+    }
+
+    @Test
+    void rejectsEmptyPassword() {
+        assertThrows(
+                IllegalArgumentException.class, () -> MurmurCluster.oneNode().password(""));
     }
 
     @Test

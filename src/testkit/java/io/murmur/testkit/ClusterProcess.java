@@ -29,6 +29,7 @@ final class ClusterProcess implements AutoCloseable {
 
     private static final int SERVER_JAVA_VERSION = 25;
 
+    private final Security security;
     private final Process process;
     private final PrintStream requests;
     private final BufferedReader replies;
@@ -36,7 +37,9 @@ final class ClusterProcess implements AutoCloseable {
     /// Starts the process, but no node.
     ///
     /// @param program the script `bin/murmur`, or null for the one in this jar
-    ClusterProcess(@Nullable Path program, int size, String settings) throws IOException {
+    /// @param password the password of the user `default`, or null for none
+    ClusterProcess(@Nullable Path program, int size, String settings, @Nullable String password, boolean usesTls)
+            throws IOException {
         if (System.getProperty("os.name").startsWith("Windows")) {
             throw new IllegalStateException("Murmur's nodes run on Linux and macOS. On Windows, use WSL.");
         }
@@ -50,6 +53,8 @@ final class ClusterProcess implements AutoCloseable {
                 "test-cluster",
                 Integer.toString(size),
                 Files.writeString(directory.resolve("settings.conf"), settings).toString());
+        this.security = new Security(password, usesTls ? directory.resolve("authority.pem") : null);
+        builder.command().addAll(security.prepareOptions(directory));
         prepare(builder.environment());
         this.process = builder.redirectErrorStream(true).start();
         this.requests = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);
@@ -75,6 +80,10 @@ final class ClusterProcess implements AutoCloseable {
         if (Runtime.version().feature() >= SERVER_JAVA_VERSION) {
             environment.put("JAVA_HOME", System.getProperty("java.home"));
         }
+    }
+
+    Security security() {
+        return security;
     }
 
     /// Sends a request, and returns its result. The process limits the time that a request can take.

@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
 import org.junit.jupiter.api.extension.AfterEachCallback;
@@ -41,6 +42,8 @@ public final class MurmurCluster
     private final int size;
     private final StringBuilder settings = new StringBuilder();
     private @Nullable Path program;
+    private @Nullable String password;
+    private boolean usesTls;
     private @Nullable RunningCluster running;
 
     /// The ids of the running classes and tests. The cluster stops after the last one, unless [#start] was called.
@@ -70,7 +73,26 @@ public final class MurmurCluster
         return this;
     }
 
+    /// Gives the user `default` this password. The clients and URLs of this cluster use it.
+    public synchronized MurmurCluster password(String secret) {
+        requireNotRunning();
+        if (secret.isEmpty()) {
+            throw new IllegalArgumentException("The password must not be empty.");
+        }
+        password = secret;
+        return this;
+    }
+
+    /// Requires TLS on the Redis and HTTP ports, with a new certificate for `127.0.0.1` and `localhost`. Murmur's
+    /// client trusts it through the URLs of this cluster. Other clients need [#sslContext] or [#authorityFile].
+    public synchronized MurmurCluster tls() {
+        requireNotRunning();
+        usesTls = true;
+        return this;
+    }
+
     /// Runs the nodes with this `bin/murmur` of version 0.6 or later, instead of the server in the test kit's jar.
+    /// A password and TLS need version 0.7.
     public synchronized MurmurCluster program(Path script) {
         requireNotRunning();
         if (!Files.isRegularFile(script)) {
@@ -101,7 +123,8 @@ public final class MurmurCluster
                     "The cluster has stopped. To share it between test classes, call start() where you create it.");
         } else if (running == null) {
             try {
-                running = new RunningCluster(new ClusterProcess(program, size, settings.toString()), size);
+                ClusterProcess process = new ClusterProcess(program, size, settings.toString(), password, usesTls);
+                running = new RunningCluster(process, size);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
             }
@@ -120,11 +143,22 @@ public final class MurmurCluster
         return nodes().get(index);
     }
 
-    /// Returns the URL of the whole cluster, for Murmur's client.
+    /// Returns the URL of the whole cluster, for Murmur's client. It includes the password and the TLS settings.
     public String url() {
-        return nodes().stream()
-                .map(node -> node.host() + ":" + node.port())
-                .collect(Collectors.joining(",", "murmur://", ""));
+        String addresses =
+                nodes().stream().map(node -> node.host() + ":" + node.port()).collect(Collectors.joining(","));
+        return running().security().murmurUrl(addresses);
+    }
+
+    /// Returns the PEM file of the authority that has signed the nodes' certificate. It is deleted when the cluster
+    /// stops. Requires [#tls].
+    public Path authorityFile() {
+        return running().security().authorityFile();
+    }
+
+    /// Returns a new context that trusts only the nodes of this cluster. Requires [#tls].
+    public SSLContext sslContext() {
+        return running().security().sslContext();
     }
 
     /// Returns a shared client that reaches all running nodes, and fails over between them.

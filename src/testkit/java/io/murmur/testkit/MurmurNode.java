@@ -14,15 +14,17 @@ public final class MurmurNode {
     private final int sentinelPort;
     private final int httpPort;
     private final Path log;
+    private final Security security;
 
     /// @param description the result of the request `describe`
-    MurmurNode(String description) {
+    MurmurNode(String description, Security security) {
         String[] fields = description.split(" ", 5);
         this.port = Integer.parseInt(fields[0]);
         this.clusterPort = Integer.parseInt(fields[1]);
         this.sentinelPort = Integer.parseInt(fields[2]);
         this.httpPort = Integer.parseInt(fields[3]);
         this.log = Path.of(fields[4]);
+        this.security = security;
     }
 
     /// Returns the loopback address on which the node listens.
@@ -52,7 +54,13 @@ public final class MurmurNode {
 
     /// Returns a URL with which Murmur's client uses only this node, and so stays on its side of a partition.
     public String url() {
-        return "murmur://" + host() + ":" + port + "?seeds-only=true";
+        return security.murmurUrl(host() + ":" + port, "seeds-only=true");
+    }
+
+    /// Returns the URL of [#port] for Redis clients such as Jedis and Lettuce, with the password if there is one.
+    /// With TLS, they also need [MurmurCluster#sslContext] or [MurmurCluster#authorityFile].
+    public String redisUrl() {
+        return security.redisUrl(host() + ":" + port);
     }
 
     /// Returns all that the node has logged. The log is deleted when the cluster stops.

@@ -27,7 +27,7 @@ final class RunningCluster implements AutoCloseable {
         try {
             process.request("heal");
             for (int number = 1; number <= size; number++) {
-                nodes.add(new MurmurNode(process.request("describe " + number)));
+                nodes.add(new MurmurNode(process.request("describe " + number), process.security()));
             }
         } finally {
             if (nodes.size() < size) {
@@ -38,6 +38,10 @@ final class RunningCluster implements AutoCloseable {
 
     List<MurmurNode> nodes() {
         return List.copyOf(nodes);
+    }
+
+    Security security() {
+        return process.security();
     }
 
     /// Returns the shared client for a URL, or a new one if a test has closed it.

@@ -16,11 +16,20 @@ final class Convergence {
 
     private Convergence() {}
 
-    /// Repeats `murmur verify` at one node until it succeeds.
+    /// Repeats `murmur verify` at a node without TLS and without a password, until it succeeds.
     static void await(DevNode node) throws IOException, InterruptedException {
+        await(Map.of(), "--address=" + DevNode.HOST + ":" + node.ports().http());
+    }
+
+    /// Does the same, but takes the certificates and the password from the node's configuration.
+    static void awaitWithLogin(DevNode node, Map<String, String> environment) throws IOException, InterruptedException {
+        await(environment, "--config=" + node.config());
+    }
+
+    private static void await(Map<String, String> environment, String option) throws IOException, InterruptedException {
         Waits.until(() -> {
             StringWriter output = new StringWriter();
-            int exitCode = new CommandLine(new VerifyCommand(Map.of()))
+            int exitCode = new CommandLine(new VerifyCommand(environment))
                     .setOut(new PrintWriter(output))
                     .setErr(new PrintWriter(output))
                     .setExecutionExceptionHandler((failure, command, arguments) -> {
@@ -30,7 +39,7 @@ final class Convergence {
                         }
                         return new ErrorMessages().handleExecutionException(failure, command, arguments);
                     })
-                    .execute("--address", DevNode.HOST + ":" + node.ports().http());
+                    .execute(option);
             return exitCode == ExitCode.OK ? null : "murmur verify reports:\n" + output;
         });
     }

@@ -14,6 +14,7 @@ import io.murmur.node.configuration.ConfigurationFile;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.Directories;
 import io.murmur.tool.ExitCode;
+import io.murmur.tool.NodeHttp;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -27,6 +28,7 @@ import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Parameters;
 
 /// Runs the cluster of the test kit, whose own JVM may be too old for this program.
@@ -50,6 +52,9 @@ public final class TestClusterCommand implements Callable<Integer> {
 
     @Parameters(index = "1", description = "The file with the settings for all nodes.")
     private Path settings = Path.of("");
+
+    @Mixin
+    private final TestClusterSecurity security = new TestClusterSecurity();
 
     private final CommandContext context;
     private final BlockingQueue<String> requests = new LinkedBlockingQueue<>();
@@ -77,9 +82,8 @@ public final class TestClusterCommand implements Callable<Integer> {
 
     private int serve() throws IOException, BadSettings {
         Path directory = Files.createTempDirectory(settings.toAbsolutePath().resolveSibling(""), "nodes-");
-        List<String> program = JavaCommand.build(context.mainClass());
         try (FreePorts ports = new FreePorts();
-                TestCluster cluster = new TestCluster(createNodes(directory, ports), program, context.environment())) {
+                TestCluster cluster = createCluster(directory, ports)) {
             while (true) {
                 System.out.println(replyTo(requests.take(), cluster));
             }
@@ -90,42 +94,44 @@ public final class TestClusterCommand implements Callable<Integer> {
         }
     }
 
-    private List<DevNode> createNodes(Path directory, FreePorts free) throws IOException, BadSettings {
+    private TestCluster createCluster(Path directory, FreePorts free) throws IOException, BadSettings {
         List<DevNode> nodes = new ArrayList<>();
         for (int number = 1; number <= size; number++) {
-            DevNode.Ports ports = new DevNode.Ports(
-                    free.reserveNext(nodes),
-                    free.reserveNext(nodes),
-                    free.reserveNext(nodes),
-                    free.reserveNext(nodes),
-                    free.reserveNext(nodes));
-            nodes.add(DevNode.inDirectory(directory, number, ports));
+            nodes.add(DevNode.inDirectory(directory, number, DevNode.Ports.reserve(free, nodes)));
         }
-        configure(nodes);
-        return nodes;
+        configure(nodes, security.prepare(directory));
+        NodeHttp http = TestClusterSecurity.httpOf(load(nodes.getFirst()));
+        return new TestCluster(nodes, JavaCommand.build(context.mainClass()), context.environment(), http);
     }
 
     /// Writes the configuration files, and rejects the settings that the kit would override or cannot work with.
-    private void configure(List<DevNode> nodes) throws IOException, BadSettings {
+    private void configure(List<DevNode> nodes, String securitySettings) throws IOException, BadSettings {
         Config given = ConfigurationFile.parse(settings, context.environment()).config();
-        for (var own : ConfigFactory.parseString(nodes.getFirst().settings(nodes, size))
+        for (var own : ConfigFactory.parseString(nodes.getFirst().settings(nodes, size) + securitySettings)
                 .entrySet()) {
             String key = own.getKey();
             if (!given.withOnlyPath(key).equals(ConfigurationFile.reference().withOnlyPath(key))) {
                 throw new BadSettings(List.of("the test kit chooses " + key + "; remove it from the settings"));
             }
         }
-        String include = "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
-        for (DevNode node : nodes) {
-            Files.writeString(node.config(), DEFAULTS + include + node.settings(nodes, size));
+        String shared = DEFAULTS + "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
+        DevNode first = nodes.getFirst();
+        Files.writeString(first.config(), shared + first.settings(nodes, size));
+        NodeSettings unsecured = load(first);
+        if (unsecured.tls().isOn() || !unsecured.access().isOpen()) {
+            throw new BadSettings(List.of("the settings must neither turn on TLS nor restrict the default user;"
+                    + " call the test kit's tls() or password() instead"));
         }
-        NodeSettings loaded = NodeSettings.load(nodes.getFirst().config(), context.environment());
-        if (loaded.tls().isOn() || !loaded.access().isOpen()) {
-            throw new BadSettings(List.of("the test kit needs nodes without TLS, whose default user has no password"));
+        for (DevNode node : nodes) {
+            Files.writeString(node.config(), shared + node.settings(nodes, size) + securitySettings);
         }
     }
 
-    private static String replyTo(String request, TestCluster cluster) throws InterruptedException {
+    private NodeSettings load(DevNode node) throws BadSettings {
+        return NodeSettings.load(node.config(), context.environment());
+    }
+
+    private String replyTo(String request, TestCluster cluster) throws InterruptedException {
         try {
             return "=ok " + execute(request.split(" ", -1), cluster);
         } catch (IOException failure) {
@@ -133,7 +139,7 @@ public final class TestClusterCommand implements Callable<Integer> {
         }
     }
 
-    private static String execute(String[] words, TestCluster cluster) throws IOException, InterruptedException {
+    private String execute(String[] words, TestCluster cluster) throws IOException, InterruptedException {
         switch (words[0]) {
             case "describe" -> {
                 DevNode node = cluster.nodes().get(index(words[1]));
@@ -153,7 +159,7 @@ public final class TestClusterCommand implements Callable<Integer> {
                 if (!cluster.isHealed()) {
                     throw new IOException("a node is down or a link is cut. Call heal() first");
                 }
-                Convergence.await(cluster.nodes().getFirst());
+                Convergence.awaitWithLogin(cluster.nodes().getFirst(), context.environment());
             }
             default -> throw new IOException("this version of Murmur does not know the request " + words[0]);
         }

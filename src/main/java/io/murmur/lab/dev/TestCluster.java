@@ -6,6 +6,7 @@ import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Waits;
 import io.murmur.lab.proxy.LinkQuality;
+import io.murmur.tool.NodeHttp;
 import io.murmur.tool.redis.RedisConnection;
 import java.io.IOException;
 import java.util.List;
@@ -24,10 +25,12 @@ public final class TestCluster implements AutoCloseable {
     /// Creates a cluster of nodes whose configuration files exist. [#heal] starts them.
     ///
     /// @param program the command that runs `murmur`, to which arguments are appended
-    public TestCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment) throws IOException {
+    /// @param http the TLS settings and the login that the nodes require
+    public TestCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment, NodeHttp http)
+            throws IOException {
         this.size = nodes.size();
         this.cluster = new LocalCluster(nodes, program, environment, true);
-        this.inspector = new Inspector(nodes);
+        this.inspector = new Inspector(nodes, http);
     }
 
     public List<DevNode> nodes() {
@@ -85,8 +88,7 @@ public final class TestCluster implements AutoCloseable {
             // A leader that was just cut off may not have stepped down yet.
             if (reachesMajority(node)) {
                 // An idle group elects no leader. WATCH needs one, and changes nothing.
-                try (RedisConnection connection =
-                        new RedisConnection(nodes().get(node).ports().single())) {
+                try (RedisConnection connection = inspector.connect(node)) {
                     var _ = connection.call("WATCH", key);
                 }
                 if (inspector.leads(node, key)) {

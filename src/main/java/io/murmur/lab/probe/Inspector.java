@@ -50,11 +50,23 @@ public final class Inspector implements AutoCloseable {
     }
 
     private final List<DevNode> nodes;
-    private final NodeHttp http = NodeHttp.anonymous(null);
-    private final HttpClient client = http.client(TIMEOUT);
+    private final NodeHttp http;
+    private final HttpClient client;
 
+    /// Creates an inspector for nodes without TLS and without a password.
     public Inspector(List<DevNode> nodes) {
+        this(nodes, NodeHttp.anonymous(null));
+    }
+
+    public Inspector(List<DevNode> nodes, NodeHttp http) {
         this.nodes = List.copyOf(nodes);
+        this.http = http;
+        this.client = http.client(TIMEOUT);
+    }
+
+    /// Opens a connection to the node's port for ordinary Redis clients.
+    public RedisConnection connect(int node) throws IOException {
+        return new RedisConnection(nodes.get(node).ports().single(), http.redisLogin());
     }
 
     /// Sends a GET request and returns the response, even if its status is an error.
@@ -119,7 +131,7 @@ public final class Inspector implements AutoCloseable {
                 .toList();
         NavigableMap<Long, Integer> byFirstSlot = new TreeMap<>();
         try (RedisConnection connection =
-                new RedisConnection(nodes.get(node).ports().redis())) {
+                new RedisConnection(nodes.get(node).ports().redis(), http.redisLogin())) {
             connection.send(List.of("CLUSTER", "SLOTS"));
             for (Reply range : Client.elementsOf(connection.receive())) {
                 List<Reply> fields = Client.elementsOf(range);
@@ -207,8 +219,7 @@ public final class Inspector implements AutoCloseable {
     /// @throws IOException if a group has no reachable replica
     public List<Integer> leaders(int node, String namespace) throws IOException {
         Reply topology;
-        try (RedisConnection connection =
-                new RedisConnection(nodes.get(node).ports().single())) {
+        try (RedisConnection connection = connect(node)) {
             topology = connection.call("KV.TOPOLOGY");
         }
         if (topology instanceof Reply.Failure failure) {

@@ -36,7 +36,12 @@ public final class RedisConnection implements Closeable {
 
     /// Connects to a port on the loopback address, without logging in.
     public RedisConnection(int port) throws IOException {
-        this(InetAddress.getLoopbackAddress().getHostAddress(), port, RedisLogin.NONE, DEFAULT_TIMEOUT);
+        this(port, RedisLogin.NONE);
+    }
+
+    /// Connects to a port on the loopback address, and logs in.
+    public RedisConnection(int port, RedisLogin login) throws IOException {
+        this(InetAddress.getLoopbackAddress().getHostAddress(), port, login, DEFAULT_TIMEOUT);
     }
 
     /// Connects and logs in.
