@@ -13,6 +13,7 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.leaderless.outage.OutageLog;
 import io.murmur.leaderless.replica.LaneDecider;
+import io.murmur.leaderless.replica.RepairLimit;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.messaging.tracking.LeaderlessChanges;
@@ -139,7 +140,9 @@ final class NodeReplicas {
 
     private ReplicaDependencies replicaDependencies() {
         DataDirectory dataDirectory = context.dataDirectory();
-        var decider = new LaneDecider(cluster, settings.replica(), Safeguards.ALL);
+        var transfer = settings.transfer().forHeap(Runtime.getRuntime().maxMemory());
+        var repairLimit = RepairLimit.forMessages(transfer.oversizedBytesMax());
+        var decider = new LaneDecider(cluster, settings.replica().with(repairLimit), Safeguards.ALL);
         var gate = new ReplicaGate(
                 dataDirectory::hasSpace,
                 () -> dataDirectory.freeSpace() != FreeSpace.NONE,

@@ -335,6 +335,7 @@ class ActiveReplicationSimulationTest {
                     CHANGE_NEEDS_SEALED_COPIES,
                     REFUSE_HISTORY_WITHOUT_COPIES,
                     RESTORE_DELETED_SUMS,
+                    REFUSE_UNREPAIRABLE_WRITE,
                     SALVAGE_ACCOUNTS_FOR_GAPS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
                     DROP_PURGED_WITH_QUORUM,

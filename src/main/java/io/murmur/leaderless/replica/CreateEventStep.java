@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.RowChange;
@@ -56,9 +57,10 @@ final class CreateEventStep {
             return;
         }
         long correlation = request.routing().correlation();
+        Namespace namespace = namespaces.of(request.key());
         Terms terms = new Terms(
                 rules,
-                namespaces.of(request.key()).conflict(),
+                namespace.conflict(),
                 replica.self(),
                 request.operation(),
                 request.attempt(),
@@ -90,6 +92,10 @@ final class CreateEventStep {
         StoredObject after = mutation.applyTo(current, events, terms);
         if (mutation instanceof TypeChange change && change.needsQuorum(current, after, terms)) {
             draft.replyNow(loaded.from(), new ReplicaReply.NeedsQuorum(correlation));
+            return;
+        }
+        if (!mutation.isRemoval() && context.isTooLargeForRepair(namespace, after)) {
+            draft.refuse(loaded, Refusal.TOO_MANY_ELEMENTS);
             return;
         }
         replica.use(events, request.operation());

@@ -54,7 +54,13 @@ final class ExecuteStep {
     private List<Key> takenWithoutSums = List.of();
 
     /// The circumstances under which a batch is decided.
-    record Context(NamespaceSource namespaces, Terms.Rules rules, RowLimits rows, LaneCommand.Handle batch, Now now) {
+    record Context(
+            NamespaceSource namespaces,
+            Terms.Rules rules,
+            RowLimits rows,
+            RepairLimit repair,
+            LaneCommand.Handle batch,
+            Now now) {
         /// See [RowLimits#headElements]. Copies and restores ignore the limit on elements, so they always get rows in
         /// the end.
         int headElementsFor(Mutation write, StoredObject head) {
@@ -69,6 +75,10 @@ final class ExecuteStep {
         boolean missesCopies(StoredObject head, CausalPast past) {
             return ConversionMark.outdates(head, past.context())
                     && rules.safeguards().has(Safeguard.REFUSE_HISTORY_WITHOUT_COPIES);
+        }
+
+        boolean isTooLargeForRepair(Namespace namespace, StoredObject after) {
+            return repair.refuses(namespace, after, rules.safeguards());
         }
 
         boolean derivesExpiry() {
@@ -109,7 +119,7 @@ final class ExecuteStep {
         } else if (!takenWithoutSums.isEmpty()) {
             draft.replyNow(loaded.from(), new ReplicaReply.NeedsRows(correlation, takenWithoutSums));
         } else {
-            reply(write, result);
+            reply(write, result, false);
         }
     }
 
@@ -176,7 +186,7 @@ final class ExecuteStep {
         }
         var plain = new PlainWrite(write, request);
         refusal = plain.apply();
-        reply(write, plain.result());
+        reply(write, plain.result(), request.firstRound() != null);
     }
 
     private boolean repliesAsDuplicate(OperationId operation) {
@@ -188,8 +198,8 @@ final class ExecuteStep {
         return isDuplicate;
     }
 
-    private void reply(WriteDraft write, Value result) {
-        Refusal reason = refusal == null ? write.refusalOfAll() : refusal;
+    private void reply(WriteDraft write, Value result, boolean hasBegun) {
+        Refusal reason = refusal == null ? write.refusalOfAll(hasBegun) : refusal;
         if (reason != null) {
             draft.refuse(loaded, reason);
             return;

@@ -189,7 +189,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
 
         Steps(BatchDraft draft, LaneCommand.Handle handle, Now now) {
             this.draft = draft;
-            this.execution = new ExecuteStep.Context(namespaces, rules, limits.rows(), handle, now);
+            this.execution = new ExecuteStep.Context(namespaces, rules, limits.rows(), limits.repair(), handle, now);
             this.collections = new LargeCollections(draft, execution);
             this.create = new CreateEventStep(draft, execution);
             this.merge = new MergeStep(draft, collections, namespaces, limits, safeguards, handle);

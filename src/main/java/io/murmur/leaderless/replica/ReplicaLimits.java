@@ -10,14 +10,30 @@ import io.murmur.leaderless.rows.RowLimits;
 /// @param clockGuardMillis how far a received timestamp may be ahead of the local clock and still advance the hybrid
 ///     clock
 /// @param elementsMax the maximum number of elements of a collection without rows
+/// @param repair depends on the heap, so it is set by the node instead of the configuration
 
 public record ReplicaLimits(
-        long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax, RowLimits rows) {
+        long leaseSize,
+        int windowSize,
+        int siblingsMax,
+        long clockGuardMillis,
+        int elementsMax,
+        RowLimits rows,
+        RepairLimit repair) {
 
     public static final ReplicaLimits DEFAULT = new ReplicaLimits(10_000, 256, 100, 500, 10_000, RowLimits.DEFAULT);
+
+    public ReplicaLimits(
+            long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax, RowLimits rows) {
+        this(leaseSize, windowSize, siblingsMax, clockGuardMillis, elementsMax, rows, RepairLimit.NONE);
+    }
 
     /// Creates the limits of a replica that makes no collection large.
     public ReplicaLimits(long leaseSize, int windowSize, int siblingsMax, long clockGuardMillis, int elementsMax) {
         this(leaseSize, windowSize, siblingsMax, clockGuardMillis, elementsMax, RowLimits.above(0));
+    }
+
+    public ReplicaLimits with(RepairLimit other) {
+        return new ReplicaLimits(leaseSize, windowSize, siblingsMax, clockGuardMillis, elementsMax, rows, other);
     }
 }

@@ -60,6 +60,9 @@ final class WriteDraft implements RowEdit.Draft {
     /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
     private final Set<Key> overfilled = new TreeSet<>();
 
+    /// The keys that have got data, and must stay within the [RepairLimit].
+    private final Set<Key> filled = new TreeSet<>();
+
     private long lastCounter;
     private long hybridTime;
     private boolean hasRemoved;
@@ -95,6 +98,9 @@ final class WriteDraft implements RowEdit.Draft {
         }
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
         hasRemoved |= mutation.isRemoval();
+        if (!mutation.isRemoval()) {
+            filled.add(key);
+        }
         RowEdit rows = editOf(key);
         rows.endIfExpired(mutation);
         if (given == null && mutation.replacesKey() && current(key).hasRows()) {
@@ -174,6 +180,7 @@ final class WriteDraft implements RowEdit.Draft {
     @Nullable
     Dot copy(Key key, CopiedPage page) {
         budget.admit(page.content());
+        filled.add(key);
         hybridTime = HybridTime.next(hybridTime, context.now().ownMillis());
         if (missesCopies(key, page.replaced())) {
             return null;
@@ -244,13 +251,21 @@ final class WriteDraft implements RowEdit.Draft {
     }
 
     /// Returns why the changes must be dropped although each was allowed, or null.
+    ///
+    /// @param hasBegun whether the fast route has already stored the write
     @Nullable
-    Refusal refusalOfAll() {
+    Refusal refusalOfAll(boolean hasBegun) {
         if (overfilled.stream()
                 .anyMatch(key -> sizeOf(current(key)) > Math.max(context.rules().elementsMax(), sizeOf(before(key))))) {
             return Refusal.TOO_MANY_ELEMENTS;
         }
-        return null;
+        return !hasBegun && changedObjects.keySet().stream().anyMatch(this::isTooLargeForRepair)
+                ? Refusal.TOO_MANY_ELEMENTS
+                : null;
+    }
+
+    private boolean isTooLargeForRepair(Key key) {
+        return context.isTooLargeForRepair(namespace, current(key)) && filled.contains(key.owner());
     }
 
     private int sizeOf(StoredObject object) {

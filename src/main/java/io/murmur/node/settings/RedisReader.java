@@ -1,6 +1,7 @@
 package io.murmur.node.settings;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.leaderless.replica.RepairLimit;
 import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.EventClasses;
@@ -116,13 +117,15 @@ final class RedisReader {
         return names.stream().distinct().toList();
     }
 
-    /// Returns a warning if clients may write a value that cannot be sent to another node.
+    /// Returns a warning if the limit of a value is higher than what can be sent to another node.
     static List<String> warningsOf(RedisServerSettings redis, TransferLimits transfer) {
-        if (redis.value().bytesMax() < transfer.oversizedBytesMax()) {
+        long repairableBytes =
+                RepairLimit.forMessages(transfer.oversizedBytesMax()).bytesMax();
+        if (redis.value().bytesMax() < repairableBytes) {
             return List.of();
         }
-        return List.of("murmur.redis.value-bytes-max allows values that cannot be replicated, so a passive write could"
-                + " stay on one disk. Set it below " + transfer.oversizedBytesMax() / MIB
+        return List.of("murmur.redis.value-bytes-max allows values that cannot be replicated, so passive namespaces"
+                + " refuse them. Set it below " + repairableBytes / MIB
                 + " MiB, or raise murmur.node.memory");
     }
 

@@ -57,7 +57,8 @@ final class TestLane {
 
     static final long EPOCH = 7;
     static final NodeId PEER = new NodeId(0xBEE);
-    static final ReplicaLimits LIMITS = new ReplicaLimits(10, 8, 100, 500, 6);
+    static final int REPAIR_BYTES_MAX = 1 << 20;
+    static final ReplicaLimits LIMITS = new ReplicaLimits(10, 8, 100, 500, 6).with(new RepairLimit(REPAIR_BYTES_MAX));
     static final long WALL = 1_700_000_000_000L;
 
     private static final Namespaces NAMESPACES = new Namespaces(

@@ -73,7 +73,7 @@ final class MemorySettingsTest {
             redis { pipeline.bytes-hard = 41 MiB, total-bytes-max = 41 MiB }
             """;
         String warnings = load(large + "node.memory = 512 MiB").warnings().toString();
-        assertTrue(warnings.contains("could stay on one disk. Set it below 33 MiB"), warnings);
+        assertTrue(warnings.contains("passive namespaces refuse them. Set it below 31 MiB"), warnings);
         assertEquals(List.of(), load(large + "node.memory = 2 GiB").warnings());
     }
 

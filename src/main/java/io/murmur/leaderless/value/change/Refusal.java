@@ -37,6 +37,6 @@ public enum Refusal {
     OUT_OF_RANGE,
     /// The command does not apply to the type of the key.
     WRONG_TYPE,
-    /// The collection would have more elements than allowed.
+    /// The collection would have more elements than allowed, or the write or its object would be too large.
     TOO_MANY_ELEMENTS
 }

@@ -36,9 +36,9 @@ public final class FailureReplies {
             error("WRONGTYPE", "Operation against a key holding the wrong kind of value");
     private static final Reply TOO_MANY_ELEMENTS = error(
             "TOOMANYELEMENTS",
-            "the command would change more than 50000 elements or 24 MiB, or a list would exceed"
-                    + " murmur.replica.elements-max (10000 by default); nothing was done. Split the command, or trim"
-                    + " the list");
+            "the command would change more than 50000 elements or 24 MiB, a list would exceed"
+                    + " murmur.replica.elements-max (10000 by default), or a passive value would be too large to"
+                    + " replicate; nothing was done. Split the command, trim the list, or raise murmur.node.memory");
     private static final Reply PARTLY_WRITTEN = error(
             "UNKNOWN", "some of the keys may have been written and some may not; writing all of them again is safe");
     private static final Reply UNEXPECTED = Reply.error("internal error: the outcome does not fit the operation");

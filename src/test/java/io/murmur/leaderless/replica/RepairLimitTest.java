@@ -1,0 +1,119 @@
+package io.murmur.leaderless.replica;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.CommandRunner;
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.PushItems;
+import io.murmur.leaderless.value.type.collection.RemoveItems;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
+import io.murmur.machine.Now;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
+import io.murmur.storage.rocks.Keys;
+import java.util.BitSet;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+/// Tests that no write leaves a `passive` object that repair cannot send.
+class RepairLimitTest {
+
+    private static final String KEY = "passive:key";
+    private static final String HALF = "x".repeat(TestLane.REPAIR_BYTES_MAX / 2);
+
+    private TestLane lane = new TestLane(0xA);
+
+    @Test
+    void refusesALargeValueOnBothRoutes() {
+        assertRefused(lane.set(KEY, HALF + HALF, null));
+        assertRefused(new ReplicaRequest.ExecuteWrite(
+                lane.routing(), Key.of(KEY), Mutation.set(Value.of(HALF + HALF)), null, lane.operation(), null, true));
+    }
+
+    @Test
+    void acceptsItWithoutTheSafeguard() {
+        lane = new TestLane(0xA, Safeguards.without(Safeguard.REFUSE_UNREPAIRABLE_WRITE));
+        assertTrue(lane.write(KEY, HALF + HALF, null).isAlive());
+    }
+
+    @Test
+    void doesNotLimitActiveNamespaces() {
+        assertTrue(lane.write("key", HALF + HALF, null).isAlive());
+    }
+
+    @Test
+    void countsSiblingsButNotTheReplacedValue() {
+        lane.write(KEY, HALF, null);
+        assertRefused(lane.set(KEY, HALF, VersionVector.EMPTY));
+        assertEquals(HALF.length() + 1, lane.write(KEY, HALF + "y", null).valueBytes());
+    }
+
+    @Test
+    void refusesThePushThatOverfillsAList() {
+        lane.handle(program(push()));
+        assertRefused(program(push()));
+    }
+
+    @Test
+    void aKeyThatMergesHaveOverfilledCanShrink() {
+        for (long node = 0xB; node <= 0xD; node++) {
+            TestLane other = new TestLane(node);
+            other.executeWith(runnerOf(push()));
+            other.handle(new ReplicaRequest.Execute(
+                    other.routing(), List.of(Key.of(KEY)), Value.EMPTY, other.operation(), true));
+            StoredObject pushed = other.row(KEY);
+            lane.handle(lane.merge(KEY, pushed, pushed.siblings().getFirst().dot()));
+        }
+        assertTrue(lane.row(KEY).valueBytes() > 3 * HALF.length());
+
+        lane.handle(program(new RemoveItems(BitSet.valueOf(new byte[] {1}))));
+        assertEquals(2, lane.row(KEY).valueBytes() / HALF.length());
+        assertRefused(program(new PushItems(false, List.of(Value.of("small")))));
+
+        lane.handle(lane.delete(KEY, null));
+        assertFalse(lane.row(KEY).isAlive());
+    }
+
+    private static Mutation push() {
+        return new PushItems(false, List.of(Value.of(HALF)));
+    }
+
+    private ReplicaRequest.Execute program(Mutation effect) {
+        lane.executeWith(runnerOf(effect));
+        return new ReplicaRequest.Execute(lane.routing(), List.of(Key.of(KEY)), Value.EMPTY, lane.operation(), true);
+    }
+
+    private static CommandRunner runnerOf(Mutation effect) {
+        return new CommandRunner() {
+            @Override
+            public void beginBatch() {}
+
+            @Override
+            public boolean isBatchFull() {
+                return false;
+            }
+
+            @Override
+            public Value run(Value program, Keys keys, Now now) {
+                keys.apply(Key.of(KEY), effect);
+                return program;
+            }
+        };
+    }
+
+    private void assertRefused(ReplicaRequest.Change write) {
+        var decision = lane.handle(write);
+        assertEquals(List.of(), decision.events());
+        assertEquals(
+                List.of(new ReplicaReply.Refused(write.routing().correlation(), Refusal.TOO_MANY_ELEMENTS)),
+                TestLane.replies(decision.sendNow()));
+    }
+}
