@@ -49,6 +49,7 @@ public final class BackupWriter implements AutoCloseable {
     private final Set<PartId> startedParts = new HashSet<>();
     private @Nullable Part openPart;
     private long progressSavedNanos = System.nanoTime();
+    private boolean allowsSiblingExpiries;
     private boolean isCommitted;
 
     BackupWriter(Archive archive, SealedFiles files, Lease lease, String clusterId) throws IOException {
@@ -89,6 +90,10 @@ public final class BackupWriter implements AutoCloseable {
         /// Adds a key. Keys must be added in strictly ascending order.
         public void add(DumpedKey key) throws IOException {
             checkOpen();
+            if (!allowsSiblingExpiries && key.hasSeveralExpiries()) {
+                Descriptor.allowSiblingExpiries(files.store(), files.key());
+                allowsSiblingExpiries = true;
+            }
             // If the next call fails, the layer may end in the middle of an entry. Clearing `openPart` keeps such a
             // layer out of the saved progress.
             openPart = null;

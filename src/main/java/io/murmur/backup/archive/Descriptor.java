@@ -34,6 +34,12 @@ final class Descriptor {
     /// manifest for a damaged one.
     private static final int FORMAT_WITH_LIBRARIES = 3;
 
+    /// The format version of an archive in which the siblings of a key expire at different times. Earlier releases
+    /// would take its chunks for damaged ones.
+    private static final int FORMAT_WITH_SIBLING_EXPIRIES = 4;
+
+    private static final int FORMAT_MAX = FORMAT_WITH_SIBLING_EXPIRIES;
+
     private Descriptor() {}
 
     static void create(Store store, @Nullable ArchiveKey key) throws IOException {
@@ -49,9 +55,14 @@ final class Descriptor {
         }
     }
 
+    /// Must be called before such a key is written, because the saved progress of a backup refers to it too.
+    static void allowSiblingExpiries(Store store, @Nullable ArchiveKey key) throws IOException {
+        raise(FORMAT_WITH_SIBLING_EXPIRIES, store, key);
+    }
+
     private static void raise(int format, Store store, @Nullable ArchiveKey key) throws IOException {
         byte[] stored = store.read(FILE_NAME);
-        if (IntStream.rangeClosed(format, FORMAT_WITH_LIBRARIES)
+        if (IntStream.rangeClosed(format, FORMAT_MAX)
                 .noneMatch(sufficient -> Arrays.equals(stored, contentOf(key, sufficient)))) {
             store.write(FILE_NAME, contentOf(key, format));
         }
@@ -75,10 +86,9 @@ final class Descriptor {
             throw new DamagedFile(store.locate(FILE_NAME), "is not a file of a Murmur backup");
         }
         int format = Integer.parseInt(text.group(1));
-        if (format < SealedFiles.FORMAT_VERSION || format > FORMAT_WITH_LIBRARIES) {
-            throw new IOException(
-                    store.locate("") + " has backup format " + format + ", but this version reads only formats up to "
-                            + FORMAT_WITH_LIBRARIES + "; use a newer version of Murmur");
+        if (format < SealedFiles.FORMAT_VERSION || format > FORMAT_MAX) {
+            throw new IOException(store.locate("") + " has backup format " + format
+                    + ", but this version reads only formats up to " + FORMAT_MAX + "; use a newer version of Murmur");
         }
         String storedEncryptionLine = text.group(2);
         if (storedEncryptionLine.equals(encryptionLine(key))) {

@@ -22,9 +22,10 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
 
     private static final int DELETED = 0;
     private static final int PRESENT = 1;
+    private static final int WITH_SIBLING_EXPIRIES = 2;
 
     void writeTo(DataOutputStream out) throws IOException {
-        out.writeByte(content == null ? DELETED : PRESENT);
+        out.writeByte(content == null ? DELETED : content.hasSeveralExpiries() ? WITH_SIBLING_EXPIRIES : PRESENT);
         writeLengthPrefixed(out, key.bytes());
         if (content != null) {
             out.writeLong(content.expiresAt());
@@ -32,6 +33,11 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
             out.writeInt(content.siblings().size());
             for (Value sibling : content.siblings()) {
                 writeLengthPrefixed(out, sibling.bytes());
+            }
+            if (content.hasSeveralExpiries()) {
+                for (long siblingExpiry : content.siblingExpiries()) {
+                    out.writeLong(siblingExpiry);
+                }
             }
         }
     }
@@ -43,7 +49,7 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
         int kind = in.read();
         if (kind < 0) {
             return null;
-        } else if (kind > PRESENT) {
+        } else if (kind > WITH_SIBLING_EXPIRIES) {
             throw new EOFException();
         }
         Key key = Key.ofOwned(readLengthPrefixed(in));
@@ -56,7 +62,11 @@ record LayerEntry(Key key, @Nullable DumpedKey content) {
         for (int remaining = in.readInt(); remaining > 0; remaining--) {
             siblings.add(Value.ofOwned(readLengthPrefixed(in)));
         }
-        return new LayerEntry(key, new DumpedKey(key, expiresAt, payload, siblings));
+        List<Long> siblingExpiries = new ArrayList<>();
+        while (siblingExpiries.size() < siblings.size()) {
+            siblingExpiries.add(kind == WITH_SIBLING_EXPIRIES ? in.readLong() : expiresAt);
+        }
+        return new LayerEntry(key, new DumpedKey(key, expiresAt, payload, siblings, siblingExpiries));
     }
 
     private static void writeLengthPrefixed(DataOutputStream out, byte[] bytes) throws IOException {

@@ -7,7 +7,7 @@ import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /// Passes keys on to another [KeySink], and counts those that a restore or an import has loaded only in part. Such
-/// keys have a special expiry time in the distant future, the [LoadingMark]. Not thread-safe.
+/// keys have a [LoadingMark]. Not thread-safe.
 final class IncompleteKeyDetector implements KeySink {
 
     private final KeySink delegate;
@@ -40,7 +40,7 @@ final class IncompleteKeyDetector implements KeySink {
 
     @Override
     public void add(DumpedKey key) throws IOException {
-        if (LoadingMark.isFarMark(key.expiresAt())) {
+        if (LoadingMark.isOn(key)) {
             firstIncompleteKey = incompleteCount == 0 ? key.key().toString() : firstIncompleteKey;
             incompleteCount++;
         }

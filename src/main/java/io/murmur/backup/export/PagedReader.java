@@ -92,15 +92,23 @@ final class PagedReader {
         }
     }
 
-    /// The fields are the key, its expiry time, its `DUMP` payload and its siblings.
+    /// The fields are the key, its expiry time, its `DUMP` payload, its siblings, and optionally their own expiry
+    /// times.
     private static DumpedKey keyOf(List<Reply> fields) {
-        return new DumpedKey(
+        DumpedKey key = new DumpedKey(
                 Key.ofOwned(BackupCalls.bytesOf(fields.get(0))),
                 Resp.number(fields.get(1), DumpedKey.NEVER),
                 Value.ofOwned(BackupCalls.bytesOf(fields.get(2))),
                 Resp.elements(fields.get(3)).stream()
                         .map(sibling -> Value.ofOwned(BackupCalls.bytesOf(sibling)))
                         .toList());
+        if (fields.size() == 4) {
+            return key;
+        }
+        List<Long> siblingExpiries = Resp.elements(fields.get(4)).stream()
+                .map(time -> Resp.number(time, DumpedKey.NEVER))
+                .toList();
+        return new DumpedKey(key.key(), key.expiresAt(), key.payload(), key.siblings(), siblingExpiries);
     }
 
     /// Reads a large collection page by page. Returns null if it has been deleted meanwhile.

@@ -62,11 +62,18 @@ final class BatchLoad {
         Map<TargetNamespace, List<DumpedKey>> transactions = new LinkedHashMap<>();
         List<DumpedKey> individualKeys = new ArrayList<>();
         List<DumpedKey> expired = new ArrayList<>();
-        for (DumpedKey key : keys) {
-            TargetNamespace namespace = cluster.namespaceOf(key.key());
+        for (DumpedKey dumped : keys) {
+            TargetNamespace namespace = cluster.namespaceOf(dumped.key());
+            DumpedKey key = namespace.isLeaderless() ? dumped : dumped.withoutExpiredValues(System.currentTimeMillis());
             Value text = namespace.together() && key.expiresAt() == DumpedKey.NEVER ? stringValueForSet(key) : null;
             if (Payloads.hasExpired(key)) {
                 expired.add(key);
+            } else if (SiblingWriter.isNeeded(key, namespace)) {
+                Reply reply = restore(new DumpedKey(key.key(), key.lastExpiresAt(), LoadingMark.PLACEHOLDER_PAYLOAD));
+                recordOutcome(
+                        key,
+                        reply instanceof Reply.Failure ? reply : new SiblingWriter(session).fill(key, namespace),
+                        true);
             } else if (!key.siblings().isEmpty() && namespace.isLeaderless()) {
                 recordOutcome(key, loadWithSiblings(key), true);
             } else if (key.payload().length() > cluster.valueBytesMax()) {
@@ -332,13 +339,14 @@ final class BatchLoad {
         return false;
     }
 
-    /// Loads a string with concurrent values. Each value is written with an empty context, so that it replaces no
-    /// other value. `GET` returns the newest value, so the value that the source showed is written last.
+    /// Loads a string whose concurrent values expire together. Each value is written with an empty context, so that it
+    /// replaces no other value. `GET` returns the newest value, so the value that the source showed is written
+    /// last.
     private Reply loadWithSiblings(DumpedKey key) throws CommandFailed, InterruptedException {
         if (!(Payloads.decodeOrNull(key.payload().bytes()) instanceof Content.Text(var visibleValue))) {
             return restore(key);
         }
-        List<Value> values = new ArrayList<>(key.siblings());
+        List<Value> values = new ArrayList<>(key.siblings().reversed());
         values.add(visibleValue);
         // The first value creates the key, which fails if the key exists. The loop adds the other values as siblings.
         Reply reply = createMarked(key, values.getFirst());

@@ -39,31 +39,39 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
     /// Returns the state of each key, in the order of `keys`.
     public List<State> compare(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<Long> storedExpiries = fetchExpiryTimes(keys);
+        long now = System.currentTimeMillis();
         Set<Key> matchingKeys = withEqualValues(IntStream.range(0, keys.size())
                 .filter(i -> storedExpiries.get(i) != NO_KEY)
-                .mapToObj(keys::get)
+                .mapToObj(i -> keys.get(i).withoutExpiredValues(now))
                 .toList());
         List<State> states = new ArrayList<>();
         for (int i = 0; i < keys.size(); i++) {
             states.add(stateOf(
                     keys.get(i),
                     storedExpiries.get(i),
-                    matchingKeys.contains(keys.get(i).key())));
+                    matchingKeys.contains(keys.get(i).key()),
+                    now));
         }
         return states;
     }
 
-    /// Returns the keys whose expiry time in the cluster is a [LoadingMark].
+    /// Returns the keys that have a [LoadingMark] in the cluster.
     List<DumpedKey> withLoadingMark(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
         List<Long> storedExpiries = fetchExpiryTimes(keys);
-        return IntStream.range(0, keys.size())
-                .filter(i -> isLoadingMark(storedExpiries.get(i), keys.get(i)))
-                .mapToObj(keys::get)
-                .toList();
+        List<DumpedKey> markedKeys = new ArrayList<>();
+        for (int i = 0; i < keys.size(); i++) {
+            if (storedExpiries.get(i) != NO_KEY && isMarked(keys.get(i), storedExpiries.get(i))) {
+                markedKeys.add(keys.get(i));
+            }
+        }
+        return markedKeys;
     }
 
-    private boolean isLoadingMark(long storedExpiry, DumpedKey key) {
-        return storedExpiry != NO_KEY && LoadingMark.matches(storedExpiry, key, cluster.namespaceOf(key.key()));
+    private boolean isMarked(DumpedKey key, long storedExpiry) throws CommandFailed, InterruptedException {
+        TargetNamespace namespace = cluster.namespaceOf(key.key());
+        return SiblingWriter.isNeeded(key, namespace)
+                ? new SiblingWriter(session).storedValues(key).contains(LoadingMark.PLACEHOLDER)
+                : LoadingMark.matches(storedExpiry, key, namespace);
     }
 
     private List<Long> fetchExpiryTimes(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
@@ -83,16 +91,18 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                 .toList();
     }
 
-    private State stateOf(DumpedKey key, long storedExpiry, boolean hasEqualValue)
+    private State stateOf(DumpedKey key, long storedExpiry, boolean hasEqualValue, long now)
             throws CommandFailed, InterruptedException {
         if (storedExpiry == NO_KEY) {
             return State.ABSENT;
-        } else if (isLoadingMark(storedExpiry, key)) {
+        } else if (isMarked(key, storedExpiry)) {
             return holdsOnlyPartsOf(key) ? State.UNFINISHED : State.UNFINISHED_AND_CHANGED;
         } else if (!hasEqualValue) {
             return State.OTHER_VALUE;
         }
-        return storedExpiry == key.expiresAt() ? State.EQUAL : State.OTHER_EXPIRY;
+        DumpedKey live = key.withoutExpiredValues(now);
+        long expiresAt = cluster.namespaceOf(key.key()).showsSiblings() ? live.lastExpiresAt() : live.expiresAt();
+        return storedExpiry == expiresAt ? State.EQUAL : State.OTHER_EXPIRY;
     }
 
     private Set<Key> withEqualValues(List<DumpedKey> keys) throws CommandFailed, InterruptedException {
@@ -156,12 +166,11 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
         Content content = Payloads.decodeOrNull(key.payload().bytes());
         if (content instanceof Content.Text(var visibleValue)
                 && cluster.namespaceOf(key.key()).isLeaderless()) {
-            List<Reply> values =
-                    Resp.elements(Resp.field(session.send(TargetCommand.forKey(key.key(), "KV.GET")), "values"));
+            List<Value> values = new SiblingWriter(session).storedValues(key);
             return !values.isEmpty()
                     && values.stream()
-                            .map(value -> Value.ofOwned(((Reply.Bulk) value).bytes()))
                             .allMatch(value -> value.length() == 0
+                                    || value.equals(LoadingMark.PLACEHOLDER)
                                     || value.equals(visibleValue)
                                     || key.siblings().contains(value));
         }

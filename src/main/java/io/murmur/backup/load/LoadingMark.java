@@ -1,6 +1,9 @@
 package io.murmur.backup.load;
 
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.DumpedKey;
+import io.murmur.machine.Value;
 
 /// A special expiry time that marks a key as incomplete while several commands load it. The first command sets the
 /// mark, and the last command replaces it with the real expiry time. After an interruption, the next run uses the
@@ -20,6 +23,11 @@ public final class LoadingMark {
 
     private static final long FAR_TOLERANCE_MILLIS = 86_400_000;
 
+    /// The sibling that marks a key instead, if its values expire at different times. See [SiblingWriter].
+    static final Value PLACEHOLDER = Value.of("murmur restore is loading this key");
+
+    static final Value PLACEHOLDER_PAYLOAD = Value.ofOwned(DumpWriter.write(new Content.Text(PLACEHOLDER)));
+
     private LoadingMark() {}
 
     /// Returns the mark for a key.
@@ -32,9 +40,15 @@ public final class LoadingMark {
                 : FAR_MARK_MILLIS;
     }
 
-    /// Returns whether an expiry time is the mark in the year 8765. Only this mark can be recognized without knowing
-    /// the key's real expiry time.
-    public static boolean isFarMark(long expiresAt) {
+    /// Returns whether a key of the cluster is marked. A near mark is not recognized, because that needs the key's
+    /// real expiry time.
+    public static boolean isOn(DumpedKey stored) {
+        return isFarMark(stored.expiresAt())
+                || stored.payload().equals(PLACEHOLDER_PAYLOAD)
+                || stored.siblings().contains(PLACEHOLDER);
+    }
+
+    private static boolean isFarMark(long expiresAt) {
         return Math.abs(expiresAt - FAR_MARK_MILLIS) <= FAR_TOLERANCE_MILLIS;
     }
 

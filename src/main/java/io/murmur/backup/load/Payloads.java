@@ -94,7 +94,7 @@ public final class Payloads {
     /// Returns whether the key, or every field of it, has expired according to this machine's clock.
     public static boolean hasExpired(DumpedKey key) {
         long now = System.currentTimeMillis();
-        return key.expiresAt() <= now
+        return key.lastExpiresAt() <= now
                 || (DumpWriter.mayHaveExpiringFields(key.payload().bytes())
                         && decodeOrNull(key.payload().bytes())
                                 instanceof Content.ExpiringHash(var allFields, var expiryTimes)

@@ -126,6 +126,7 @@ public final class TargetCluster {
                 Resp.text(Resp.field(fields, "name")),
                 Resp.text(Resp.field(fields, "protocol")),
                 Resp.number(Resp.field(fields, "together"), 0) == 1,
+                Resp.text(Resp.field(fields, "conflict")).equals("last-writer"),
                 Resp.elements(Resp.field(fields, "evictable")).stream()
                         .map(keys -> Evictable.valueOf(Resp.text(keys).toUpperCase(Locale.ROOT)))
                         .toList());

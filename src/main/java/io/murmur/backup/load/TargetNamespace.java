@@ -7,14 +7,21 @@ import java.util.List;
 ///
 /// @param protocol the replication protocol: `active`, `passive`, `raft` or `paxos`
 /// @param together whether a single Raft group holds all keys of the namespace
+/// @param isLastWriter whether its `conflict` setting is `last-writer`
 /// @param evictableByDatabase which keys a size limit may evict in each database; empty if none
-public record TargetNamespace(String name, String protocol, boolean together, List<Evictable> evictableByDatabase) {
+public record TargetNamespace(
+        String name, String protocol, boolean together, boolean isLastWriter, List<Evictable> evictableByDatabase) {
 
     /// The number of elements from which a leaderless collection without rows refuses further ones.
     public static final int LEADERLESS_ELEMENTS_MAX = 10_000;
 
     public Evictable evictableIn(int database) {
         return evictableByDatabase.isEmpty() ? Evictable.NONE : evictableByDatabase.get(database);
+    }
+
+    /// Returns whether readers see all concurrent values of a key.
+    boolean showsSiblings() {
+        return isLeaderless() && !isLastWriter;
     }
 
     public boolean isRaft() {

@@ -62,7 +62,8 @@ public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Val
                 Key.inDatabase(key.database(), renamed),
                 dumpedKey.expiresAt(),
                 dumpedKey.payload(),
-                dumpedKey.siblings());
+                dumpedKey.siblings(),
+                dumpedKey.siblingExpiries());
     }
 
     /// Returns the namespace that the cluster must have for the keys from the given namespace of the backup.

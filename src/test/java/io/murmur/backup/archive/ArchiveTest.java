@@ -60,6 +60,21 @@ final class ArchiveTest {
         assertEquals(keys, Backups.read(open(), written.name()));
     }
 
+    @Test
+    void raisesTheFormatOnlyForSiblingsWithTheirOwnExpiryTimes() throws IOException {
+        NavigableMap<Key, DumpedKey> keys = Backups.keys(10, 10);
+        Key key = Key.of("siblings");
+        List<Value> siblings = List.of(Value.of("a"), Value.of("b"));
+        keys.put(key, new DumpedKey(key, 7, Value.EMPTY, siblings));
+        Backups.write(open(), keys, 1);
+        assertTrue(Files.readString(directory.resolve(Descriptor.FILE_NAME)).contains("format 1"));
+
+        keys.put(key, new DumpedKey(key, 7, Value.EMPTY, siblings, List.of(DumpedKey.NEVER, 5L)));
+        Manifest changed = Backups.write(open(), keys, 1);
+        assertTrue(Files.readString(directory.resolve(Descriptor.FILE_NAME)).contains("format 4"));
+        assertEquals(keys, Backups.read(open(), changed.name()));
+    }
+
     /// Writes enough backups that every part is rewritten in full.
     @Test
     void incrementalBackupsAreSmallAndOmitDeletedKeys() throws IOException {
@@ -181,8 +196,8 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("contains files that are not backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 4\nwho knows");
-        assertFails("has backup format 4", this::open);
+        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 5\nwho knows");
+        assertFails("has backup format 5", this::open);
     }
 
     @Test

@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.KeySink;
+import io.murmur.backup.export.ReadThrottle;
 import io.murmur.backup.fit.Fit;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
@@ -19,12 +22,15 @@ import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.testing.Full;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.redis.RedisLogin;
 import io.murmur.tool.redis.Resp;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,7 +42,9 @@ import java.util.SequencedMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -67,6 +75,8 @@ final class KeyLoaderTest {
     @BeforeAll
     void start(@TempDir Path folder) throws Exception {
         node = Targets.start(folder, """
+            murmur.namespaces.last { protocol = active, conflict = last-writer }
+            murmur.namespaces.passive.protocol = passive
             murmur.databases.14 { size-max = 1 GiB, when-full = evict }
             murmur.databases.15 { size-max = 1 GiB, when-full = evict-expiring }
             """);
@@ -432,6 +442,108 @@ final class KeyLoaderTest {
                         .sorted()
                         .toList());
         assertEquals("shown", Resp.text(session.send(0, "GET", "active:siblings")));
+    }
+
+    /// Returns a key with the values `v0`, `v1` and so on, which expire at the given times.
+    private static DumpedKey withExpiries(String name, Long... times) {
+        return new DumpedKey(
+                Key.of(name),
+                times[0],
+                key(0, "", FAR, text("v0")).payload(),
+                IntStream.range(1, times.length)
+                        .mapToObj(i -> Value.of("v" + i))
+                        .toList(),
+                List.of(times).subList(1, times.length));
+    }
+
+    /// Reads the `passive` namespace as a backup does.
+    private Map<Key, DumpedKey> backUpPassiveKeys() throws Exception {
+        Map<Key, DumpedKey> keys = new TreeMap<>();
+        var progress = new ProgressLine(new PrintWriter(new StringWriter()), false);
+        try (ClusterReader reader = new ClusterReader(cluster, new ReadThrottle(0, progress))) {
+            reader.skip(List.of("default", "spread", "paxos", "active", "last"));
+            reader.read(new KeySink() {
+                @Override
+                public void mark() {}
+
+                @Override
+                public void rewind() {}
+
+                @Override
+                public void beginPart(String namespace, int part) {}
+
+                @Override
+                public void add(DumpedKey key) {
+                    keys.put(key.key(), key);
+                }
+
+                @Override
+                public void endPart() {}
+            });
+        }
+        return keys;
+    }
+
+    @Test
+    void keepsTheExpiryTimeAndTheOrderOfEachSibling() throws Exception {
+        DumpedKey mixed = withExpiries("passive:mixed", FAR + 1, DumpedKey.NEVER, FAR);
+        DumpedKey lasting = withExpiries("passive:lasting", DumpedKey.NEVER, FAR);
+        DumpedKey together = withExpiries("passive:together", FAR, FAR, FAR);
+        DumpedKey crowded = withExpiries(
+                "passive:crowded", LongStream.range(FAR, FAR + 103).boxed().toArray(Long[]::new));
+        DumpedKey largest = new DumpedKey(
+                Key.of("passive:largest"),
+                FAR,
+                key(0, "", FAR, text("s".repeat(cluster.valueBytesMax()))).payload(),
+                List.of(Value.of("o".repeat(cluster.valueBytesMax()))),
+                List.of(FAR + 1));
+        List<DumpedKey> keys = List.of(mixed, lasting, together, crowded, largest);
+        session.sendOrThrow(0, "HSET", "passive:mixed", "old", "value");
+        assertEquals(keys.size(), load(cluster, true, keys).loaded());
+
+        Map<Key, DumpedKey> backup = backUpPassiveKeys();
+        keys.forEach(key -> assertTrue(key.equals(backup.get(key.key())), key.key()::toString));
+        assertEquals(Set.of(ExistingKeys.State.EQUAL), Set.copyOf(new ExistingKeys(cluster, session).compare(keys)));
+        assertEquals(keys.size(), load(cluster, false, keys).existed());
+    }
+
+    /// The newest value has expired since the backup.
+    @ParameterizedTest
+    @CsvSource({"active:, v1 v3, 2", "last:, v1, 1", "'', v1, 1", "paxos:, v1, 1"})
+    void leavesOutOnlyTheSiblingsThatHaveExpired(String prefix, String values, long expiryAfterFar) throws Exception {
+        String name = prefix + "partly-expired";
+        List<DumpedKey> keys = List.of(withExpiries(name, 1L, FAR + 1, 2L, FAR + 2));
+        assertEquals(1, load(cluster, false, keys).loaded());
+
+        assertEquals("v1", Resp.text(session.send(0, "GET", name)));
+        assertEquals(Reply.number(FAR + expiryAfterFar), session.send(0, "PEXPIRETIME", name));
+        assertEquals(List.of(ExistingKeys.State.EQUAL), new ExistingKeys(cluster, session).compare(keys));
+        if (cluster.namespaceOf(Key.of(name)).isLeaderless()) {
+            assertEquals(values, valuesOf(name));
+        }
+    }
+
+    private String valuesOf(String name) throws Exception {
+        return Resp.elements(Resp.field(session.send(0, "KV.GET", name), "values")).stream()
+                .map(Resp::text)
+                .collect(Collectors.joining(" "));
+    }
+
+    @Test
+    void secondRunCompletesSiblingsWithTheirOwnExpiryTimes() throws Exception {
+        String name = "active:half-expiring";
+        List<DumpedKey> keys = List.of(withExpiries(name, FAR, FAR + 1, DumpedKey.NEVER));
+        byte[] noContext = ContextToken.empty(Key.of(name));
+        interruptAt("kv.set", keys.getFirst());
+        // The run has also written a sibling, which hides the expiry time of the placeholder.
+        session.sendOrThrow(0, "KV.SET", name, "v2", "CONTEXT", noContext);
+        assertEquals(1, load(cluster, false, keys).loaded());
+        assertEquals("v0 v1 v2", valuesOf(name));
+
+        interruptAt("kv.set", keys.getFirst());
+        session.sendOrThrow(0, "KV.SET", name, "of a client", "CONTEXT", noContext);
+        assertEquals(1, load(cluster, false, keys).refused());
+        assertEquals("of a client", Resp.text(session.send(0, "GET", name)));
     }
 
     @Test

@@ -504,4 +504,13 @@ final class RestoreCommandTest {
     private static Content emptyStream() {
         return new StreamContent(List.of(), new StreamId(1, 0), new StreamId(0, 0), 1, List.of());
     }
+
+    @Test
+    void keepsTheExpiryTimeOfASiblingUnderANewName() throws Exception {
+        DumpedKey shown = text("active:expiring", "expired");
+        backUp(new DumpedKey(shown.key(), 1, shown.payload(), List.of(Value.of("older")), List.of(FAR)));
+        restore(0, "--key", "active:expiring", "--as", "active:renamed");
+        assertEquals("older", ask("GET", "active:renamed"));
+        assertEquals(Reply.number(FAR), session.send(0, "PEXPIRETIME", "active:renamed"));
+    }
 }

@@ -46,14 +46,20 @@ final class KeyPage {
         this.concurrentReadsMax = concurrentReadsMax;
     }
 
+    /// The expiry times of the siblings follow only if they differ from that of the payload.
     static Reply replyOf(DumpedKey dumped) {
-        return Reply.array(
+        List<Reply> fields = new ArrayList<>(List.of(
                 Reply.bulk(dumped.key().bytes()),
                 Reply.number(dumped.expiresAt()),
                 Reply.bulk(dumped.payload().bytes()),
                 new Reply.Array(dumped.siblings().stream()
                         .map(sibling -> Reply.bulk(sibling.bytes()))
-                        .toList()));
+                        .toList())));
+        if (dumped.hasSeveralExpiries()) {
+            fields.add(new Reply.Array(
+                    dumped.siblingExpiries().stream().<Reply>map(Reply::number).toList()));
+        }
+        return new Reply.Array(fields);
     }
 
     /// Reads the page and replies with two elements: the hash at which the next page starts (nil after the last

@@ -7,6 +7,7 @@ import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.keys.RestoreOptions;
 import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.KeyContent;
+import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.ListNames;
@@ -23,6 +24,7 @@ import io.murmur.server.redis.command.Arguments;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.ContentReader;
+import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -32,6 +34,7 @@ import java.util.stream.IntStream;
 final class DumpCommands {
 
     private static final int OPTION_INDEX = 4;
+    private static final RestoreOptions MERGE_OPTIONS = new RestoreOptions(true, true, false);
 
     private static final Reply KEY_EXISTS = new Reply.Failure("BUSYKEY", "Target key name already exists.");
 
@@ -61,9 +64,12 @@ final class DumpCommands {
         if (isMergeOfItems(call.request())) {
             mergeItems(call, key);
             return;
+        } else if (isMerge(call.request(), "MERGE-VALUE", 1)) {
+            mergeValue(call, key);
+            return;
         }
         RestoreOptions options =
-                isMerge(call.request()) ? new RestoreOptions(true, true, false) : RestoreOptions.parse(call.request());
+                isMerge(call.request(), "MERGE", 0) ? MERGE_OPTIONS : RestoreOptions.parse(call.request());
         var writer = new ContentWriter(call, dependencies, key, KEY_EXISTS);
         // As in Redis, an existing key is reported before a wrong time or payload.
         writer.checkTarget(options.replaces(), () -> restore(call, key, options, writer));
@@ -89,9 +95,22 @@ final class DumpCommands {
         merge(call, key, ListNames.ofCopy(items, firstIndex), Lifetime.PLAIN);
     }
 
-    private boolean isMerge(Request request) {
-        return request.size() == OPTION_INDEX + 1
-                && request.is(OPTION_INDEX, "MERGE")
+    /// Handles `RESTORE key time value MERGE-VALUE context`, which is `KV.SET` with an absolute time and without
+    /// the limit on siblings. The value is not a payload, and the time 0 means never.
+    private void mergeValue(Call call, Key key) {
+        Request request = call.request();
+        var value = new Content.Text(Arguments.value(request, 3));
+        CausalPast past = ContextToken.decode(key, request.bytesAt(OPTION_INDEX + 1));
+        if (past == null) {
+            call.answer(FailureReplies.of(Failure.FOREIGN_CONTEXT));
+        } else {
+            submit(call, key, new WriteContent(value, MERGE_OPTIONS.expiryOf(request, 0, Lifetime.PLAIN)), past);
+        }
+    }
+
+    private boolean isMerge(Request request, String option, int arguments) {
+        return request.size() == OPTION_INDEX + 1 + arguments
+                && request.is(OPTION_INDEX, option)
                 && dependencies.expiryOptions().cluster().hasContentWrites();
     }
 
@@ -110,7 +129,7 @@ final class DumpCommands {
                             + dependencies.namespaces().of(key).name()
                             + " cannot store; see src/docs/reference/commands.md for the reason."
                             + " Nothing was written."));
-        } else if (isMerge(call.request())) {
+        } else if (isMerge(call.request(), "MERGE", 0)) {
             merge(call, key, content, expiry);
         } else {
             write(call, key, new KeyContent(content, expiry), options.replaces(), writer);
@@ -124,9 +143,16 @@ final class DumpCommands {
             call.answer(Replies.OK);
             return;
         }
-        var write = new WriteContent(content, expiry == Lifetime.PLAIN ? Lifetime.KEPT : expiry);
+        submit(
+                call,
+                key,
+                new WriteContent(content, expiry == Lifetime.PLAIN ? Lifetime.KEPT : expiry),
+                CausalPast.EMPTY);
+    }
+
+    private void submit(Call call, Key key, WriteContent write, CausalPast past) {
         call.submit(
-                dependencies.newWrite(key, write, CausalPast.EMPTY),
+                dependencies.newWrite(key, write, past),
                 outcome -> call.answer(outcome instanceof Outcome.Written ? Replies.OK : FailureReplies.of(outcome)));
     }
 

@@ -40,7 +40,7 @@ public final class ContextToken {
     /// Decodes a token from a client. Returns null if the token belongs to another key.
     ///
     /// @throws MalformedBytes if the token is invalid
-    static @Nullable CausalPast decode(Key key, byte[] token) {
+    public static @Nullable CausalPast decode(Key key, byte[] token) {
         BytesReader in = FORMAT.read(token);
         boolean matchesKey = in.i64() == key.hash();
         VersionVector context = VersionVector.readFrom(in);
