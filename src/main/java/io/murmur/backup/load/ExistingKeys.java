@@ -174,6 +174,12 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
                                     || value.equals(visibleValue)
                                     || key.siblings().contains(value));
         }
-        return content != null && new LargeValues(session).holdsOnlyPartsOf(key.key(), content);
+        if (content == null) {
+            return false;
+        }
+        LargeValues stored = new LargeValues(session);
+        Content unfilled = Pieces.unfilled(content);
+        return stored.holdsOnlyPartsOf(key.key(), content)
+                || (unfilled != null && stored.holdsOnlyPartsOf(key.key(), unfilled));
     }
 }

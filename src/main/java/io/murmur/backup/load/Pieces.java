@@ -108,6 +108,18 @@ public final class Pieces {
         };
     }
 
+    /// Returns a value that contains any [#emptied] piece of `content`, or null if its type has no such piece.
+    static @Nullable Content unfilled(Content content) {
+        Content.Elements elements = Payloads.elementsOf(content);
+        if (elements == null || elements.type() != KeyType.HASH) {
+            return content instanceof Content.Items ? emptied(content) : null;
+        }
+        // Which field comes first depends on the namespace and its limits.
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>(elements.entries());
+        fields.replaceAll((_, _) -> Value.EMPTY);
+        return new Content.Elements(KeyType.HASH, fields);
+    }
+
     /// Returns the commands that give an [#emptied] piece its value.
     private static Stream<TargetCommand> commandsThatFill(Key key, Content first) {
         return switch (first) {

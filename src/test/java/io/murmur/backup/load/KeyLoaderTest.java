@@ -402,6 +402,30 @@ final class KeyLoaderTest {
                         .size());
     }
 
+    /// The first element is too long for a payload, so the key is created with an empty value in its place.
+    @ParameterizedTest
+    @CsvSource({"'', lset", "paxos:, lset", "'', hset", "active:, hset", "active:, hsetex"})
+    void secondRunFillsAnEmptyFirstValue(String prefix, String fillCommand) throws Exception {
+        Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
+        SequencedMap<Value, Value> fields = new LinkedHashMap<>(Map.of(Value.of("f"), largest));
+        Content content = switch (fillCommand) {
+            case "lset" -> new Content.Items(List.of(largest, Value.of("second")));
+            case "hset" -> new Content.Elements(KeyType.HASH, fields);
+            default -> new Content.ExpiringHash(fields, Map.of(Value.of("f"), FAR + 1));
+        };
+        assertCompleted(key(0, prefix + "empty-until-" + fillCommand, FAR, content), fillCommand);
+    }
+
+    @Test
+    void secondRunKeepsAClientsValueInPlaceOfTheEmptyOne() throws Exception {
+        Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
+        DumpedKey key = key(0, "empty-and-changed", FAR, new Content.Items(List.of(largest)));
+        interruptAt("lset", key);
+        session.sendOrThrow(0, "LSET", "empty-and-changed", 0, "new");
+        assertEquals(1, load(cluster, false, List.of(key)).refused());
+        assertEquals("new", Resp.text(session.send(0, "LINDEX", "empty-and-changed", 0)));
+    }
+
     @Test
     void secondRunKeepsClientWritesToUnfinishedKey() throws Exception {
         DumpedKey key = key(0, "half-queue", FAR, longList());
