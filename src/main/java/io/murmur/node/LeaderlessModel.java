@@ -33,7 +33,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.Status;
 
 /// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
 /// operations ([DataPath]) and their [BackgroundWork]. Thread-safe.

@@ -40,7 +40,8 @@ public final class LaneSurveys {
         }
         ResultCollector collector = new ResultCollector(targetLanes.size(), onResult);
         for (Inbox<LaneActor.Command> lane : targetLanes) {
-            lane.offer(new LaneActor.Command.Survey(survey, collector));
+            // A replica outside the quorums can be seconds behind, and a move sends thousands of surveys.
+            lane.offerFirst(new LaneActor.Command.Survey(survey, collector));
         }
     }
 
