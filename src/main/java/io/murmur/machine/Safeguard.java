@@ -360,6 +360,9 @@ public enum Safeguard {
     /// A sweep over the keys fetches each object with an unknown event before it adopts the peer's clock.
     FETCH_BEFORE_SWEEP_ADOPTS,
 
+    /// A sweep fetches the heads of large collections again after their rows, which a delete may have freed.
+    SWEEP_HEADS_LAST,
+
     /// A replica that was filled in a recovery needs the votes of all remaining replicas, until it has the leader's
     /// whole log.
     FILLED_NEEDS_ALL_VOTES,

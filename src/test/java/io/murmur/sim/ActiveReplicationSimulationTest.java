@@ -219,6 +219,7 @@ class ActiveReplicationSimulationTest {
                     FILL_FROM_ENOUGH,
                     FILL_FROM_SCRATCH,
                     FETCH_BEFORE_SWEEP_ADOPTS,
+                    SWEEP_HEADS_LAST,
                     FORGET_BEFORE_JOINING,
                     COMMIT_WHILE_MOVING,
                     BLANK_STEWARD_IS_SILENT,

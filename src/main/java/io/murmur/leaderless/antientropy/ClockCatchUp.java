@@ -14,6 +14,9 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.OptionalInt;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +77,8 @@ public final class ClockCatchUp implements ExchangePhase {
     private final List<Integer> unexplained = new ArrayList<>();
     private final HotObjects hotObjects = new HotObjects();
     private Phase phase = Phase.SETTLING;
+    /// The partition whose lag is being measured.
+    private int measured;
     /// A received page that waits until the previous page is stored.
     private SyncReply.@Nullable MissingSent pendingPage;
     /// The time at which this node's clocks are read again.
@@ -150,7 +155,7 @@ public final class ClockCatchUp implements ExchangePhase {
             clocks.forEach(this::updateLocalClock);
             fetchNext(now, out);
         } else if (phase == Phase.MEASURING && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
-            onLagMeasured(clocks);
+            onLagMeasured(measured, clocks);
             fetchNext(now, out);
         } else if (phase == Phase.FETCHING && reply instanceof SyncReply.MissingSent page) {
             pendingPage = page;
@@ -161,10 +166,8 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// Measures the first remaining partition, because it gets the room of each page.
-    private void onLagMeasured(List<ReplicaClock> peerClocks) {
-        int partition = remaining.firstKey();
-        PartitionProgress progress = remaining.firstEntry().getValue();
+    private void onLagMeasured(int partition, List<ReplicaClock> peerClocks) {
+        PartitionProgress progress = Objects.requireNonNull(remaining.get(partition));
         if (peerClocks.isEmpty() || peerClocks.getFirst().epoch() != progress.localClock.epoch()) {
             finish(partition);
             return;
@@ -234,7 +237,15 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
+    private OptionalInt partitionToMeasure() {
+        return remaining.entrySet().stream()
+                .filter(entry -> maySweep && entry.getValue().lag.isMeasurementDue())
+                .mapToInt(Map.Entry::getKey)
+                .findFirst();
+    }
+
     private void fetchNext(Now now, Outputs<ExchangeNotice> out) {
+        OptionalInt toMeasure = partitionToMeasure();
         if (remaining.isEmpty()) {
             phase = Phase.ENDING;
             advance(now, out);
@@ -242,10 +253,10 @@ public final class ClockCatchUp implements ExchangePhase {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (now.hasReached(nextClockReadNanos)) {
             requestLocalClocks(List.copyOf(remaining.keySet()), now, out);
-        } else if (maySweep && remaining.firstEntry().getValue().lag.isMeasurementDue()) {
+        } else if (toMeasure.isPresent()) {
+            measured = toMeasure.getAsInt();
             phase = Phase.MEASURING;
-            var request =
-                    new SyncRequest.ShowClocks(context.requests().nextCorrelation(), List.of(remaining.firstKey()));
+            var request = new SyncRequest.ShowClocks(context.requests().nextCorrelation(), List.of(measured));
             context.requests().send(context.peer(), request, now, out);
         } else {
             phase = Phase.FETCHING;

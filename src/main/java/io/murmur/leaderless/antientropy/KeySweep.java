@@ -36,7 +36,9 @@ import org.jspecify.annotations.Nullable;
 /// 1. Find the next batch of [DifferingKeys].
 /// 2. Read the local objects, and then the peer's objects with the peer's clock, page by page.
 /// 3. Merge each object that brings something new, and remove purged siblings.
-/// 4. After the last batch, check that the peer is still a replica, and adopt the clocks of the outrun partitions.
+/// 4. In the outrun partitions, fetch the differing heads of large collections once more. A head that deletes its rows
+///    supersedes them without changing them, so it must be read after them.
+/// 5. Check that the peer is still a replica, and adopt the clocks of the outrun partitions.
 ///
 /// An adopted clock was read before step 1. Each of its events was thus live or superseded in the object that the peer
 /// held when its key was visited, and that object is now stored here.
@@ -70,7 +72,8 @@ final class KeySweep implements ExchangePhase {
     private final SortedSet<Integer> partitions;
     private final SortedMap<Integer, Outrun> outrun;
     private final @Nullable PurgedKeyCleanup cleanup;
-    private final DifferingKeys differingKeys;
+    private DifferingKeys differingKeys;
+    private boolean revisitsHeads;
     private final Adoptions adoptions;
     private Phase phase = Phase.LISTING;
 
@@ -121,7 +124,9 @@ final class KeySweep implements ExchangePhase {
     private void onBatch(DifferingKeys.Batch batch) {
         partition = batch.partition();
         List<Key> keys = new ArrayList<>(batch.held());
-        if (outrun.containsKey(partition)) {
+        if (revisitsHeads) {
+            keys.removeIf(Key::isElementRow);
+        } else if (outrun.containsKey(partition)) {
             keys.addAll(batch.lacking());
         }
         keys.sort(Comparator.comparing(Key::owner));
@@ -134,7 +139,9 @@ final class KeySweep implements ExchangePhase {
             unreadKeys.clear();
             localObjects.clear();
         }
-        if (!localObjects.isEmpty() && !context.budget().mayProceed(now)) {
+        // A cleanup alone fetches little, and its partition tolerates one failure less until it ends.
+        boolean isPaced = outrun.containsKey(partition);
+        if (!localObjects.isEmpty() && isPaced && !context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
         } else if (!localObjects.isEmpty()) {
             phase = Phase.SHOWING_PEERS;
@@ -146,6 +153,12 @@ final class KeySweep implements ExchangePhase {
         } else if (differingKeys.hasNext()) {
             phase = Phase.LISTING;
             differingKeys.requestNext(now, out);
+        } else if (!outrun.isEmpty()
+                && !revisitsHeads
+                && context.settings().safeguards().has(Safeguard.SWEEP_HEADS_LAST)) {
+            revisitsHeads = true;
+            differingKeys = new DifferingKeys(context, outrun.keySet());
+            proceed(now, out);
         } else if (!outrun.isEmpty()) {
             phase = Phase.CONFIRMING;
             var request =
@@ -204,6 +217,7 @@ final class KeySweep implements ExchangePhase {
             localEpochs = FetchedObjects.ReplicaEpochs.of(shown.clock());
             shown.objects()
                     .forEach(object -> localObjects.add(new KeyedObject(partition, unreadKeys.remove(), object)));
+            localObjects.removeIf(local -> revisitsHeads && !local.object().hasRows());
             proceed(now, out);
         } else if (!isPeerCurrentReplica(shown.clock()) || lacksRows(shown)) {
             skipPartition(now, out);

@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.RowSpan;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
@@ -110,6 +113,28 @@ class FillUnderLoadTest {
         run(settings(Safeguards.without(Safeguard.FETCH_BEFORE_SWEEP_ADOPTS), true), 20);
 
         assertFalse(holdsAllItsEvents());
+    }
+
+    /// The source frees the rows of a replaced collection, so the sweep cannot fetch them.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void fetchesAHeadThatIsReplacedDuringTheSweep(boolean hasSafeguard) {
+        Key head = Key.of("large");
+        source.writeHead(new Dot(LATER_WRITER, 5), head, new RowSpan(KeyType.SET, 1, 100));
+        alteration = reply -> {
+            if (reply instanceof SyncReply.KeysShown shown
+                    && shown.objects().stream().anyMatch(StoredObject::hasRows)
+                    && !source.hasApplied(new Dot(LATER_WRITER, 6), head)) {
+                source.write(LATER_WRITER, 6, head, Value.of("string"));
+            }
+            return reply;
+        };
+        Safeguards safeguards = hasSafeguard ? Safeguards.ALL : Safeguards.without(Safeguard.SWEEP_HEADS_LAST);
+
+        assertNull(run(settings(safeguards, true), 500).failure());
+
+        assertTrue(source.hasApplied(new Dot(LATER_WRITER, 6), head));
+        assertEquals(hasSafeguard, target.rowOf(head).context().covers(new Dot(LATER_WRITER, 6)));
     }
 
     @Test

@@ -31,6 +31,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -231,6 +232,14 @@ public final class ModelNode implements Holdings {
                 new Sibling(dot, counter, new OperationId(writer.node().bits(), ++operations), value);
         StoredObject after = StoredObject.of(context, List.of(written));
         record(key, applied, before, after);
+        put(key, after);
+    }
+
+    /// Applies the head of a large collection.
+    void writeHead(Dot dot, Key key, RowSpan rows) {
+        StoredObject after = StoredObject.of(
+                VersionVector.of(dot), List.of(new Sibling(dot, 1, new OperationId(1, 1), null, null, rows)));
+        record(key, List.of(dot), rowOf(key), after);
         put(key, after);
     }
 
