@@ -43,8 +43,8 @@ class Connection:
         lines = []
         for command in commands:
             lines.append(f"*{len(command)}\r\n")
-            lines.extend(f"${len(word)}\r\n{word}\r\n" for word in command)
-        self.socket.sendall("".join(lines).encode("ascii"))
+            lines.extend(f"${len(word.encode())}\r\n{word}\r\n" for word in command)
+        self.socket.sendall("".join(lines).encode())
         return [self.read_reply() for _ in commands]
 
     def read_reply(self):
