@@ -52,7 +52,7 @@ public final class DamagedDatabase {
     /// Returns why there can be no second database now, or null if there can.
     private @Nullable String obstacle() throws IOException {
         if (Files.exists(old)) {
-            return old + " is left from earlier damage. Replace the disk, or move that directory away";
+            return old + " is left from earlier damage. Move that directory away and start again, or replace the disk";
         }
         long spareBytes = Files.getFileStore(directory).getUsableSpace() - settings.reserveBytes();
         return spareBytes < SetAside.sizeOf(database)

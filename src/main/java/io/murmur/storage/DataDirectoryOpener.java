@@ -51,6 +51,8 @@ final class DataDirectoryOpener {
 
     private static final String REFILL_ADVICE = ". To repair it, " + Remedy.REFILL_OR_RESTORE + ".";
 
+    private static final String FALLBACK_ADVICE = ". If the next start fails too, " + Remedy.REFILL_OR_RESTORE + ".";
+
     private static final long NO_FORMAT = 0;
 
     /// An open database with its format version and chain number.
@@ -226,7 +228,9 @@ final class DataDirectoryOpener {
             }
             return !isMarked && hadDatabase && Damage.markIfCauseOf(damaged, databaseDirectory)
                     ? openExisting(lock, identity, acceptLoss)
-                    : refuse(Opening.Reason.DAMAGED, damaged.getMessage() + REFILL_ADVICE);
+                    : refuse(
+                            Opening.Reason.DAMAGED,
+                            damaged.getMessage() + (isMarked ? FALLBACK_ADVICE : REFILL_ADVICE));
         }
         Database database = openedDatabase.database();
         Opening.Refused unknown = checkFormat(openedDatabase, acceptLoss);

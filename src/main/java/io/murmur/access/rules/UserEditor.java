@@ -18,8 +18,9 @@ public final class UserEditor {
     /// In a rule, `>` and `<` precede a password, and `#` and `!` its hash.
     private static final String PASSWORD_SIGNS = "><#!";
 
-    /// Matches the invalid rules that an error may quote. Any other word may be a password without its `>`.
-    private static final String QUOTABLE = "[~&(].*|%\\w*~.*|[+-]@?[A-Za-z|._-]*";
+    /// Matches the invalid rules that an error may quote. Any other word may be a password without its `>`, or may
+    /// contain a password after a missing space.
+    private static final String QUOTABLE = "([~&(]|%\\w*~)[^" + PASSWORD_SIGNS + "]*|[+-]@?[A-Za-z|._-]*";
 
     private final @Nullable CommandTable table;
     private final String name;

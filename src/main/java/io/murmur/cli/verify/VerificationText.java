@@ -135,9 +135,9 @@ final class VerificationText {
                 "Only recently written keys differ, but some partitions were written to continuously; verify"
                         + " again when there are fewer writes.";
             case "damaged" ->
-                "Some rows are corrupt; other replicas serve their keys. While those are up: stop the"
-                        + " node named above, move the directory db out of its data directory, start it once with"
-                        + " --accept-loss.";
+                "Some rows are corrupt. Other replicas serve and restore their keys, so verify again in a minute. If"
+                        + " they stay corrupt, stop the node named above while the others are up, move the directory db"
+                        + " out of its data directory, and start it once with --accept-loss.";
             default ->
                 "Replicas differ. Anti-entropy repairs the differences that it detects within seconds, so verify"
                         + " again. The keys that differ are listed above.";

@@ -95,6 +95,7 @@ final class AccessReaderTest {
                         + " modifier '...' (rule 2) of user ann: allowed are on, off",
                 "ann.rules = \">a hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
                 "ann.rules = \">a -hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
+                "ann.rules = \"off (>hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
                 "ann.rules = \"off %hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '...' (rule 2)",
                 "ann.rules = \"off <hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '<...' (rule 2)",
                 "ann.rules = \"off !hidden1\" | murmur.access.users.ann: Error in ACL SETUSER modifier '!...' (rule 2)",
