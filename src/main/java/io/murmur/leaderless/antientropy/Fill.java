@@ -81,8 +81,10 @@ final class Fill {
             phase.begin(now, out);
             return;
         }
+        List<Integer> completedPartitions =
+                phase instanceof KeySweep sweep ? sweep.partitions() : ((ClockCatchUp) phase).caughtUp();
         // A fill has a single partition, so an empty list means that the phase could not complete it.
-        if ((phase instanceof KeySweep sweep ? sweep.partitions() : ((ClockCatchUp) phase).caughtUp()).isEmpty()) {
+        if (completedPartitions.isEmpty()) {
             failure = "the epoch has changed, or a row could not be read or stored";
             return;
         }
