@@ -221,12 +221,14 @@ class FillUnderLoadTest {
                 requests.add(request);
                 boolean isPage = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.ShowKeys;
                 write(isPage && to.equals(SOURCE) ? writesPerPage : 0);
-                for (Output<ExchangeNotice> answer : (to.equals(SOURCE) ? source : target).on(TARGET, request, now)) {
-                    if (answer instanceof Output.Send<ExchangeNotice>(_, SyncReply reply, _)) {
-                        fill.onReply(to, alteration.apply(reply), now, out);
-                    }
-                }
+                SyncReply reply = replyOf(to.equals(SOURCE) ? source : target, request, now);
+                fill.onReply(to, alteration.apply(reply), now, out);
             }
         }
+    }
+
+    private static SyncReply replyOf(ModelNode node, SyncRequest request, Now now) {
+        var answer = (Output.Send<ExchangeNotice>) node.on(TARGET, request, now).getFirst();
+        return (SyncReply) answer.message();
     }
 }
