@@ -331,6 +331,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
         beginTraceStep(ticket);
         ticket.setOperation(operation);
+        ticket.extendIfLarge(now);
         if (requests.isFull()) {
             ticket.fail(Failure.OVERLOADED, out);
             return;

@@ -114,11 +114,24 @@ final class Ticket {
 
     /// Gives the operation an [ExtendedTime], here and on the node that has forwarded it.
     void extend(Now now, Outputs<Outcome> out) {
-        extension = new ExtendedTime(trace.arrivedNanos(), deadlineNanos, now);
-        deadlineNanos = extension.deadlineNanos();
+        extendHere(now);
         if (forwarder != null) {
             out.send(forwarder, new ReplicaReply.NeedsTime(requestId));
         }
+    }
+
+    /// Gives the operation an [ExtendedTime] if its size alone calls for one. Each node decides that by itself.
+    void extendIfLarge(Now now) {
+        ClientOperation inner =
+                operation instanceof ClientOperation.InSession session ? session.operation() : operation;
+        if (extension == null && inner instanceof ClientOperation.Put put && ExtendedTime.isNeededBy(put.mutation())) {
+            extendHere(now);
+        }
+    }
+
+    private void extendHere(Now now) {
+        extension = new ExtendedTime(trace.arrivedNanos(), deadlineNanos, now);
+        deadlineNanos = extension.deadlineNanos();
     }
 
     boolean isExtended() {

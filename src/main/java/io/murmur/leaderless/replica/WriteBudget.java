@@ -23,8 +23,8 @@ final class WriteBudget {
     /// The limit on the rows that are read, and also on those that are written. One row may have any size.
     private static final long BYTES_MAX = CommandRunner.BYTES_MAX;
 
-    private static final int QUICK_ROWS_MAX = 1_000;
-    private static final long QUICK_BYTES_MAX = 1 << 20;
+    private static final int QUICK_ROWS_MAX = ExtendedTime.QUICK_ROWS_MAX;
+    private static final long QUICK_BYTES_MAX = ExtendedTime.QUICK_BYTES_MAX;
 
     /// [#ROWS_MAX] already allows for this much of a row's key.
     private static final int FREE_KEY_BYTES = 160;

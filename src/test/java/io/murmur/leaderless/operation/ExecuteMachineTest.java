@@ -15,6 +15,7 @@ import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.TestCluster;
+import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -27,8 +28,10 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
+import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.value.type.counter.CounterAdd;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
@@ -41,6 +44,7 @@ import io.murmur.machine.RecordedOutputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
+import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.ServiceTime;
 import java.util.ArrayList;
 import java.util.List;
@@ -547,6 +551,22 @@ class ExecuteMachineTest {
                 forward.to(), new ReplicaReply.NeedsTime(correlation), ServiceTime.unknown(0)));
 
         assertEndsOnlyAfterLongSilenceOf(List.of(forward.to()));
+    }
+
+    @Test
+    void writeOfManyElementsWaitsForABusyReplicaThatHasNotAskedForTime() {
+        replicas = List.of(B, C, new NodeId(0xD));
+        restart(Safeguards.ALL);
+        List<PutElements.Entry> fields = IntStream.rangeClosed(0, ExtendedTime.QUICK_ROWS_MAX)
+                .mapToObj(number -> new PutElements.Entry(Value.of("f" + number), RESULT))
+                .toList();
+        var write = new ClientOperation.Put(
+                PASSIVE, new PutElements(KeyType.HASH, fields), null, new OperationId(1, 1), AttemptCount.ONLY, 0);
+        tell(new CoordinatorInput.Submitted(1, write, 5_000, new OperationTrace(A, 0, false)));
+
+        tick(60_000);
+
+        assertEndsOnlyAfterLongSilenceOf(List.of(pending.getFirst().to()));
     }
 
     @Test

@@ -1,8 +1,10 @@
 package io.murmur.leaderless.replica.message;
 
+import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.machine.Now;
 
-/// The time of an operation that has [proved large][ReplicaReply.NeedsTime]. Mutable.
+/// The time of an operation that names many elements, or has [proved large][ReplicaReply.NeedsTime]. Mutable.
 ///
 /// The largest command needs about ten seconds of processor time on each replica that has just started, and a busy
 /// machine multiplies that. No estimate is safe, and giving up would not stop the work. So the deadline is far away,
@@ -11,6 +13,11 @@ import io.murmur.machine.Now;
 public final class ExtendedTime {
     public static final long MILLIS = 300_000;
     public static final long SILENCE_MILLIS_MAX = 15_000;
+
+    /// The number and the size of the rows for which the ordinary timeout is enough.
+    public static final int QUICK_ROWS_MAX = 1_000;
+
+    public static final long QUICK_BYTES_MAX = 1 << 20;
 
     /// No operation may last longer than the greatest `command-timeout`, on which the restore of rows relies.
     public static final long LIFETIME_MILLIS_MAX = 600_000;
@@ -31,6 +38,13 @@ public final class ExtendedTime {
                 MILLIS * NANOS_PER_MILLI, LIFETIME_MILLIS_MAX * NANOS_PER_MILLI - (now.nanos() - arrivedNanos));
         this.deadlineNanos = now.nanos() + Math.max(leftNanos, earlierDeadlineNanos - now.nanos());
         this.silenceEndsNanos = now.nanos();
+    }
+
+    /// Returns whether a write is large whatever its key holds. Earlier large commands may keep its replica busy for
+    /// longer than the ordinary timeout, so it must not wait for that replica to ask for time.
+    public static boolean isNeededBy(Mutation write) {
+        return write instanceof ElementRule change
+                && (change.names().size() > QUICK_ROWS_MAX || write.addedBytes() > QUICK_BYTES_MAX);
     }
 
     public long deadlineNanos() {
