@@ -141,6 +141,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private final BatchGatherer gatherer;
     private final LaneOutputs outputs;
     private final LaneTables tables;
+    private final SurveyQueue surveys = new SurveyQueue();
     private final LaneCollections collections;
     private final LaneCapacity capacity;
     private final TimerScheduler<Command> timers;
@@ -252,7 +253,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private void release() {
         Now now = dependencies.clock().now();
         collections.onBatchEnded(now);
-        if (capacity.hasMoreWork(now)) {
+        if (capacity.hasMoreWork(now) || !surveys.isEmpty()) {
             boolean _ = inbox.offer(new WorkLeft());
         }
         if (ticksSlowly && isBusy(now)) {
@@ -277,6 +278,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                     && change.request() instanceof ReplicaRequest.KeyChange;
             return (sharesObject || !now.hasReached(deadlineNanos)) && !gatherer.isFull();
         });
+        surveys.takeTurn(dependencies.clock()::now, asked -> tables.answer(state, asked.survey(), asked.answer()));
         // Evictions are decided last, so that a write in the same batch saves its key.
         capacity.takeEvictions()
                 .forEach(eviction -> gatherer.add(dependencies.self().node(), eviction));
@@ -289,8 +291,8 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Handles one command from the inbox. No batch is being written at this point, so the whole state is durable
     /// and the table matches it.
     private void gather(Command command, LaneState state, Now now) {
-        if (command instanceof Command.Survey(var survey, var answer)) {
-            tables.answer(state, survey, answer);
+        if (command instanceof Command.Survey survey) {
+            surveys.add(survey);
         } else if (command instanceof Command.VictimChecked(var from, var reply)) {
             ReplicaRequest.Merge missed = capacity.onReply(from, reply);
             if (missed != null) {
