@@ -10,11 +10,11 @@ package io.murmur.machine;
 public enum Safeguard {
     /// A write is acknowledged only after it is durable. Protects: durability.
     ANSWER_AFTER_SYNC,
-    /// A record of the row journal is deleted only when the tables have all of its rows. Protects: durability.
+    /// A record of the leaderless log is released only when RocksDB has all of its rows. Protects: durability.
     KEEP_RECORDS_OF_DIRTY_ROWS,
-    /// Rows go directly to the tables only after the delayed rows of their partitions. Protects: an older version of a
-    /// row never hides or replaces a newer one.
-    SETTLE_BEFORE_DIRECT_WRITE,
+    /// After a crash, a row that the log puts and then deletes is deleted from RocksDB too. Protects: a deleted row
+    /// never returns.
+    REPLAY_EVERY_DELETE,
     /// The copy of a damaged database is used only if the replica can tell which rows it lacks. Protects: durability.
     SALVAGE_ACCOUNTS_FOR_GAPS,
     /// A replica takes the counters for dots from a range that it has durably leased in advance. After a restart it

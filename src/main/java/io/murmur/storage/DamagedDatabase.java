@@ -9,6 +9,7 @@ import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.StorageSettings;
 import io.murmur.storage.rows.RowFiles;
 import io.murmur.storage.salvage.Salvage;
+import io.murmur.storage.tables.Replay;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;
@@ -83,6 +84,7 @@ public final class DamagedDatabase {
             Directories.delete(copy);
             throw failure;
         }
+        Replay.copyLog(database, copy);
         rename(copy, finished);
         rename(database, old);
         LOG.warn(

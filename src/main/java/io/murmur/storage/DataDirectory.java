@@ -11,8 +11,8 @@ import io.murmur.storage.rocks.CommitterRules;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.StorageCounters;
 import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.storage.rocks.WriteBack;
 import io.murmur.storage.rocks.WriteRequest;
+import io.murmur.storage.tables.Tables;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.OverlappingFileLockException;
@@ -23,6 +23,8 @@ import java.nio.file.StandardOpenOption;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -30,7 +32,7 @@ import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
 /// The open data directory of a node. It owns the directory lock, the [Identity] file, the RocksDB [Database], and
-/// the [Committer] that writes to the database.
+/// the [Committer] that writes to it through [Tables].
 ///
 /// The committer numbers its writes consecutively. This *chain number* is stored with each write, so that a database
 /// that was rolled back can be detected.
@@ -55,13 +57,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     private final FileChannel lock;
     private final DurableFile identityFile;
     private final Database database;
-    private final WriteBack writeBack;
+    private final Tables tables;
     private final Committer committer;
     private final DiskSpace diskSpace;
     private final StorageCounters counters;
     private final ObjectTable objects;
     private final ThreadPoolExecutor readers;
     private final SpaceReclaimer reclaimer;
+    private final ConcurrentMap<String, Long> writtenSequences = new ConcurrentHashMap<>();
     private final long openedChain;
     private final RandomGenerator random;
     private Identity identity;
@@ -81,13 +84,19 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         this.rebuilding = parts.rebuilding();
         this.openedChain = parts.chain();
         this.database = parts.database();
-        this.writeBack = parts.writeBack();
-        enableWriteBackIfAllowed();
+
         this.counters = new StorageCounters();
         this.diskSpace = new DiskSpace(path, settings.reserveBytes());
+        this.tables = new Tables(
+                database,
+                settings,
+                new Tables.Disk(diskSpace::hasSpaceFor, diskSpace::canFit),
+                this::onCheckpointFailure,
+                Safeguards.ALL);
+        allowLogIfSafe();
         CommitterRules rules =
                 new CommitterRules(settings.queueMax(), diskSpace::hasSpaceFor, Safeguards.ALL, onFatalFailure);
-        this.committer = new Committer(writeBack, parts.chain(), counters, rules);
+        this.committer = new Committer(tables, parts.chain(), counters, rules);
         this.readers = new ThreadPoolExecutor(
                 READER_THREADS,
                 READER_THREADS,
@@ -98,11 +107,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
                         .name("murmur-storage-reader-", 0)
                         .daemon(true)
                         .factory());
-        this.objects = new ObjectTable(database, writeBack);
+        this.objects = new ObjectTable(database, tables.cache());
         this.reclaimer = new SpaceReclaimer(diskSpace);
-        LeaderlessSpace space = new LeaderlessSpace(database, writeBack);
-        reclaimer.add(() -> space);
+        reclaimer.add(() -> tables);
         committer.start();
+    }
+
+    private void onCheckpointFailure(StorageFailure cause) {
+        committer.abort(cause);
     }
 
     /// Opens the data directory in `path`, or creates it if it is blank.
@@ -142,14 +154,14 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
             Identity raised = identity.withLevel(level);
             identityFile.write(raised.encode());
             identity = raised;
-            enableWriteBackIfAllowed();
+            allowLogIfSafe();
         }
     }
 
-    /// Uses the row journal once the releases that would ignore it refuse this directory.
-    private void enableWriteBackIfAllowed() {
-        if (Feature.WRITE_BACK.isAvailableAt(identity.level())) {
-            writeBack.enable();
+    /// Uses the log once the releases that would ignore it refuse this directory.
+    private void allowLogIfSafe() {
+        if (Feature.BATCH_LOG.isAvailableAt(identity.level())) {
+            tables.allowLog();
         }
     }
 
@@ -266,13 +278,19 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return committer.submit(request);
     }
 
-    /// Runs `read` on a reader thread after all writes queued so far have completed.
+    /// Returns the last sequence number that each journal has written since this directory was opened.
+    ConcurrentMap<String, Long> writtenSequences() {
+        return writtenSequences;
+    }
+
+    /// Runs `read` on a reader thread, after a checkpoint has given RocksDB all writes that are queued so far.
     CompletableFuture<Void> readAfterQueuedWrites(Read read) {
         return committer
                 .submit(WriteRequest.barrier())
                 .thenRunAsync(
                         () -> {
                             try {
+                                tables.checkpoint();
                                 read.run();
                             } catch (StorageFailure failure) {
                                 // A lane cannot start without its journal and its snapshot.
@@ -287,6 +305,10 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     @FunctionalInterface
     interface Read {
         void run() throws StorageFailure;
+    }
+
+    Tables tables() {
+        return tables;
     }
 
     Database database() {
@@ -333,8 +355,7 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
             diskSpace.close();
             committer.close();
             readers.shutdown();
-            boolean synced = syncAll();
-            database.close();
+            boolean synced = closeTables();
             // After a failed write the identity stays marked as unclean.
             if (synced) {
                 identity = identity.markedStoppedAt(committer.chain());
@@ -345,16 +366,16 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         }
     }
 
-    /// Writes the dirty rows to the tables, and syncs all completed writes. Returns false if a write has failed, so
-    /// that the state of the disk is unknown.
-    private boolean syncAll() throws StorageFailure {
-        if (committer.hasFailed()) {
-            return false;
+    /// Makes all completed writes durable. Returns false if a write has failed, so that the state of the disk is
+    /// unknown.
+    private boolean closeTables() throws IOException {
+        try {
+            if (!committer.hasFailed()) {
+                tables.finish();
+            }
+            return !committer.hasFailed();
+        } finally {
+            tables.close();
         }
-        boolean hasSettled = writeBack.settleAll(diskSpace::hasSpaceFor);
-        if (hasSettled || committer.syncedChain() < committer.chain()) {
-            database.syncLog();
-        }
-        return true;
     }
 }

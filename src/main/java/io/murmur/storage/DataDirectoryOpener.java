@@ -1,6 +1,5 @@
 package io.murmur.storage;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.features.Feature;
 import io.murmur.machine.Safeguards;
@@ -14,9 +13,9 @@ import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.LogAudit;
 import io.murmur.storage.rocks.NativeLibrary;
 import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.storage.rocks.WriteBack;
 import io.murmur.storage.rocks.WriteOperations;
 import io.murmur.storage.rows.RowFiles;
+import io.murmur.storage.tables.Replay;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
@@ -55,10 +54,15 @@ final class DataDirectoryOpener {
 
     private static final long NO_FORMAT = 0;
 
-    /// An open database with its format version and chain number.
+    /// An open database with its format version, and the changes that only its log has.
     ///
     /// @param format the format version, or [#NO_FORMAT] if the database has none
-    private record OpenedDatabase(Database database, WriteBack writeBack, long format, long chain) {}
+    private record OpenedDatabase(Database database, Replay replay, long format) {
+        void close() {
+            replay.close();
+            database.close();
+        }
+    }
 
     private final Path directory;
     private final Path databaseDirectory;
@@ -194,13 +198,10 @@ final class DataDirectoryOpener {
         identityFile.write(identity.encode());
         moveIntoPlace();
         Database database = Database.open(databaseDirectory, settings);
-        WriteBack writeBack = WriteBack.recover(database, settings, Safeguards.ALL);
+
         // A blank directory is reported as clean and fresh, without an accepted loss.
         return createOpened(
-                new DataDirectoryParts(directory, lock, identityFile, identity, database, writeBack, 0, false),
-                true,
-                true,
-                false);
+                new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
     }
 
     private void moveIntoPlace() throws IOException {
@@ -220,6 +221,8 @@ final class DataDirectoryOpener {
             }
             if (isMarked) {
                 salvage(identity);
+            } else if (!hadDatabase) {
+                Replay.discardLog(databaseDirectory);
             }
             openedDatabase = openDatabase();
         } catch (StorageFailure damaged) {
@@ -232,19 +235,24 @@ final class DataDirectoryOpener {
                             Opening.Reason.DAMAGED,
                             damaged.getMessage() + (isMarked ? FALLBACK_ADVICE : REFILL_ADVICE));
         }
+        Opening.Refused refusal;
+        try {
+            refusal = recover(openedDatabase, identity, acceptLoss);
+        } catch (IOException failure) {
+            openedDatabase.close();
+            if (!isMarked && Damage.isMarked(databaseDirectory)) {
+                return openExisting(lock, identity, acceptLoss);
+            }
+            throw failure;
+        }
+        if (refusal != null) {
+            openedDatabase.close();
+            return refusal;
+        }
+        openedDatabase.replay().close();
         Database database = openedDatabase.database();
-        Opening.Refused unknown = checkFormat(openedDatabase, acceptLoss);
-        if (unknown != null) {
-            database.close();
-            return unknown;
-        }
-        long chain = openedDatabase.chain();
-        // The identity file has a lower bound for the chain number and, after a clean stop, its exact value.
-        boolean rolledBack = chain < identity.chainFloor() || (identity.isClean() && chain != identity.cleanChain());
-        if (rolledBack && !acceptLoss) {
-            database.close();
-            return refuse(Opening.Reason.ROLLED_BACK, rolledBackMessage(identity, chain) + ACCEPT_LOSS_ADVICE);
-        }
+        long chain = openedDatabase.replay().chain();
+        boolean rolledBack = isRolledBack(identity, chain);
         // A node without its Raft log reports less progress than other nodes remember, so a missing log is also a
         // loss. This loss needs no flag, because the replicas fetch all data before they vote again.
         boolean dataLost =
@@ -256,18 +264,36 @@ final class DataDirectoryOpener {
         }
         boolean incomplete = Files.exists(incompleteMarker);
         return createOpened(
-                new DataDirectoryParts(
-                        directory,
-                        lock,
-                        identityFile,
-                        currentIdentity,
-                        database,
-                        openedDatabase.writeBack(),
-                        chain,
-                        incomplete),
+                new DataDirectoryParts(directory, lock, identityFile, currentIdentity, database, chain, incomplete),
                 identity.isClean(),
                 false,
                 dataLost);
+    }
+
+    /// Gives the database the changes in its log, unless the data directory must be refused.
+    private Opening.@Nullable Refused recover(OpenedDatabase opened, Identity identity, boolean acceptLoss)
+            throws IOException {
+        Opening.Refused unknown = checkFormat(opened, acceptLoss);
+        Replay replay = opened.replay();
+        String hole = replay.hole();
+        if (unknown != null) {
+            return unknown;
+        } else if (hole != null && !acceptLoss) {
+            return refuse(Opening.Reason.HOLE_IN_LOG, hole + ACCEPT_LOSS_ADVICE);
+        } else if (isRolledBack(identity, replay.chain()) && !acceptLoss) {
+            return refuse(Opening.Reason.ROLLED_BACK, rolledBackMessage(identity, replay.chain()) + ACCEPT_LOSS_ADVICE);
+        }
+        if (hole != null) {
+            // The log is deleted next. If the process dies then, the next start must still know of the loss.
+            new DurableFile(oldCopyMarker).write(hole.getBytes(StandardCharsets.UTF_8));
+        }
+        replay.finish(settings);
+        return null;
+    }
+
+    /// The identity file has a lower bound for the chain number and, after a clean stop, its exact value.
+    private static boolean isRolledBack(Identity identity, long chain) {
+        return chain < identity.chainFloor() || (identity.isClean() && chain != identity.cleanChain());
     }
 
     private void salvage(Identity identity) throws IOException {
@@ -330,7 +356,7 @@ final class DataDirectoryOpener {
                 + reachedChain + ": it was lost or rolled back";
     }
 
-    /// Opens the database, and reads its row journal, format version and chain number.
+    /// Opens the database, and reads its format version and its log.
     ///
     /// @throws StorageFailure if any of them cannot be read
     private OpenedDatabase openDatabase() throws IOException {
@@ -339,10 +365,9 @@ final class DataDirectoryOpener {
             byte[] format = database.get(Family.META, Keys.format());
             return new OpenedDatabase(
                     database,
-                    WriteBack.recover(database, settings, Safeguards.ALL),
-                    format == null ? NO_FORMAT : DataDirectory.decodeLong(format),
-                    readChain(database));
-        } catch (StorageFailure damaged) {
+                    Replay.of(database, false, Safeguards.ALL),
+                    format == null ? NO_FORMAT : DataDirectory.decodeLong(format));
+        } catch (IOException damaged) {
             database.close();
             throw damaged;
         }
@@ -365,11 +390,6 @@ final class DataDirectoryOpener {
                         new UnknownFormatException("database", openedDatabase.format(), DataDirectory.FORMAT)
                                         .getMessage()
                                 + ".");
-    }
-
-    private static long readChain(Database database) throws IOException {
-        byte[] row = database.get(Family.META, Keys.chain());
-        return row == null ? 0 : new BytesReader(row).i64();
     }
 
     private Opening createOpened(DataDirectoryParts parts, boolean clean, boolean fresh, boolean lossAccepted)

@@ -1,7 +1,6 @@
 package io.murmur.storage;
 
 import io.murmur.storage.rocks.Database;
-import io.murmur.storage.rocks.WriteBack;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 
@@ -15,6 +14,6 @@ record DataDirectoryParts(
         DurableFile identityFile,
         Identity identity,
         Database database,
-        WriteBack writeBack,
+
         long chain,
         boolean rebuilding) {}

@@ -16,11 +16,11 @@ import org.slf4j.LoggerFactory;
 ///
 /// - Below the reserve, the node rejects new writes until there is enough space again. This limit is checked twice a
 ///   second.
-/// - Below a quarter of the reserve, the thread that writes to RocksDB also rejects writes that are already queued.
+/// - Below a quarter of the reserve, the committer also rejects writes that are already queued.
 ///   This limit is checked before each write.
 ///
 /// If another process fills the disk suddenly, the second check rejects a write that would otherwise fail and stop
-/// the node. The last quarter of the reserve is left for running flushes and compactions.
+/// the node. The last quarter of the reserve is left for checkpoints and compactions.
 final class DiskSpace implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(DiskSpace.class);
@@ -91,6 +91,11 @@ final class DiskSpace implements AutoCloseable {
     /// Returns whether `bytes` can be written without using the last quarter of the reserve.
     boolean hasSpaceFor(long bytes) {
         return usableBytes() - bytes > reserveBytes / 4;
+    }
+
+    /// Returns whether `bytes` can be written at all.
+    boolean canFit(long bytes) {
+        return usableBytes() > bytes;
     }
 
     /// Returns the test for the temporary files of reclaiming. They may use the reserve only to end a shortage,

@@ -19,7 +19,7 @@ import java.util.function.Consumer;
 ///
 /// The highest sequence number of a persistence id is normally that of its last event. Deleting events also stores
 /// the number in a row of its own, in the same write, so that it survives. Reads wait for all writes queued before
-/// them.
+/// them, and for a checkpoint that moves them from the log to RocksDB.
 public final class JournalStore {
 
     /// The kind of a record that was encoded by Pekko's serialization.
@@ -45,6 +45,7 @@ public final class JournalStore {
         private final RowWriter rows = new RowWriter(operations);
         private final List<StorableEvent> events = new ArrayList<>(1);
         private boolean requiresSync;
+        private long lastSequence;
 
         private Append(String persistenceId) {
             this.persistenceId = persistenceId;
@@ -65,6 +66,7 @@ public final class JournalStore {
         }
 
         private void add(long sequence, int kind, byte[] content) {
+            lastSequence = sequence;
             JournalRows.put(operations, chainOffsets, new JournalRows.Event(persistenceId, sequence, kind, content));
         }
 
@@ -73,8 +75,10 @@ public final class JournalStore {
             if (operations.count() == 0) {
                 return CompletableFuture.completedFuture(null);
             }
-            return dataDirectory.submit(
-                    WriteRequest.of(operations, chainOffsets, requiresSync).withOnWriteBegins(this::notifyWriteBegins));
+            return dataDirectory
+                    .submit(WriteRequest.of(operations, chainOffsets, requiresSync)
+                            .withOnWriteBegins(this::notifyWriteBegins))
+                    .thenRun(() -> dataDirectory.writtenSequences().put(persistenceId, lastSequence));
         }
 
         private void notifyWriteBegins(long nanos) {
@@ -164,20 +168,28 @@ public final class JournalStore {
 
     /// Deletes the events up to `toSequence`, inclusive.
     public CompletableFuture<Void> deleteTo(String persistenceId, long toSequence) {
-        return highestSequence(persistenceId).thenCompose(highest -> {
-            if (highest == 0) {
-                return CompletableFuture.completedFuture(null);
-            }
-            WriteOperations operations = new WriteOperations(128);
-            // RocksDB does not count deleted ranges in a memtable. This delete makes `Database.reclaim` flush it.
-            operations.delete(Family.JOURNAL, Keys.event(persistenceId, 0));
-            operations.deleteRange(
-                    Family.JOURNAL,
-                    Keys.event(persistenceId, 0),
-                    Keys.afterEvent(persistenceId, Math.min(toSequence, highest)));
-            operations.put(
-                    Family.JOURNAL, Keys.highestSequence(persistenceId), JournalRows.encodeHighestSequence(highest));
-            return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
-        });
+        // Reading the journal would need a checkpoint.
+        long written = dataDirectory.writtenSequences().getOrDefault(persistenceId, 0L);
+        return (written > 0 && toSequence <= written
+                        ? CompletableFuture.completedFuture(written)
+                        : highestSequence(persistenceId))
+                .thenCompose(highest -> {
+                    if (highest == 0) {
+                        return CompletableFuture.completedFuture(null);
+                    }
+                    WriteOperations operations = new WriteOperations(128);
+                    // RocksDB does not count deleted ranges in a memtable. This delete makes `Database.reclaim` flush
+                    // it.
+                    operations.delete(Family.JOURNAL, Keys.event(persistenceId, 0));
+                    operations.deleteRange(
+                            Family.JOURNAL,
+                            Keys.event(persistenceId, 0),
+                            Keys.afterEvent(persistenceId, Math.min(toSequence, highest)));
+                    operations.put(
+                            Family.JOURNAL,
+                            Keys.highestSequence(persistenceId),
+                            JournalRows.encodeHighestSequence(highest));
+                    return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
+                });
     }
 }

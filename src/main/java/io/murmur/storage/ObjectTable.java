@@ -8,7 +8,7 @@ import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Database.ReadMode;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
-import io.murmur.storage.rocks.WriteBack;
+import io.murmur.storage.tables.WriteBackCache;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -22,14 +22,14 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectTable {
 
     private final Database database;
-    private final WriteBack tables;
+    private final WriteBackCache tables;
     private final ReadMode readMode;
 
-    ObjectTable(Database database, WriteBack tables) {
+    ObjectTable(Database database, WriteBackCache tables) {
         this(database, tables, ReadMode.OFTEN);
     }
 
-    private ObjectTable(Database database, WriteBack tables, ReadMode readMode) {
+    private ObjectTable(Database database, WriteBackCache tables, ReadMode readMode) {
         this.database = database;
         this.tables = tables;
         this.readMode = readMode;
@@ -49,7 +49,7 @@ public final class ObjectTable {
         byte[] rowKey = Keys.object(partition, key);
         byte[] object = tables.get(Family.OBJECTS, rowKey, readMode);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && tables.get(Family.INDEX, rowKey, readMode) != null) {
+        if (object == null && tables.hasStoredIndexRow(rowKey, readMode)) {
             object = tables.get(Family.OBJECTS, rowKey, readMode);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");
@@ -65,7 +65,7 @@ public final class ObjectTable {
 
     /// Removes an object from the cache. Called when its stored row is damaged.
     public void evict(int partition, Key key) throws StorageFailure {
-        database.evictObject(Keys.object(partition, key));
+        tables.evictObject(Keys.object(partition, key));
     }
 
     /// Returns the index row of a key, or null if there is none.

@@ -30,7 +30,7 @@ public final class RowWriter {
         operations.delete(Family.INDEX, rowKey);
     }
 
-    /// Records which key holds the event `dot`.
+    /// Records which key holds the event `dot`. The table must not have this dot yet.
     public void putDot(int partition, Dot dot, Key key) {
         operations.put(Family.DOTS, Keys.dot(partition, dot), key.bytes());
     }

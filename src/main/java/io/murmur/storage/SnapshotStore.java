@@ -171,6 +171,19 @@ public final class SnapshotStore {
     /// Deletes the snapshots within the bounds.
     public CompletableFuture<Void> delete(String persistenceId, Bounds bounds) {
         WriteOperations operations = new WriteOperations(256);
+        if (bounds.fromMillis() <= 0 && bounds.toMillis() == Long.MAX_VALUE && bounds.toSequence() < Long.MAX_VALUE) {
+            // The times do not matter, so this needs no read, and therefore no checkpoint.
+            long from = Math.max(0, bounds.fromSequence());
+            if (from <= bounds.toSequence()) {
+                // RocksDB does not count deleted ranges in a memtable. This delete makes `Database.reclaim` flush it.
+                operations.delete(Family.SNAPSHOTS, Keys.snapshot(persistenceId, from));
+                operations.deleteRange(
+                        Family.SNAPSHOTS,
+                        Keys.snapshot(persistenceId, from),
+                        Keys.snapshot(persistenceId, bounds.toSequence() + 1));
+            }
+            return dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true));
+        }
         return dataDirectory
                 .readAfterQueuedWrites(() -> collectDeletions(persistenceId, bounds, operations))
                 .thenCompose(_ -> dataDirectory.submit(WriteRequest.of(operations, ChainOffsets.NONE, true)));

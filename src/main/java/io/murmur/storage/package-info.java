@@ -1,10 +1,10 @@
 /// The data directory of a node: an identity file, a RocksDB database, and the single thread that writes to the
 /// database. [DataDirectory] is the entry point. It opens a directory, or reports why the directory cannot be used.
 ///
-/// All changes of the data go through [Committer]. It combines the queued requests into one RocksDB write and
+/// All changes of the data go through [Committer]. It combines the queued requests into one write and
 /// syncs once (group commit without a timer). A journal record and the rows that it changes are in the same write. So
-/// the rows always match the journal, and truncating the journal is always safe. Small rows first go to the row journal
-/// of [io.murmur.storage.rocks.WriteBack], and to the tables later.
+/// the rows always match the journal, and truncating the journal is always safe. A write goes to a log first, and to
+/// RocksDB at the next checkpoint ([io.murmur.storage.tables.Tables]).
 ///
 /// Invariants:
 ///

@@ -154,7 +154,7 @@ class ActiveReplicationSimulationTest {
                     SILENCE_NEEDS_PROBES,
                     FOLLOW_OWN_WRITES,
                     KEEP_RECORDS_OF_DIRTY_ROWS,
-                    SETTLE_BEFORE_DIRECT_WRITE,
+                    REPLAY_EVERY_DELETE,
                     VOTE_IS_SYNCED,
                     APPEND_IS_SYNCED,
                     COMMIT_OWN_TERM,

@@ -1,11 +1,13 @@
 package io.murmur.storage;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.machine.Key;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.StorageSettings;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -46,6 +48,25 @@ public final class DataDirectories {
     /// Releases up to 520e5395 open only format 1.
     public static int identityFormat(Path folder) throws IOException {
         return Files.readAllBytes(folder.resolve(DataDirectory.IDENTITY))[9];
+    }
+
+    /// Returns the segment files of the log of a data directory that was not closed, oldest first.
+    public static List<Path> segments(Path folder) throws IOException {
+        return Directories.listEntries(folder.resolve("db/journal")).stream()
+                .filter(file -> file.toString().endsWith(".log"))
+                .sorted()
+                .toList();
+    }
+
+    /// Copies an open data directory as a kill would leave it, once its log has its spare segments.
+    public static void copyKilled(Path from, Path to) throws Exception {
+        await("the log has its spare segments", () -> Files.notExists(from.resolve("db/journal")) || isListed(from, 3));
+        copy(from, to);
+    }
+
+    private static boolean isListed(Path folder, long segment) throws IOException {
+        ByteBuffer list = ByteBuffer.wrap(Files.readAllBytes(folder.resolve("db/journal/segments")));
+        return Math.max(list.getLong(48), list.getLong(4096 + 48)) >= segment;
     }
 
     public List<StorageFailure> failures() {

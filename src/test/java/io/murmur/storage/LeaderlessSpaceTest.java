@@ -1,5 +1,6 @@
 package io.murmur.storage;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -8,8 +9,9 @@ import io.murmur.machine.Safeguards;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.storage.rocks.WriteBack;
 import io.murmur.storage.rocks.WriteOperations;
+import io.murmur.storage.tables.OpenTables;
+import io.murmur.storage.tables.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -27,11 +29,10 @@ final class LeaderlessSpaceTest {
     /// A deleted key is a small object until it is purged, which may take as long as a replica is away.
     @ParameterizedTest
     @CsvSource({"24000, 400", "10, 1000000"})
-    void freesObjectsThatDelayedTombstonesReplace(int keys, int bytes, @TempDir Path folder) throws IOException {
-        try (Database database = Database.open(folder.resolve("db"), StorageSettings.DEFAULT)) {
-            WriteBack tables = WriteBack.recover(database, StorageSettings.DEFAULT, Safeguards.ALL);
-            tables.enable();
-            LeaderlessSpace space = new LeaderlessSpace(database, tables);
+    void freesObjectsThatDelayedTombstonesReplace(int keys, int bytes, @TempDir Path folder) throws Exception {
+        try (OpenTables tables = new OpenTables(folder.resolve("db"), StorageSettings.DEFAULT, Safeguards.ALL)) {
+            Database database = tables.database();
+            Tables space = tables.tables();
             write(tables, keys, bytes);
             idle(space);
             assertTrue(database.estimatedBytes(Family.OBJECTS) > 9 * MIB);
@@ -41,28 +42,29 @@ final class LeaderlessSpaceTest {
             // The estimates include an empty memtable.
             long objects = database.estimatedBytes(Family.OBJECTS);
             assertTrue(objects < 4 * MIB, objects + " bytes of objects");
-            long rowJournal = database.estimatedBytes(Family.META);
-            assertTrue(rowJournal < 5 * MIB, rowJournal + " bytes of the row journal");
+            await(
+                    "the log shrinks",
+                    () -> Directories.listEntries(folder.resolve("db/journal")).size() <= 4);
             space.inspectSpace(false, _ -> true);
             assertFalse(space.compactIfDue(_ -> true));
         }
     }
 
-    private void write(WriteBack tables, int keys, int bytes) throws IOException {
+    private void write(OpenTables tables, int keys, int bytes) throws IOException {
         WriteOperations operations = new WriteOperations(1024);
         for (int number = 0; number < keys; number++) {
             byte[] object = new byte[bytes];
             random.nextBytes(object);
             new RowWriter(operations).putObject(number % 256, Key.of("key" + number), object, new byte[1]);
             if (number % 100 == 0 || number == keys - 1) {
-                tables.write(operations.toBatch(), false);
+                tables.write(batch -> batch.append(operations));
                 operations.reset();
             }
         }
     }
 
     /// Does what the reclaimer does in the minute after the last write.
-    private static void idle(LeaderlessSpace space) throws IOException {
+    private static void idle(Tables space) throws IOException {
         for (int inspection = 0; inspection < 3; inspection++) {
             space.inspectSpace(false, _ -> true);
             for (int steps = 0; space.compactIfDue(_ -> true); steps++) {

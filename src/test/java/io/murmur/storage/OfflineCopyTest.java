@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.backup.Manifest;
@@ -51,7 +52,7 @@ class OfflineCopyTest {
             dataDirectory.file("formation").write(new byte[] {1, 2, 3});
             identity = dataDirectory.identity();
         }
-        // The first half of the writes ends up in tables, the second half stays in the log.
+        // The first half of the writes ends up in tables, the second half stays in RocksDB's log.
         for (long first = 1; first <= WRITES; first += WRITES / 2) {
             try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
                 for (long number = first; number < first + WRITES / 2; number++) {
@@ -261,6 +262,12 @@ class OfflineCopyTest {
 
     @Test
     void refusesADataDirectoryWithAHoleInItsLog() throws Exception {
+        DataDirectories.setLevel(data, Feature.BATCH_LOG.level() - 1);
+        try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
+            for (long number = WRITES + 1; number <= WRITES + 5; number++) {
+                DataDirectories.append(dataDirectory, "a", number).join();
+            }
+        }
         Path log = LogAudit.listLogs(data.resolve("db")).getLast();
         flip(log, 40);
         String sentence = refusal(OfflineCopy.copy(data, backup));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.storage.rocks.LogAudit;
 import io.murmur.testing.Tier;
 import java.io.IOException;
@@ -21,12 +22,13 @@ import java.util.Random;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+/// Covers the time of an upgrade, in which writes go directly to RocksDB and its own log.
+///
 /// Tests that real RocksDB files hold every acknowledged write after a power cut, and a prefix of the other writes.
 /// Damage in the middle of the log must be noticed.
 ///
 /// The test notes the length of the log at each acknowledgement. A simulated power cut keeps the log up to that
-/// length. Later bytes are kept, truncated or overwritten at random. [io.murmur.storage.faults.RecordedPowerCutTest]
-/// shows that the log is synced up to that length.
+/// length. Later bytes are kept, truncated or overwritten at random.
 class PowerCutTest {
 
     private static final int WRITES = 120;
@@ -80,6 +82,8 @@ class PowerCutTest {
 
     private List<Acknowledged> writeAndCopy(Path data, Path copy) throws IOException {
         List<Acknowledged> acknowledged = new ArrayList<>();
+        dataDirectories.opened(data).close();
+        DataDirectories.setLevel(data, Feature.BATCH_LOG.level() - 1);
         try (DataDirectory dataDirectory = dataDirectories.opened(data)) {
             for (int number = 1; number <= WRITES; number++) {
                 DataDirectories.append(dataDirectory, "a", number).join();

@@ -81,7 +81,8 @@ public enum Feature {
     /// Raft log entries can hold patches of rows instead of whole rows.
     ROW_PATCHES(12),
 
-    /// A data directory can hold rows of leaderless keys that are only in its row journal.
+    /// A data directory can hold rows of leaderless keys that are only in its row journal. Only older releases write
+    /// it.
     WRITE_BACK(12),
 
     /// Namespaces and databases can have size limits. Nodes exchange sizes and uses of keys, and store sizes.
@@ -146,7 +147,9 @@ public enum Feature {
     HIDDEN_WRITES(19),
 
     /// A move or a rebuild can fetch the objects of many keys by name.
-    KEY_SWEEPS(19);
+    KEY_SWEEPS(19),
+    /// A data directory can hold leaderless writes that are only in the log of its database.
+    BATCH_LOG(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 19;

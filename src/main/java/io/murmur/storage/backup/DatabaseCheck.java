@@ -1,6 +1,5 @@
 package io.murmur.storage.backup;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.machine.Safeguards;
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Database;
@@ -8,8 +7,8 @@ import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.JournalRows;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
-import io.murmur.storage.rocks.StorageSettings;
-import io.murmur.storage.rocks.WriteBack;
+import io.murmur.storage.tables.Replay;
+import java.io.IOException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Predicate;
 
@@ -32,13 +31,26 @@ public final class DatabaseCheck {
     ///
     /// @param isIntactSnapshot tests whether the row of a snapshot is intact
     /// @throws StorageFailure if the database is damaged. The message says where
-    public static Content verify(Database database, Predicate<byte[]> isIntactSnapshot) throws StorageFailure {
+    public static Content verify(Database database, Predicate<byte[]> isIntactSnapshot) throws IOException {
         database.verify();
-        long keys = countObjects(database);
+        try (Replay replay = Replay.of(database, true, Safeguards.ALL)) {
+            String hole = replay.hole();
+            if (hole != null) {
+                throw new StorageFailure(hole);
+            }
+            return verify(database, replay, isIntactSnapshot);
+        }
+    }
+
+    private static Content verify(Database database, Replay replay, Predicate<byte[]> isIntactSnapshot)
+            throws StorageFailure {
+        long keys = count(database, Family.OBJECTS, (key, _) -> Keys.isOfClientKey(key))
+                + countChanges(database, replay, Family.OBJECTS, Keys::isOfClientKey);
         // The counts of these two families are not needed. Reading their rows verifies them.
         count(database, Family.INDEX, (_, _) -> true);
         count(database, Family.DOTS, (_, _) -> true);
-        long records = count(database, Family.JOURNAL, DatabaseCheck::isEvent);
+        long records = count(database, Family.JOURNAL, DatabaseCheck::isEvent)
+                + countChanges(database, replay, Family.JOURNAL, Keys::isEvent);
         long snapshots = count(database, Family.SNAPSHOTS, (key, row) -> {
             if (!isIntactSnapshot.test(row)) {
                 throw new StorageFailure("the checksum of snapshot " + Keys.sequenceOf(key) + " of "
@@ -46,20 +58,19 @@ public final class DatabaseCheck {
             }
             return true;
         });
-        byte[] chain = database.get(Family.META, Keys.chain());
-        return new Content(chain == null ? 0 : new BytesReader(chain).i64(), keys, records, snapshots);
+        return new Content(
+                replay.chain(), keys, records, snapshots + countChanges(database, replay, Family.SNAPSHOTS, _ -> true));
     }
 
-    /// Counts the objects, including those that only the row journal holds.
-    private static long countObjects(Database database) throws StorageFailure {
+    /// Returns the number of selected rows that the log adds, less those that it deletes one by one.
+    private static long countChanges(Database database, Replay replay, Family family, Predicate<byte[]> isSelected)
+            throws StorageFailure {
         AtomicLong count = new AtomicLong();
-        WriteBack.recover(database, StorageSettings.DEFAULT, Safeguards.ALL)
-                .scan(
-                        Family.OBJECTS,
-                        Keys.partitionStart(0),
-                        Keys.partitionStart(0xFFFF),
-                        Database.ReadMode.ONCE,
-                        (key, _) -> count.addAndGet(Keys.isOfClientKey(key) ? 1 : 0) >= 0);
+        replay.visit(family, (key, exists) -> {
+            if (isSelected.test(key)) {
+                count.addAndGet((exists ? 1 : 0) - (database.get(family, key) == null ? 0 : 1));
+            }
+        });
         return count.get();
     }
 

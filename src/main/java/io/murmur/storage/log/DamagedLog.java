@@ -9,6 +9,7 @@ public final class DamagedLog extends IOException {
 
     private final String file;
     private final long position;
+    private final String problem;
 
     DamagedLog(String file, long position, String problem) {
         super("the log is damaged: " + file + ", byte " + position + ": " + problem
@@ -17,6 +18,12 @@ public final class DamagedLog extends IOException {
                 + " data from the other nodes, as with an empty disk");
         this.file = file;
         this.position = position;
+        this.problem = problem;
+    }
+
+    /// Returns where and how the log is damaged, without advice.
+    public String finding() {
+        return file + ", byte " + position + ": " + problem;
     }
 
     public String file() {

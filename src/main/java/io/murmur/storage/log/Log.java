@@ -4,6 +4,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.Safeguard;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -12,7 +13,7 @@ import java.util.List;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
-/// The write-ahead log of the shard: a sequence of byte records, numbered from 1 and stored in preallocated segment
+/// A write-ahead log: a sequence of byte records, numbered from 1 and stored in preallocated segment
 /// files. A record is durable once [Listener#synced] has reported its number. Not thread-safe.
 ///
 /// [#append] writes a record and [#sync] makes it durable. [#beginWrite] lets another thread do both.
@@ -138,6 +139,30 @@ public final class Log implements AutoCloseable {
         return new Log(settings, listener, failure, opener.open(reader));
     }
 
+    /// Replays the log in `directory`, if there is one, without opening it for further records.
+    ///
+    /// @param isReadOnly whether no file may change. Otherwise all replayed records are durable on return
+    /// @throws DamagedLog if data is missing that was once on disk
+    public static void replay(Path directory, long knownSyncedRecord, Reader reader, boolean isReadOnly)
+            throws IOException {
+        LogOpener.replay(LogDirectory.existing(directory, isReadOnly), knownSyncedRecord, reader, isReadOnly);
+    }
+
+    /// Copies the files of a closed log durably, if there is one.
+    public static void copy(Path from, Path to) throws IOException {
+        for (String name : LogDirectory.existing(from, true).fileNames()) {
+            LogDirectory target = new LogDirectory(to);
+            Files.copy(from.resolve(name), to.resolve(name));
+            LogDisk.File file = target.open(name);
+            try {
+                file.sync();
+            } finally {
+                file.close();
+            }
+            target.sync();
+        }
+    }
+
     /// Returns the number of the last record, synced or not. Returns 0 for a new log.
     public long lastRecord() {
         return lastRecord;
@@ -163,6 +188,18 @@ public final class Log implements AutoCloseable {
     /// rest of the current segment while the next one is being prepared, unless the disk is known to be full.
     public boolean hasSpaceFor(int recordBytes) {
         return hasSpace() || (spaceError() == null && currentSegment.hasSpaceFor(Sector.sectorsFor(recordBytes)));
+    }
+
+    /// Waits until there is space for a record of this length, unless the disk is full.
+    public void awaitSpaceFor(int recordBytes) {
+        if (!hasSpace() && !currentSegment.hasSpaceFor(Sector.sectorsFor(recordBytes))) {
+            supply.replenish();
+        }
+    }
+
+    /// Starts to delete the released segments that wait for reuse.
+    public void deleteReusableSegments() {
+        settings.background().execute(() -> supply.replenish(0));
     }
 
     /// Returns the error of the last attempt to create a segment, or null if there was enough space.

@@ -1,5 +1,6 @@
 package io.murmur.storage.log;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -15,18 +16,32 @@ import org.jspecify.annotations.Nullable;
 final class LogDirectory implements LogDisk {
 
     private final Path directory;
+    private final boolean isReadOnly;
 
     /// Creates `directory` if it does not exist.
     LogDirectory(Path directory) throws IOException {
-        this.directory = directory;
+        this(directory, false);
         if (!Files.isDirectory(directory)) {
             Files.createDirectories(directory);
             syncDirectory(directory.toAbsolutePath().getParent());
         }
     }
 
+    private LogDirectory(Path directory, boolean isReadOnly) {
+        this.directory = directory;
+        this.isReadOnly = isReadOnly;
+    }
+
+    /// Returns a directory without creating it. If it is missing, it has no files.
+    static LogDirectory existing(Path directory, boolean isReadOnly) {
+        return new LogDirectory(directory, isReadOnly);
+    }
+
     @Override
     public List<String> fileNames() throws IOException {
+        if (!Files.exists(directory)) {
+            return List.of();
+        }
         try (Stream<Path> files = Files.list(directory)) {
             return files.map(file -> file.getFileName().toString()).toList();
         }
@@ -37,7 +52,10 @@ final class LogDirectory implements LogDisk {
         Path path = directory.resolve(name);
         return new OpenFile(
                 path,
-                FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
+                isReadOnly
+                        ? FileChannel.open(path, StandardOpenOption.READ)
+                        : FileChannel.open(
+                                path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE));
     }
 
     @Override

@@ -8,7 +8,7 @@ public final class LogFull extends IOException {
 
     private static final long serialVersionUID = 1L;
 
-    LogFull() {
+    public LogFull() {
         super("the log has no space for this record; nothing was written");
     }
 }

@@ -1,5 +1,6 @@
 package io.murmur.storage.log;
 
+import io.murmur.machine.Safeguards;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -32,9 +33,35 @@ final class LogOpener {
         this.segmentList = SegmentList.open(disk, logId, knownSyncedRecord);
     }
 
+    /// See [Log#replay].
+    static void replay(LogDisk disk, long knownSyncedRecord, Log.Reader reader, boolean isReadOnly) throws IOException {
+        if (knownSyncedRecord == 0 && !SegmentList.hasSegments(disk)) {
+            return;
+        }
+        SegmentList list = SegmentList.open(disk, 0, knownSyncedRecord);
+        SegmentList.Content content = list.content();
+        list.close();
+        List<Segment> segments = new ArrayList<>();
+        try {
+            var _ = unlistedFiles(disk, content);
+            for (long number = content.firstSegment(); number <= content.lastSegment(); number++) {
+                segments.add(Segment.open(disk, number, content.logId()));
+            }
+            Recovery recovery = new Recovery(disk, Safeguards.ALL, reader, segments, content.firstRecord());
+            recovery.run(knownSyncedRecord);
+            if (!isReadOnly) {
+                recovery.rewriteUnconfirmed();
+            }
+        } finally {
+            for (Segment segment : segments) {
+                segment.file().close();
+            }
+        }
+    }
+
     InitialState open(Log.Reader reader) throws IOException {
-        List<String> unlistedFiles = unlistedFiles();
         SegmentList.Content content = segmentList.content();
+        List<String> unlistedFiles = unlistedFiles(disk, content);
         List<Segment> listedSegments = new ArrayList<>();
         try {
             for (long number = content.firstSegment(); number <= content.lastSegment(); number++) {
@@ -43,6 +70,7 @@ final class LogOpener {
             Recovery recovery =
                     new Recovery(disk, settings.safeguards(), reader, listedSegments, content.firstRecord());
             recovery.run(knownSyncedRecord);
+            recovery.rewriteUnconfirmed();
             return finishOpening(listedSegments, unlistedFiles, recovery);
         } catch (IOException cause) {
             for (Segment segment : listedSegments) {
@@ -112,13 +140,12 @@ final class LogOpener {
 
     /// Returns the segment files that are not on the list. They were being created or discarded when the process
     /// ended.
-    private List<String> unlistedFiles() throws IOException {
+    private static List<String> unlistedFiles(LogDisk disk, SegmentList.Content content) throws IOException {
         List<String> names = new ArrayList<>();
-        SegmentList.Content content = segmentList.content();
         for (String name : disk.fileNames()) {
             boolean isSegment = Segment.NAME_PATTERN.matcher(name).matches();
             long number = isSegment ? Segment.parseNumber(name) : content.firstSegment();
-            if (number > content.lastSegment() && isSegment && hasRecords(number)) {
+            if (number > content.lastSegment() && isSegment && hasRecords(disk, number)) {
                 throw new DamagedLog(
                         disk.pathOf(SegmentList.NAME), 0, "the list lacks " + name + ", which has records");
             }
@@ -131,7 +158,7 @@ final class LogOpener {
 
     /// Returns whether a segment file holds records. A segment receives records only after it is on the list, so
     /// records in a later segment prove that the list is outdated.
-    private boolean hasRecords(long number) throws IOException {
+    private static boolean hasRecords(LogDisk disk, long number) throws IOException {
         LogDisk.File file = disk.open(Segment.nameOf(number));
         ByteBuffer first = ByteBuffer.allocateDirect(Sector.BYTES);
         file.read(first, Sector.SECTORS_PER_PAGE * Sector.BYTES);

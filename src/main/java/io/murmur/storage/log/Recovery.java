@@ -97,9 +97,6 @@ final class Recovery {
         if (safeguards.has(Safeguard.CHECK_LATER_RECORDS)) {
             checkNoSyncedRecordIsMissing(knownSyncedRecord);
         }
-        if (safeguards.has(Safeguard.WRITE_AGAIN_AT_START)) {
-            rewriteUnconfirmed();
-        }
     }
 
     /// Looks for the next record directly after the last one. Then looks at the start of the next segment, where a
@@ -221,8 +218,8 @@ final class Recovery {
     }
 
     /// Rewrites and syncs the unconfirmed records.
-    private void rewriteUnconfirmed() throws IOException {
-        if (unconfirmed.isEmpty()) {
+    void rewriteUnconfirmed() throws IOException {
+        if (unconfirmed.isEmpty() || !safeguards.has(Safeguard.WRITE_AGAIN_AT_START)) {
             return;
         }
         RecordPosition first = unconfirmed.getFirst();

@@ -48,8 +48,7 @@ final class SegmentList {
     /// @param logId the id to give to a new log
     /// @param knownSyncedRecord the last record that the log must contain
     static SegmentList open(LogDisk disk, long logId, long knownSyncedRecord) throws IOException {
-        boolean hasNoSegments = disk.fileNames().stream()
-                .noneMatch(name -> Segment.NAME_PATTERN.matcher(name).matches());
+        boolean hasNoSegments = !hasSegments(disk);
         if (!hasNoSegments && !disk.fileNames().contains(NAME)) {
             throw new DamagedLog(disk.pathOf(NAME), 0, "the list of segments is missing");
         }
@@ -78,6 +77,11 @@ final class SegmentList {
         newList.write(emptyContent);
         disk.sync();
         return newList;
+    }
+
+    static boolean hasSegments(LogDisk disk) throws IOException {
+        return disk.fileNames().stream()
+                .anyMatch(name -> Segment.NAME_PATTERN.matcher(name).matches());
     }
 
     /// Reads the list in one slot. Returns null if the slot was never written.

@@ -79,7 +79,12 @@ final class SegmentSupply {
     }
 
     /// Removes released segments from the list, and creates the missing spare segments. Blocks.
-    synchronized void replenish() {
+    void replenish() {
+        replenish(settings.reusableSegments());
+    }
+
+    /// @param reusableMax the number of released segments to keep
+    synchronized void replenish(int reusableMax) {
         try {
             if (!closed) {
                 collectReleased();
@@ -88,7 +93,7 @@ final class SegmentSupply {
                 if (listFirst) {
                     unlistReleased();
                 }
-                createMissing();
+                createMissing(reusableMax);
                 if (!listFirst) {
                     unlistReleased();
                 }
@@ -115,12 +120,12 @@ final class SegmentSupply {
         }
     }
 
-    private void createMissing() throws IOException {
+    private void createMissing(int reusableMax) throws IOException {
         boolean hasSpace = true;
         while (hasSpace && ready.size() < settings.spareSegments()) {
             hasSpace = createNext();
         }
-        while (reusable.size() > settings.reusableSegments()) {
+        while (reusable.size() > reusableMax) {
             delete(reusable.remove());
         }
     }

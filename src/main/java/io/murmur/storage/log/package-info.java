@@ -1,4 +1,4 @@
-/// The write-ahead log of a node. Each batch of the shard becomes one record of opaque bytes, with one sync.
+/// A write-ahead log of opaque records. A node has one for its shard, and one for its leaderless database.
 ///
 /// [Log] is the entry point. It writes records into [Segment]s, which are files of fixed size that [SegmentSupply]
 /// prepares in advance and reuses. [Recovery] reads them at startup, and distinguishes an unsynced end from damage.

@@ -1,8 +1,10 @@
 package io.murmur.storage.rocks;
 
+import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Safeguard;
 import io.murmur.storage.failure.StorageFailure;
+import io.murmur.storage.log.LogFull;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
@@ -13,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /// The only source of changes in a data directory (group commit). One thread takes all queued requests, writes them
-/// as one RocksDB batch, syncs once, and then completes their futures. [#submit] is thread-safe and keeps the order
+/// as one batch, syncs once, and then completes their futures. [#submit] is thread-safe and keeps the order
 /// of each submitter's requests.
 ///
 /// State changes:
@@ -25,8 +27,8 @@ import org.jspecify.annotations.Nullable;
 /// affected.
 ///
 /// Every batch has a *chain number*, which is one higher than that of the previous batch. The batch also stores the
-/// highest chain number that was on disk when it was built. With these two numbers, [LogAudit] can distinguish a log
-/// that lost writes from a log whose last writes were never synced.
+/// highest chain number that was on disk when it was built. With these two numbers, [LogAudit] can tell whether
+/// RocksDB's own log has lost writes, while batches go directly there.
 public final class Committer implements AutoCloseable {
 
     private static final int BATCH_REQUESTS_MAX = 1024;
@@ -136,8 +138,12 @@ public final class Committer implements AutoCloseable {
             if (!rules.safeguards().has(Safeguard.ANSWER_AFTER_SYNC)) {
                 complete(requestsInBatch);
             }
-            StorageFailure cause = write(requestsInBatch.size(), sync);
-            if (cause != null) {
+            try {
+                write(requestsInBatch.size(), sync);
+            } catch (LogFull _) {
+                rejectWrites(requestsInBatch);
+                return;
+            } catch (StorageFailure cause) {
                 fail(cause, requestsInBatch);
                 return;
             }
@@ -145,20 +151,15 @@ public final class Committer implements AutoCloseable {
         complete(requestsInBatch);
     }
 
-    /// Writes the batch together with the new chain numbers. Returns the failure, or null on success.
-    private @Nullable StorageFailure write(int requestCount, boolean sync) {
+    /// Writes the batch together with the new chain numbers.
+    private void write(int requestCount, boolean sync) throws StorageFailure, LogFull {
         long nextChain = chain + 1;
         batch.put(Family.META, Keys.chain(), chainRow(nextChain, syncedChain));
         long start = System.nanoTime();
-        try {
-            database.write(batch.toBatch(), sync);
-        } catch (StorageFailure cause) {
-            return cause;
-        }
+        database.write(batch.toBatch(), sync);
         chain = nextChain;
         syncedChain = sync ? nextChain : syncedChain;
         counters.recordCommit(requestCount, batch.size(), sync, System.nanoTime() - start);
-        return null;
     }
 
     /// Puts the requests into one batch.
@@ -195,6 +196,11 @@ public final class Committer implements AutoCloseable {
         return new BytesWriter(16).i64(chain).i64(syncedChain).toByteArray();
     }
 
+    /// Returns the chain number of a batch that this class has built.
+    public static long chainOf(byte[] batch) {
+        return new BytesReader(batch).skip(batch.length - 2 * Long.BYTES).i64();
+    }
+
     private static void complete(List<WriteRequest> requestsInBatch) {
         for (WriteRequest request : requestsInBatch) {
             request.done().complete(null);
@@ -223,6 +229,12 @@ public final class Committer implements AutoCloseable {
             request.done().completeExceptionally(cause);
         }
         failAllQueued();
+    }
+
+    /// Enters the state Failed because of a write on another thread.
+    public void abort(StorageFailure cause) {
+        fail(cause, List.of());
+        thread.interrupt();
     }
 
     private void stop(StorageFailure reason) {

@@ -1,10 +1,13 @@
 package io.murmur.storage.rocks;
 
+import io.murmur.bytes.BytesReader;
 import io.murmur.storage.failure.StorageFailure;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.atomic.AtomicLong;
@@ -25,6 +28,7 @@ import org.rocksdb.DBOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.IndexType;
 import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -38,8 +42,8 @@ import org.rocksdb.WriteOptions;
 /// running reads, and later reads fail.
 ///
 /// RocksDB recovers its write-ahead log up to the first damage ("point in time"), because an incomplete end is normal
-/// after a power failure. [LogAudit] first checks that no synced write comes after that point. Log files are reused,
-/// because syncing a file whose blocks exist costs half as much as syncing a file that grows.
+/// after a power failure. [LogAudit] first checks that no synced write comes after that point. Log files must not be
+/// reused: recovery would then take the sequence numbers that an ingested file has used for a gap in the log.
 ///
 /// The options suit a small cache. Indexes and filters are split into blocks that are cached separately, because the
 /// index of a large table takes half a MiB and might not fit as a whole. For the same reason the cache has few
@@ -55,12 +59,11 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// The size of the base level in memtables, which equals one flush of all of them. With a much larger base level,
     /// each compaction would rewrite a small database completely.
     private static final int LEVEL_BASE_MEMTABLES = 4;
-    private static final long ROW_JOURNAL_MEMTABLE_BYTES = 4L << 20;
-    /// The number of flushed files of the row journal at which they are compacted. Most of their records are deleted
+    private static final long JOURNAL_MEMTABLE_BYTES = 4L << 20;
+    /// The number of flushed files of a journal at which they are compacted. Most of their records are deleted
     /// by then.
-    private static final int ROW_JOURNAL_FILES = 10;
+    private static final int JOURNAL_FILES = 10;
 
-    private static final int RECYCLED_LOGS = 4;
     /// The size of the write-ahead log at which a database with few writes flushes, so that RocksDB releases the log.
     private static final long QUIET_LOG_BYTES_MAX = 8L << 20;
     /// Gives the cache four shards. With RocksDB's default, each shard of a small cache would have less than a MiB.
@@ -76,9 +79,12 @@ public final class Database implements BatchWriter, AutoCloseable {
     /// The native objects to close with the database, in the order of their creation.
     private final List<AutoCloseable> nativeResources = new ArrayList<>();
     private final List<ColumnFamilyHandle> families = new ArrayList<>();
+    /// The options of each family, for the files that [#ingest] writes.
+    private final Map<Family, Options> fileOptions = new EnumMap<>(Family.class);
+
     private final Path directory;
     private final RocksDB rocks;
-    private final ObjectCache objectCache;
+
     private final DeadSpace deadSpace;
     /// The bytes written since all families were last flushed together.
     private final AtomicLong loggedBytes = new AtomicLong();
@@ -93,8 +99,8 @@ public final class Database implements BatchWriter, AutoCloseable {
 
     private Database(Path directory, StorageSettings settings, boolean readOnly) throws RocksDBException {
         this.directory = directory;
-        this.objectCache = closeLater(new ObjectCache(settings.objectCacheBytes()));
-        long blockBytes = settings.cacheBytes() - settings.objectCacheBytes();
+
+        long blockBytes = settings.cacheBytes() - settings.objectCacheBytes() - settings.dirtyBytesMax();
         Cache cache = closeLater(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
         WriteBufferManager memtables = closeLater(new WriteBufferManager(settings.memtableBytes(), cache));
         DBOptions options = closeLater(optionsThatTrackLogs()
@@ -102,7 +108,6 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setCreateMissingColumnFamilies(true)
                 .setParanoidChecks(true)
                 .setWalRecoveryMode(WALRecoveryMode.PointInTimeRecovery)
-                .setRecycleLogFileNum(RECYCLED_LOGS)
                 .setMaxTotalWalSize(settings.logBytesMax())
                 .setWriteBufferManager(memtables)
                 .setMaxBackgroundJobs(BackgroundJobs.reserve(settings.cacheBytes()))
@@ -111,7 +116,9 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMaxLogFileSize(1L << 20));
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (Family family : Family.values()) {
-            descriptors.add(new ColumnFamilyDescriptor(family.nameBytes(), familyOptions(family, cache, settings)));
+            ColumnFamilyOptions ofFamily = familyOptions(family, cache, settings);
+            descriptors.add(new ColumnFamilyDescriptor(family.nameBytes(), ofFamily));
+            fileOptions.put(family, closeLater(new Options(options, ofFamily)));
         }
         try {
             this.rocks = readOnly
@@ -163,14 +170,14 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMaxBytesForLevelBase(LEVEL_BASE_MEMTABLES * memtableBytes)
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
-        return family == Family.META ? forRowJournal(options) : options;
+        return family.id() < Family.OBJECTS.id() ? forJournal(options) : options;
     }
 
-    /// Adapts options to the records of [WriteBack], which are deleted soon and read only at startup. Compressing or
+    /// Adapts options to journals and snapshots, which are deleted soon and read only at startup. Compressing or
     /// compacting them early would be wasted, and a small memtable leaves the memory to the tables.
-    private static ColumnFamilyOptions forRowJournal(ColumnFamilyOptions options) {
-        return options.setWriteBufferSize(ROW_JOURNAL_MEMTABLE_BYTES)
-                .setLevel0FileNumCompactionTrigger(ROW_JOURNAL_FILES)
+    private static ColumnFamilyOptions forJournal(ColumnFamilyOptions options) {
+        return options.setWriteBufferSize(JOURNAL_MEMTABLE_BYTES)
+                .setLevel0FileNumCompactionTrigger(JOURNAL_FILES)
                 .setCompressionType(CompressionType.NO_COMPRESSION);
     }
 
@@ -231,44 +238,9 @@ public final class Database implements BatchWriter, AutoCloseable {
     public byte @Nullable [] get(Family family, byte[] key, ReadMode readMode) throws StorageFailure {
         Lock readLock = lockIfOpen();
         try {
-            return family == Family.OBJECTS && readMode == ReadMode.OFTEN
-                    ? readObject(key)
-                    : rocks.get(handle(family), optionsOf(readMode), key);
+            return rocks.get(handle(family), optionsOf(readMode), key);
         } catch (RocksDBException cause) {
             throw new StorageFailure("a row of " + family + " cannot be read", cause);
-        } finally {
-            readLock.unlock();
-        }
-    }
-
-    private byte @Nullable [] readObject(byte[] key) throws RocksDBException {
-        byte[] cached = objectCache.get(key);
-        if (cached != null) {
-            return cached;
-        }
-        // Take the version before the read, so that the cache rejects the row if a write overlaps the read.
-        long version = objectCache.version(key);
-        byte[] stored = rocks.get(handle(Family.OBJECTS), cachedRead, key);
-        if (stored != null) {
-            objectCache.offer(key, stored, version);
-        }
-        return stored;
-    }
-
-    byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
-        Lock readLock = lockIfOpen();
-        try {
-            return objectCache.get(key);
-        } finally {
-            readLock.unlock();
-        }
-    }
-
-    /// Removes an object from the cache, so that its next read goes to RocksDB.
-    public void evictObject(byte[] key) throws StorageFailure {
-        Lock readLock = lockIfOpen();
-        try {
-            objectCache.evict(key);
         } finally {
             readLock.unlock();
         }
@@ -310,19 +282,51 @@ public final class Database implements BatchWriter, AutoCloseable {
     public void write(byte[] batch, boolean sync) throws StorageFailure {
         Lock readLock = lockIfOpen();
         try (WriteBatch rocksBatch = new WriteBatch(batch)) {
-            List<WriteOperations.Row> changedRows = WriteOperations.rowsOf(batch, Family.OBJECTS);
-            objectCache.beginWrite(changedRows);
+
             rocks.write(sync ? syncedWrite : unsyncedWrite, rocksBatch);
-            objectCache.endWrite(changedRows);
+
             deadSpace.addWritten(batch.length);
             loggedBytes.addAndGet(batch.length);
         } catch (RocksDBException cause) {
-            // All writes fail once a compaction has met a damaged block.
-            throw new StorageFailure(
-                    markIfDamaged(cause) ? "a file is damaged, which the next start repairs" : "a write failed", cause);
+            throw writeFailure(cause);
         } finally {
             readLock.unlock();
         }
+    }
+
+    private StorageFailure writeFailure(Exception cause) {
+        // All writes fail once a compaction has met a damaged block.
+        return new StorageFailure(
+                markIfDamaged(cause) ? "a file is damaged, which the next start repairs" : "a write failed", cause);
+    }
+
+    /// Adds the rows of a table file.
+    @FunctionalInterface
+    public interface FileContent {
+        void addTo(TableFile file) throws StorageFailure;
+    }
+
+    /// Writes sorted rows of one family atomically and durably. Only one thread at a time may call this.
+    public void ingest(Family family, FileContent content) throws StorageFailure {
+        Lock readLock = lockIfOpen();
+        try (TableFile file = new TableFile(directory, Objects.requireNonNull(fileOptions.get(family)))) {
+            content.addTo(file);
+            deadSpace.addWritten(file.ingestInto(rocks, handle(family)));
+        } catch (IOException | RocksDBException cause) {
+            throw writeFailure(cause);
+        } finally {
+            readLock.unlock();
+        }
+    }
+
+    /// Returns the chain number of the last batch that this database has completely.
+    public long chain() throws StorageFailure {
+        byte[] row = get(Family.META, Keys.chain());
+        return row == null ? 0 : new BytesReader(row).i64();
+    }
+
+    public Path directory() {
+        return directory;
     }
 
     /// Marks this database for a repair at the next start if [Damage] has caused `failure`, and returns whether it did.

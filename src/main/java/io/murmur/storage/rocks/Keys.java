@@ -6,6 +6,7 @@ import io.murmur.leaderless.rows.LocalRow;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
 /// Builds and parses the RocksDB keys of all rows (`src/main/java/io/murmur/storage/FORMATS.md`, "Keys of the
@@ -33,8 +34,13 @@ public final class Keys {
         return new byte[] {'f', 'o', 'r', 'm', 'a', 't'};
     }
 
-    /// Returns the key of a record of the row journal (see [WriteBack]).
-    static byte[] rowRecord(long number) {
+    /// Returns the key of the row that says what the log must contain.
+    public static byte[] logMark() {
+        return new byte[] {'l', 'o', 'g'};
+    }
+
+    /// Returns the key of a record of the row journal, which only older releases write.
+    public static byte[] rowRecord(long number) {
         return new BytesWriter(12)
                 .raw(new byte[] {'r', 'o', 'w', 's'})
                 .i64(number)
@@ -54,11 +60,11 @@ public final class Keys {
     /// Returns the key of an object or index row: partition (2 bytes), hash (8 bytes), user's key. The keys of a
     /// partition are therefore sorted by hash.
     public static byte[] object(int partition, Key key) {
-        return new BytesWriter(PREFIX_BYTES + key.length())
-                .u16(partition)
-                .i64(key.hash())
-                .raw(key.bytes())
-                .toByteArray();
+        return ByteBuffer.allocate(PREFIX_BYTES + key.length())
+                .putShort((short) partition)
+                .putLong(key.hash())
+                .put(key.bytes())
+                .array();
     }
 
     /// Returns the smallest object or index key of a partition whose hash is at least `hash`.
@@ -91,9 +97,12 @@ public final class Keys {
 
     /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).
     public static byte[] dot(int partition, Dot dot) {
-        BytesWriter out = new BytesWriter(26).u16(partition);
-        dot.actor().writeTo(out);
-        return out.i64(dot.counter()).toByteArray();
+        return ByteBuffer.allocate(26)
+                .putShort((short) partition)
+                .putLong(dot.actor().node().bits())
+                .putLong(dot.actor().incarnation())
+                .putLong(dot.counter())
+                .array();
     }
 
     /// Returns a key that sorts before the object, index and dot rows of a partition.

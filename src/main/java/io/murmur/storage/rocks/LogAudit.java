@@ -63,8 +63,7 @@ public final class LogAudit {
             return null;
         }
         try (Database preview = Database.openReadOnly(directory, settings)) {
-            byte[] row = preview.get(Family.META, Keys.chain());
-            long recoveredChain = row == null ? 0 : new BytesReader(row).i64();
+            long recoveredChain = preview.chain();
             return recoveredChain < findings.syncedChain() ? new Hole(recoveredChain, findings.syncedChain()) : null;
         }
     }

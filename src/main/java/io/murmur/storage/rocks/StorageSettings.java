@@ -3,8 +3,8 @@ package io.murmur.storage.rocks;
 /// Resource limits of a data directory.
 ///
 /// @param cacheBytes native memory for objects, blocks, indexes, filters and memtables together
-/// @param memtableBytes the part of it that memtables may use
-/// @param logBytesMax size of the write-ahead log at which memtables are flushed
+/// @param memtableBytes the part of it for changes that are not in table files yet
+/// @param logBytesMax maximum size of a write-ahead log
 /// @param reserveBytes free disk space below which writes are refused
 /// @param queueMax maximum number of requests that wait for the committer
 /// @param tablesMax maximum number of table files kept open
@@ -13,8 +13,12 @@ public record StorageSettings(
 
     private static final long MIB = 1L << 20;
     private static final int TABLES_MAX = 512;
+
+    /// Limits the time of a start after a crash.
+    private static final long CHECKPOINT_BYTES_MAX = 64 * MIB;
+
     private static final long SMALL_OBJECT_CACHE_BYTES_MAX = 128 * MIB;
-    /// The [ObjectCache] is allocated and cleared at once, which delays the first write.
+    /// The cache of objects is allocated and cleared at once, which delays the first writes.
     private static final long OBJECT_CACHE_BYTES_MAX = 1024 * MIB;
 
     public static final StorageSettings DEFAULT = new StorageSettings(64 * MIB, 32 * MIB, 160 * MIB, 256 * MIB, 65_536);
@@ -24,9 +28,24 @@ public record StorageSettings(
         this(cacheBytes, memtableBytes, logBytesMax, reserveBytes, queueMax, TABLES_MAX);
     }
 
-    /// Returns the part of the cache that the [ObjectCache] gets. It is most of a small cache, but only a third of a
+    /// Returns the size of the changes at which a checkpoint begins.
+    public long checkpointBytes() {
+        return Math.min(memtableBytes / 8 * 3, CHECKPOINT_BYTES_MAX);
+    }
+
+    /// Returns the growth of the log at which a checkpoint begins. Each record takes at least a page.
+    public long checkpointLogBytes() {
+        return Math.min(logBytesMax / 2, 3 * checkpointBytes());
+    }
+
+    /// Returns the part of the cache for the changes of the running checkpoint and of the next one.
+    public long dirtyBytesMax() {
+        return 2 * checkpointBytes();
+    }
+
+    /// Returns the part of the cache that small objects get. It is most of a small cache, but only a third of a
     /// large one, because large objects need the block cache.
-    long objectCacheBytes() {
+    public long objectCacheBytes() {
         long readBytes = cacheBytes - memtableBytes;
         long bytesMax = Math.clamp(readBytes / 3, SMALL_OBJECT_CACHE_BYTES_MAX, OBJECT_CACHE_BYTES_MAX);
         return Math.clamp(readBytes / 4 * 3, 0, bytesMax);

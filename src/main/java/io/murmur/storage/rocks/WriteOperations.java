@@ -1,11 +1,6 @@
 package io.murmur.storage.rocks;
 
-import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.machine.Value;
-import java.util.ArrayList;
-import java.util.List;
-import org.jspecify.annotations.Nullable;
 
 /// Encodes the operations of a write in the format of RocksDB's write batch. Not thread-safe.
 ///
@@ -22,7 +17,9 @@ public final class WriteOperations {
     static final int PUT = 0x05;
     static final int DELETE = 0x04;
     static final int DELETE_RANGE = 0x0E;
+    static final int META_PUT = 0x01;
     static final int META_DELETE = 0x00;
+    static final int META_DELETE_RANGE = 0x0F;
 
     private final BytesWriter out;
     private int count;
@@ -59,9 +56,9 @@ public final class WriteOperations {
         if (family == Family.META) {
             return out.u8(
                     switch (tag) {
-                        case PUT -> 0x01;
+                        case PUT -> META_PUT;
                         case DELETE -> META_DELETE;
-                        default -> 0x0F;
+                        default -> META_DELETE_RANGE;
                     });
         }
         return out.u8(tag).varint(family.id());
@@ -85,33 +82,9 @@ public final class WriteOperations {
         count += other.count;
     }
 
-    /// Appends a copy of an operation.
-    void add(Operation operation) {
-        operation.encoded().writeTo(out);
-        count++;
-    }
-
     public void reset() {
         out.reset();
         count = 0;
-    }
-
-    /// A row that a batch puts or deletes.
-    ///
-    /// @param value null for a delete
-    record Row(Value key, @Nullable ByteSlice value) {}
-
-    /// Returns the puts and deletes of one family in a result of [#toBatch], in order.
-    ///
-    /// @param family any family except [Family#META]. The batch must not delete ranges in it
-    static List<Row> rowsOf(byte[] batch, Family family) {
-        List<Row> rows = new ArrayList<>();
-        for (Operation operation : Operation.allOf(batch, HEADER_BYTES)) {
-            if (operation.isOf(family)) {
-                rows.add(new Row(Value.ofOwned(operation.key()), operation.valueSlice()));
-            }
-        }
-        return rows;
     }
 
     /// Returns the complete batch in RocksDB's format.

@@ -16,6 +16,9 @@ import io.murmur.storage.rocks.BackgroundJobs;
 import io.murmur.storage.rocks.DeadSpace;
 import io.murmur.storage.rocks.NativeLibrary;
 import io.murmur.storage.rocks.TableCounts;
+import io.murmur.storage.rocks.TableFile;
+import io.murmur.storage.rows.StoredRows.ExpiryMark;
+import io.murmur.storage.rows.StoredRows.ExpiryStatus;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -192,7 +195,7 @@ public final class RocksRows implements StoredRows {
         try {
             rocks = closeLater(RocksDB.open(options, directory.toString()));
             oldTables = new OldTables(rocks, tablesMax);
-            TableWriter.deleteLeftover(directory);
+            TableFile.deleteLeftover(directory);
             usedDatabases =
                     RowMigration.run(rocks, Files.getFileStore(directory).getUsableSpace());
             pagedKeys = new PagedKeys(rocks);
@@ -352,7 +355,7 @@ public final class RocksRows implements StoredRows {
         unflushedBytes = 0;
         BytesWriter buffer = new BytesWriter(256);
         try (TableWriter table = new TableWriter(directory, options, otherEntries)) {
-            table.open();
+
             forEachRow(
                     changes,
                     (group, key, row) ->

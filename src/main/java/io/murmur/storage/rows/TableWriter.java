@@ -1,28 +1,19 @@
 package io.murmur.storage.rows;
 
+import io.murmur.storage.rocks.TableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.List;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.DirectSlice;
-import org.rocksdb.EnvOptions;
-import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.Options;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
-import org.rocksdb.SstFileReader;
-import org.rocksdb.SstFileWriter;
 import org.rocksdb.WBWIRocksIterator;
-import org.rocksdb.WriteBatch;
 import org.rocksdb.WriteBatchWithIndex;
-import org.rocksdb.WriteOptions;
 
-/// Writes a large checkpoint as one table file, which RocksDB then adds to the database atomically and durably. Not
-/// thread-safe.
+/// Writes a large checkpoint as one [TableFile]. Not thread-safe.
 ///
 /// The rows go from the row cache to the file one block at a time. A write batch would hold a copy of all of them,
 /// and the write buffer another one.
@@ -31,40 +22,16 @@ import org.rocksdb.WriteOptions;
 /// checkpoint, such as expiry entries, are sorted by a batch with an index, and are merged in between the rows.
 final class TableWriter implements AutoCloseable {
 
-    /// The name of the file until it belongs to the database. RocksDB ignores files with such a name.
-    private static final String FILE_NAME = "checkpoint.new";
-
-    private static final long NANOS_PER_SECOND = 1_000_000_000;
-    /// The longest delay of a file while writes are slowed down. The compactions may catch up in the meantime.
-    private static final long DELAY_NANOS_MAX = NANOS_PER_SECOND;
-
-    private final Path file;
-    private final Options options;
-    private final EnvOptions fileOptions = new EnvOptions();
-    private final SstFileWriter table;
+    private final TableFile table;
     private final WBWIRocksIterator otherEntries;
     private byte @Nullable [] previousKey;
 
     /// @param directory the directory of the database
     /// @param otherEntries the entries of the checkpoint that are not rows
-    TableWriter(Path directory, Options options, WriteBatchWithIndex otherEntries) {
-        this.file = directory.resolve(FILE_NAME);
-        this.options = options;
-        this.table = new SstFileWriter(fileOptions, options);
+    TableWriter(Path directory, Options options, WriteBatchWithIndex otherEntries) throws IOException {
+        this.table = new TableFile(directory, options);
         this.otherEntries = otherEntries.newIterator();
-    }
-
-    /// Deletes the file that a crash or a failure has left. It may be a second name of a table of the database, so
-    /// it must never be overwritten.
-    static void deleteLeftover(Path directory) throws IOException {
-        Files.deleteIfExists(directory.resolve(FILE_NAME));
-    }
-
-    /// Creates the file.
-    void open() throws IOException, RocksDBException {
-        Files.deleteIfExists(file);
-        table.open(file.toString());
-        otherEntries.seekToFirst();
+        this.otherEntries.seekToFirst();
     }
 
     /// Adds a row, whose key must sort after those of all earlier rows.
@@ -78,7 +45,7 @@ final class TableWriter implements AutoCloseable {
             addOtherEntries(storageKey);
         }
         previousKey = storageKey;
-        append(storageKey, value);
+        table.add(storageKey, value);
     }
 
     /// Adds the other entries that sort before `end`, or all of them if that is null.
@@ -91,7 +58,7 @@ final class TableWriter implements AutoCloseable {
                     return;
                 }
                 boolean isPut = entry.getType() == WBWIRocksIterator.WriteType.PUT;
-                append(storageKey, isPut ? bytesOf(entry.getValue()) : null);
+                table.add(storageKey, isPut ? bytesOf(entry.getValue()) : null);
             }
         }
         otherEntries.status();
@@ -108,62 +75,15 @@ final class TableWriter implements AutoCloseable {
         return bytes;
     }
 
-    private void append(byte[] storageKey, byte @Nullable [] value) throws RocksDBException {
-        if (value == null) {
-            table.delete(storageKey);
-        } else {
-            table.put(storageKey, value);
-        }
-    }
-
     /// Completes and syncs the file, and adds it to the database. Its entries replace all earlier ones.
     void ingestInto(RocksDB rocks) throws RocksDBException {
         addOtherEntries(null);
-        table.finish();
-        // RocksDB's writer evicts the file from the operating system's cache. Reading it back in one pass is far
-        // cheaper than leaving that to the reads of single rows.
-        try (SstFileReader reader = new SstFileReader(options)) {
-            reader.open(file.toString());
-            reader.verifyChecksum();
-        }
-        awaitCompactions(rocks);
-        try {
-            ingest(rocks, true);
-        } catch (RocksDBException failure) {
-            // RocksDB copies the file itself after ENOTSUP, but many file systems without hard links report EPERM.
-            if (!String.valueOf(failure.getMessage()).contains("while link file")) {
-                throw failure;
-            }
-            ingest(rocks, false);
-        }
-    }
-
-    /// @param usesLink whether the database gets a hard link to the file, instead of a copy
-    private void ingest(RocksDB rocks, boolean usesLink) throws RocksDBException {
-        try (IngestExternalFileOptions ingestion = new IngestExternalFileOptions().setMoveFiles(usesLink)) {
-            rocks.ingestExternalFile(List.of(file.toString()), ingestion);
-        }
-    }
-
-    /// Waits as long as RocksDB would delay a write of the file's size, because compactions lag. RocksDB itself adds
-    /// files without any limit, which would make reads slow and fill the disk.
-    private void awaitCompactions(RocksDB rocks) throws RocksDBException {
-        long bytesPerSecond = rocks.getLongProperty("rocksdb.actual-delayed-write-rate");
-        if (bytesPerSecond > 0) {
-            LockSupport.parkNanos(Math.min(DELAY_NANOS_MAX, table.fileSize() * NANOS_PER_SECOND / bytesPerSecond));
-        }
-        // Even an empty write waits while RocksDB has stopped all writes.
-        try (WriteBatch empty = new WriteBatch();
-                WriteOptions unlogged = new WriteOptions().setDisableWAL(true)) {
-            rocks.write(unlogged, empty);
-        }
+        var _ = table.ingestInto(rocks, rocks.getDefaultColumnFamily());
     }
 
     @Override
     public void close() throws IOException {
         otherEntries.close();
         table.close();
-        fileOptions.close();
-        Files.deleteIfExists(file);
     }
 }

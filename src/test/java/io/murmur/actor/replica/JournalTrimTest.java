@@ -74,6 +74,8 @@ final class JournalTrimTest {
     void keepsTwoSnapshotsAndTheRecordsAfterTheFirst() {
         snapshot();
         append(17 << 20);
+        // Reading causes a checkpoint, after which the journal counts with its size.
+        assertEquals(List.of(1L, 2L), records());
         trim.addEvents(JournalTrim.QUIET_EVENTS_MAX + 1);
         assertFalse(trim.tick(afterPeriods(1)), "the lane is busy");
         assertTrue(trim.tick(afterPeriods(2)));

@@ -68,8 +68,8 @@ final class Modules {
         leaderless("leaderless.execution", "resp", "engine");
 
         module("transport.tls", "bytes");
-        module("storage", ANY_CORE, "engine", "consensus");
         module("storage.log", "machine");
+        module("storage", ANY_CORE, "engine", "consensus", "storage.log");
         module("transport.wire", ANY_CORE);
         module("transport.link", "transport.wire", "transport.tls");
         module("actor", ANY_CORE, "transport.wire");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.features.Feature;
 import io.murmur.storage.DataDirectories;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
@@ -216,6 +217,9 @@ class CorruptDataDirectoryTest {
     void noticesMissingLog() throws Exception {
         Path crashed = folder.resolve("crashed");
         int written = 0;
+        dataDirectories.opened(crashed).close();
+        // At this level, all writes go to RocksDB's own log.
+        DataDirectories.setLevel(crashed, Feature.BATCH_LOG.level() - 1);
         try (DataDirectoryProcess process = new DataDirectoryProcess(crashed, Map.of())) {
             while (LogAudit.listLogs(crashed.resolve("db")).size() < LOGS) {
                 assertEquals("20", process.tell("write 20 60000"));

@@ -53,6 +53,7 @@ class DiskFaultTest {
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
             assertEquals("open", process.greeting());
             assertEquals("20", process.tell("write 20 0"));
+            DataDirectories.copyKilled(data, folder.resolve("idle"));
             faults.set("path=.log sync_fail=" + EIO);
             assertNoneAcknowledged(process.tell("write 30 0"));
             assertEquals("1", process.tell("fatal"));
@@ -71,13 +72,13 @@ class DiskFaultTest {
     @Full
     @Test
     void stopsWhenATableCannotBeSynced() throws Exception {
-        writeUntilItFails("path=.sst sync_fail=" + EIO);
+        writeUntilItFails("path=checkpoint.new sync_fail=" + EIO);
     }
 
     @Full
     @Test
     void stopsWhenTheDiskFillsUpInsideATable() throws Exception {
-        writeUntilItFails("path=.sst write_fail=" + ENOSPC);
+        writeUntilItFails("path=checkpoint.new write_fail=" + ENOSPC);
     }
 
     /// Tables are written in the background, some time after the log, so any write may be the first that fails.
@@ -114,10 +115,10 @@ class DiskFaultTest {
         assertNextStartHoldsAtLeast(20, 50);
     }
 
-    /// A clean stop writes the delayed rows to the tables. If that fails, the row journal must still have them.
+    /// A clean stop ends with a checkpoint. If that fails, the log must still have its rows.
     @Full
     @Test
-    void keepsDelayedRowsThatCannotBeWrittenAtTheStop() throws Exception {
+    void keepsRowsThatCannotBeWrittenAtTheStop() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
             assertEquals("20", process.tell("write 20 0"));
@@ -126,23 +127,6 @@ class DiskFaultTest {
             assertTrue(answer.startsWith("failure"), answer);
         }
         assertNextStartHoldsAtLeast(20, 20);
-    }
-
-    /// Write 16 fills the buffer of delayed rows, so write 17 begins by writing them to the tables.
-    @Full
-    @Test
-    void stopsWhenDelayedRowsCannotBeWritten() throws Exception {
-        DiskFaults faults = new DiskFaults(folder);
-        try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
-            assertEquals("15", process.tell("write 15 900"));
-            assertEquals("1", process.tell("write 1 900"));
-            faults.set("path=.log write_fail=" + EIO);
-            assertNoneAcknowledged(process.tell("write 1 0"));
-            assertEquals("1", process.tell("fatal"));
-            assertEquals("a:16", process.tell("read 16"));
-            assertEquals("nothing", process.tell("read 17"));
-        }
-        assertNextStartHoldsAtLeast(16, 16);
     }
 
     @Test
@@ -181,8 +165,8 @@ class DiskFaultTest {
     /// Returns the files that hold data, each with a hash of its bytes.
     private SortedMap<String, Integer> databaseFiles() throws IOException {
         SortedMap<String, Integer> files = new TreeMap<>();
-        try (Stream<Path> found = Files.list(data.resolve("db"))) {
-            for (Path file : found.toList()) {
+        try (Stream<Path> found = Files.walk(data.resolve("db"))) {
+            for (Path file : found.filter(Files::isRegularFile).toList()) {
                 String name = file.getFileName().toString();
                 if (!name.startsWith("LOG")) {
                     files.put(name, Arrays.hashCode(Files.readAllBytes(file)));

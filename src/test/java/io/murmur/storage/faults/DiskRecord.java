@@ -7,10 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /// The file operations of one process, as recorded by `diskrecord.c`. Computes the files that a power cut after any
 /// operation leaves.
@@ -129,9 +131,23 @@ final class DiskRecord {
 
     /// Returns how many files with the suffix `end` were created.
     long made(String end) {
-        return entries.stream()
-                .filter(entry -> entry.kind() == Kind.NAMED && entry.paths()[0].endsWith(end))
-                .count();
+        return creationsOf(end).size();
+    }
+
+    /// Returns the indexes at which files with the suffix `end` were created.
+    List<Integer> creationsOf(String end) {
+        return IntStream.range(0, entries.size())
+                .filter(at -> entries.get(at).kind() == Kind.NAMED
+                        && entries.get(at).paths()[0].endsWith(end))
+                .boxed()
+                .toList();
+    }
+
+    /// Returns whether an entry begins a sync or changes a name, outside the leaderless log.
+    boolean isStepOfRocksDb(int at) {
+        Entry entry = entries.get(at);
+        return EnumSet.of(Kind.SYNC_BEGIN, Kind.LINK, Kind.UNLINK).contains(entry.kind())
+                && !entry.paths()[0].contains("/journal");
     }
 
     /// Writes to `to` the state of the directory `from` after a power cut that follows the first `end` entries.

@@ -27,8 +27,8 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// acknowledged ones. Its content must be that of [io.murmur.storage.model.ModelDataDirectory], which is the
 /// disk of the simulator.
 ///
-/// The steps make RocksDB reuse logs and write tables and manifests; they also delete events and snapshots.
-/// They overwrite rows, of which some are delayed, so the row journal is settled and cut many times.
+/// The steps reuse segments of the log, and cause checkpoints with and without table files. They overwrite rows,
+/// and delete events and snapshots. One checkpoint with files is cut at each of its steps.
 /// `-Dmurmur.cuts` sets the number of power cuts, and `-Dmurmur.cuts.seed` the seed.
 @Execution(ExecutionMode.CONCURRENT)
 class RecordedPowerCutTest {
@@ -51,7 +51,7 @@ class RecordedPowerCutTest {
     void powerCutsKeepAcknowledgedSteps() throws Exception {
         DiskRecord record = record(SEED, true);
         assertTrue(record.renamed(".log") > 2, "logs are used again");
-        assertTrue(record.made(".sst") > 2, "tables are written");
+        assertTrue(record.made("checkpoint.new") > 4, "checkpoints write files");
         assertEquals(List.of(), violations(record, SEED));
     }
 
@@ -97,10 +97,13 @@ class RecordedPowerCutTest {
         List<Integer> acknowledgements = record.writesTo(acknowledgements());
         assertEquals(STEPS, acknowledgements.size(), "every step was acknowledged");
         List<String> violations = new ArrayList<>();
-        for (int end : moments(acknowledgements, record.entries().size(), random)) {
+        List<Integer> moments =
+                new ArrayList<>(moments(acknowledgements, record.entries().size(), random));
+        moments.addAll(stepsOfACheckpoint(record));
+        for (int end : moments) {
             int acknowledged =
                     (int) acknowledgements.stream().filter(at -> at < end).count();
-            var loss = random.nextBoolean() ? DiskRecord.Loss.ALL : DiskRecord.Loss.SOME;
+            var loss = random.nextBoolean() ? DiskRecord.Loss.ALL : DiskRecord.Loss.SECTORS;
             Path cut = folder.resolve("cut");
             record.cut(end, data(), cut, loss, random);
             String violation = judge(cut, workload, acknowledged);
@@ -122,6 +125,17 @@ class RecordedPowerCutTest {
                 .toList();
     }
 
+    /// Returns the moments after each sync of RocksDB and each change of a name, for a checkpoint and the beginning of
+    /// the next one.
+    private static List<Integer> stepsOfACheckpoint(DiskRecord record) {
+        List<Integer> files = record.creationsOf("checkpoint.new");
+        return IntStream.range(files.get(1), files.get(4))
+                .filter(at -> record.isStepOfRocksDb(at))
+                .mapToObj(at -> at + 1)
+                .limit(Tier.choose(16, 100))
+                .toList();
+    }
+
     private static String judge(Path cut, Workload workload, int acknowledged) throws IOException {
         Opening opening = DataDirectory.open(cut, WorkloadProgram.TINY, false, new SplittableRandom(1), failure -> {
             throw new IllegalStateException(failure);
@@ -130,6 +144,9 @@ class RecordedPowerCutTest {
             return refused.message();
         }
         try (DataDirectory dataDirectory = ((Opening.Opened) opening).dataDirectory()) {
+            if (!Workload.hasMatchingIndexes(dataDirectory)) {
+                return "the indexes do not match";
+            }
             String held = workload.held(dataDirectory).toString();
             int most = Math.min(workload.steps().size(), acknowledged + WorkloadProgram.AT_ONCE);
             boolean isPrefix = IntStream.rangeClosed(acknowledged, most)

@@ -1,9 +1,13 @@
 package io.murmur.storage.faults;
 
+import io.murmur.leaderless.version.ActorId;
+import io.murmur.leaderless.version.Dot;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.JournalStore;
 import io.murmur.storage.NumberedEvent;
+import io.murmur.storage.ObjectTable;
 import io.murmur.storage.RowWriter;
 import io.murmur.storage.SnapshotStore;
 import io.murmur.storage.StorableEvent;
@@ -11,6 +15,7 @@ import io.murmur.storage.model.ModelDataDirectory;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
@@ -66,7 +71,7 @@ final class Workload {
                 case 3 -> steps.add(new Step.DeleteSnapshots(journal, 1 + random.nextLong(last)));
                 default -> {
                     int events = 1 + random.nextInt(8);
-                    // Small rows are delayed, and large ones go directly to the tables.
+                    // Checkpoints write large rows as files, and the longest batches take several records.
                     int padding = random.nextInt(random.nextInt(4) == 0 ? 12_000 : 200);
                     steps.add(new Step.Append(journal, last + 1, events, padding));
                     highest.put(journal, last + events);
@@ -107,7 +112,7 @@ final class Workload {
         return List.of(NumberedEvent.keyOf(event.id(), event.number()), NumberedEvent.keyOf(event.id(), 0));
     }
 
-    /// Spreads the keys, so that some partitions have delayed rows while those of others are written.
+    /// Spreads the keys over several partitions.
     private static int partitionOf(Key key) {
         return Math.floorMod(key.hash(), 16);
     }
@@ -119,6 +124,25 @@ final class Workload {
                 LongStream.rangeClosed(0, last).forEach(number -> keys.add(NumberedEvent.keyOf(journal, number))));
         return ModelDataDirectory.of(
                 dataDirectory, JOURNALS, keys, key -> dataDirectory.objects().object(partitionOf(key), key));
+    }
+
+    private static ActorId writerOf(String journal) {
+        return new ActorId(new NodeId(journal.hashCode()), 1);
+    }
+
+    /// Returns whether the index rows and the dot rows belong to the same events as the objects and the journals.
+    static boolean hasMatchingIndexes(DataDirectory dataDirectory) throws IOException {
+        ObjectTable table = dataDirectory.objects();
+        boolean matches = true;
+        for (String journal : JOURNALS) {
+            long last = new JournalStore(dataDirectory).highestSequence(journal).join();
+            Key key = NumberedEvent.keyOf(journal, 0);
+            matches &= Arrays.equals(table.object(partitionOf(key), key), table.indexRow(partitionOf(key), key))
+                    && List.copyOf(table.dots(0, writerOf(journal), 1, Long.MAX_VALUE, 10)
+                                    .keySet())
+                            .equals(last == 0 ? List.of() : List.of(last));
+        }
+        return matches;
     }
 
     /// Executes one step.
@@ -158,7 +182,12 @@ final class Workload {
 
         @Override
         public void writeRows(RowWriter rows) {
-            keysOf(event).forEach(key -> rows.putObject(partitionOf(key), key, event.row(), new byte[] {1}));
+            keysOf(event).forEach(key -> rows.putObject(partitionOf(key), key, event.row(), event.row()));
+            // Each journal has one dot row, which names its last event.
+            rows.putDot(0, new Dot(writerOf(event.id()), event.number()), NumberedEvent.keyOf(event.id(), 0));
+            if (event.number() > 1) {
+                rows.deleteDot(0, new Dot(writerOf(event.id()), event.number() - 1));
+            }
         }
     }
 }

@@ -2,24 +2,18 @@ package io.murmur.storage.rocks;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.storage.failure.StorageFailure;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.DirectoryStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.rocksdb.Env;
 import org.rocksdb.Priority;
 
-/// The database together with its cache of objects.
+/// The database without the write-back cache.
 final class DatabaseTest {
 
     private static final byte[] KEY = {1, 2, 3};
@@ -67,42 +61,5 @@ final class DatabaseTest {
         int flushThreads = Env.getDefault().getBackgroundThreads(Priority.HIGH);
         assertTrue(flushThreads >= 2);
         assertTrue(flushThreads + Env.getDefault().getBackgroundThreads(Priority.LOW) >= 2 * jobs);
-    }
-
-    @Test
-    void anObjectThatOutgrowsTheCacheIsReadFromTheTables() throws IOException {
-        byte[] large = new byte[100_000];
-        try (Database database = open()) {
-            write(database, operations -> operations.put(Family.OBJECTS, KEY, OLD));
-            write(database, operations -> operations.put(Family.OBJECTS, KEY, large));
-
-            assertArrayEquals(large, database.get(Family.OBJECTS, KEY));
-        }
-    }
-
-    /// The table file is damaged, so only a read that does not touch it can succeed.
-    @Test
-    void clientsReadARecentObjectFromMemoryAndChecksReadTheDisk() throws IOException {
-        try (Database database = open()) {
-            write(database, operations -> operations.put(Family.OBJECTS, KEY, OLD));
-            database.checkpoint(folder.resolve("flushed"));
-            damageTables();
-
-            assertArrayEquals(OLD, database.get(Family.OBJECTS, KEY));
-            assertThrows(StorageFailure.class, () -> database.get(Family.OBJECTS, KEY, Database.ReadMode.ONCE));
-
-            database.evictObject(KEY);
-            assertThrows(StorageFailure.class, () -> database.get(Family.OBJECTS, KEY));
-        }
-    }
-
-    private void damageTables() throws IOException {
-        try (DirectoryStream<Path> tables = Files.newDirectoryStream(folder.resolve("db"), "*.sst")) {
-            for (Path table : tables) {
-                try (FileChannel file = FileChannel.open(table, StandardOpenOption.WRITE)) {
-                    file.write(ByteBuffer.allocate(Long.BYTES), 0);
-                }
-            }
-        }
     }
 }

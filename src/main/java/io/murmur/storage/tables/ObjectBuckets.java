@@ -1,30 +1,20 @@
-package io.murmur.storage.rocks;
+package io.murmur.storage.tables;
 
 import io.murmur.bytes.ByteSlice;
-import io.murmur.bytes.XxHash64;
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.IntBuffer;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// An off-heap cache of the rows of small objects that were recently written or read. Thread-safe.
-///
-/// Every write of a key first reads its object. RocksDB's block cache helps little with these reads. Rows are sorted
-/// by hash, so a block with one hot key is mostly filled with cold ones. Also, finding a cached block takes several
-/// searches.
-///
-/// Invariant: a cached row equals the row that was last written to the database. A write removes its rows from the
-/// cache before it begins, and adds them after it has succeeded. A read adds its row only if no write to the same
-/// bucket ran during the read.
+/// One part of the [ObjectCache]. Thread-safe.
 ///
 /// The memory is divided into buckets, and the hash of a key selects the bucket. A bucket starts with a table of
 /// slots. Each slot has a tag taken from the hash, and the length of an entry. The entries follow in the same order,
 /// each as key length, key and value. A removed entry leaves a hole, which the next entry of the same length fills.
 /// A bucket has at most one entry with each tag, so two keys with the same tag evict each other.
-final class ObjectCache implements AutoCloseable {
+final class ObjectBuckets implements AutoCloseable {
 
     static final int BUCKET_BYTES = 8192;
     static final int ENTRY_BYTES_MAX = 2048;
@@ -47,24 +37,17 @@ final class ObjectCache implements AutoCloseable {
     /// a loop over the table would wait for each cache line in turn.
     private final int[] slots = new int[SLOTS];
 
-    /// For each bucket, a number that rises when a write of one of its rows begins or ends.
-    private final long[] versions;
-    /// For each bucket, the number of its rows that are being written.
-    private final int[] writesInFlight;
-
     /// @param bytes the size of the cache, which must be below 2 GiB
-    ObjectCache(long bytes) {
+    ObjectBuckets(long bytes) {
         this.bucketCount = Math.toIntExact(Math.max(1, bytes / BUCKET_BYTES));
-        this.versions = new long[bucketCount];
-        this.writesInFlight = new int[bucketCount];
     }
 
     /// Returns the value of a row, or null if it is not cached.
-    synchronized byte @Nullable [] get(byte[] key) {
+    synchronized byte @Nullable [] get(long hash, byte[] key) {
         if (memory.capacity() == 0) {
             return null;
         }
-        long hash = hashOf(key);
+
         int bucketOffset = loadTable(hash);
         int entry = bucketOffset + TABLE_BYTES;
         for (int slot = 0; isUsed(slot); entry += lengthAt(slot++)) {
@@ -78,51 +61,6 @@ final class ObjectCache implements AutoCloseable {
             }
         }
         return null;
-    }
-
-    /// Returns the version of the key's bucket. Call this before reading the database, and pass the result to
-    /// [#offer].
-    synchronized long version(byte[] key) {
-        return versions[bucketIndexOf(hashOf(key))];
-    }
-
-    /// Adds a row that was read from the database, unless a write may have changed it since `readVersion`.
-    synchronized void offer(byte[] key, byte[] value, long readVersion) {
-        long hash = hashOf(key);
-        int bucketIndex = bucketIndexOf(hash);
-        if (writesInFlight[bucketIndex] == 0 && versions[bucketIndex] == readVersion) {
-            replace(hash, key, ByteSlice.ofOwned(value));
-        }
-    }
-
-    /// Removes the rows from the cache. Must be called before they are written to the database.
-    synchronized void beginWrite(List<WriteOperations.Row> rows) {
-        for (WriteOperations.Row row : rows) {
-            long hash = hashOf(row.key().bytes());
-            countWrite(hash, 1);
-            remove(hash);
-        }
-    }
-
-    /// Caches the rows of a write that has succeeded. After a failed write this method is not called, so reads stop
-    /// adding rows to the affected buckets.
-    synchronized void endWrite(List<WriteOperations.Row> rows) {
-        for (WriteOperations.Row row : rows) {
-            long hash = hashOf(row.key().bytes());
-            replace(hash, row.key().bytes(), row.value());
-            countWrite(hash, -1);
-        }
-    }
-
-    /// Removes a row, so that its next read goes to the database.
-    synchronized void evict(byte[] key) {
-        remove(hashOf(key));
-    }
-
-    private void countWrite(long hash, int delta) {
-        int bucketIndex = bucketIndexOf(hash);
-        writesInFlight[bucketIndex] += delta;
-        versions[bucketIndex]++;
     }
 
     /// Removes the entry with the tag of `hash`. Its key is not compared, because reading it costs more than the rare
@@ -142,7 +80,8 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
-    private void replace(long hash, byte[] key, @Nullable ByteSlice value) {
+    /// Stores a row, or removes it if it is null or too large.
+    synchronized void replace(long hash, byte[] key, @Nullable ByteSlice value) {
         if (value == null || value.length() > ENTRY_BYTES_MAX - Character.BYTES - key.length) {
             remove(hash);
             return;
@@ -257,10 +196,6 @@ final class ObjectCache implements AutoCloseable {
 
     private static int slotOf(char tag, int length) {
         return tag << Character.SIZE | length;
-    }
-
-    private static long hashOf(byte[] key) {
-        return XxHash64.hash(key, 0, key.length, 0);
     }
 
     private int bucketIndexOf(long hash) {

@@ -1,0 +1,299 @@
+package io.murmur.storage.tables;
+
+import io.murmur.bytes.ByteSlice;
+import io.murmur.machine.Invariant;
+import io.murmur.storage.failure.StorageFailure;
+import io.murmur.storage.rocks.Database;
+import io.murmur.storage.rocks.Database.ReadMode;
+import io.murmur.storage.rocks.Family;
+import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.rocks.OperationReader;
+import io.murmur.storage.rocks.Rows;
+import io.murmur.storage.rocks.StorageSettings;
+import io.murmur.storage.rocks.WriteOperations;
+import java.util.BitSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.BiPredicate;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// Serves all reads of objects, index rows and dot rows. It looks at the [ObjectCache], then at the changes that wait
+/// for a checkpoint, and then at RocksDB. Thread-safe, but only one thread at a time may apply or seal.
+///
+/// Each partition has a lock. A batch holds the locks of all its partitions, so its rows appear together.
+public final class WriteBackCache implements AutoCloseable {
+
+    /// A partition uses the lock with its number, modulo this count.
+    private static final int LOCKS = 256;
+
+    /// @param sealed the generation that a checkpoint is writing, or null
+    private record Generations(Generation active, @Nullable Generation sealed) {
+
+        /// Returns false if a checkpoint has ended, so that these are not the current generations.
+        boolean retain() {
+            if (!active.retain()) {
+                return false;
+            } else if (sealed != null && !sealed.retain()) {
+                active.release();
+                return false;
+            }
+            return true;
+        }
+
+        void release() {
+            active.release();
+            if (sealed != null) {
+                sealed.release();
+            }
+        }
+    }
+
+    /// The result of a search in memory.
+    private static final class Found {
+
+        /// Null if the row does not exist.
+        private final byte @Nullable [] value;
+
+        Found(byte @Nullable [] value) {
+            this.value = value;
+        }
+    }
+
+    private final Database database;
+    private final ChunkPool pool;
+    private final ObjectCache objects;
+    private final List<ReentrantLock> locks =
+            Stream.generate(ReentrantLock::new).limit(LOCKS).toList();
+
+    /// The locks that the current batch holds.
+    private final BitSet heldLocks = new BitSet(LOCKS);
+
+    private volatile Generations generations;
+
+    /// False until the first batch. Before it, RocksDB may get writes that bypass this class.
+    private volatile boolean cachesObjects;
+
+    /// Is set under all locks.
+    private boolean isClosed;
+
+    WriteBackCache(Database database, StorageSettings settings) {
+        this.database = database;
+        this.pool = new ChunkPool(settings.dirtyBytesMax());
+        this.objects = new ObjectCache(settings.objectCacheBytes());
+        this.generations = new Generations(new Generation(pool, true), null);
+    }
+
+    /// Makes the changes of a batch visible.
+    void apply(byte[] batch) {
+        cachesObjects = true;
+        Generation active = active();
+        try {
+            for (var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES); operation.next(); ) {
+                apply(operation, active);
+            }
+        } finally {
+            heldLocks.stream().forEach(number -> locks.get(number).unlock());
+            heldLocks.clear();
+        }
+    }
+
+    private void apply(OperationReader operation, Generation active) {
+        if (Generation.isTable(operation.family()) && !heldLocks.get(operation.partition() % LOCKS)) {
+            heldLocks.set(operation.partition() % LOCKS);
+            locks.get(operation.partition() % LOCKS).lock();
+        }
+        long hash = 0;
+        if (operation.family() == Family.OBJECTS) {
+            byte[] key = operation.copyKey();
+            hash = ObjectCache.hashOf(key);
+            objects.put(hash, key, operation.kind() == OperationReader.Kind.PUT ? operation.value() : null);
+        }
+        active.add(operation, hash);
+    }
+
+    Generation active() {
+        return generations.active();
+    }
+
+    /// Begins a new generation, and returns the old one. The previous checkpoint must have ended.
+    Generation seal() {
+        Generations old = generations;
+        Invariant.check(old.sealed() == null, "a checkpoint must end before the next one begins");
+        generations = new Generations(new Generation(pool, true), old.active());
+        return old.active();
+    }
+
+    /// Forgets the sealed generation, because RocksDB has its changes.
+    void dropSealed() {
+        Generations old = generations;
+        generations = new Generations(old.active(), null);
+        Objects.requireNonNull(old.sealed()).release();
+    }
+
+    private ReentrantLock lockOf(byte[] key) {
+        return locks.get(Keys.partitionAt(key, 0) % LOCKS);
+    }
+
+    /// Returns the value of a row, or null if the row does not exist.
+    public byte @Nullable [] get(Family table, byte[] key, ReadMode readMode) throws StorageFailure {
+        long hash = table == Family.OBJECTS ? ObjectCache.hashOf(key) : 0;
+        boolean usesCache = table == Family.OBJECTS && readMode == ReadMode.OFTEN && cachesObjects;
+        Generation active;
+        Found found;
+        lockOf(key).lock();
+        try {
+            active = active();
+            found = find(table, key, hash, usesCache);
+        } finally {
+            lockOf(key).unlock();
+        }
+        if (found != null) {
+            return found.value;
+        }
+        byte[] stored = database.get(table, key, readMode);
+        if (usesCache && stored != null) {
+            offer(key, hash, stored, active);
+        }
+        return stored;
+    }
+
+    /// Caches a stored object, unless it may have changed since the read began in the generation `active`.
+    private void offer(byte[] key, long hash, byte[] stored, Generation active) throws StorageFailure {
+        lockOf(key).lock();
+        try {
+            if (find(Family.OBJECTS, key, hash, false) == null && active.equals(active())) {
+                objects.put(hash, key, ByteSlice.ofOwned(stored));
+            }
+        } finally {
+            lockOf(key).unlock();
+        }
+    }
+
+    /// Returns null if only RocksDB knows the row. The caller holds the lock of the partition.
+    private @Nullable Found find(Family table, byte[] key, long hash, boolean usesCache) throws StorageFailure {
+        checkOpen();
+        byte[] cached = usesCache ? objects.get(hash, key) : null;
+        if (cached != null) {
+            return new Found(cached);
+        }
+        Generations current = retainGenerations();
+        try {
+            Found found = findIn(current.active(), table, key, hash);
+            return found != null || current.sealed() == null ? found : findIn(current.sealed(), table, key, hash);
+        } finally {
+            current.release();
+        }
+    }
+
+    private static @Nullable Found findIn(Generation generation, Family table, byte[] key, long hash) {
+        long address = generation.find(table, key, hash);
+        RowMemory memory = generation.memory();
+        return address == DirtyRows.NONE
+                ? null
+                : new Found(memory.isDelete(address) ? null : memory.copyValue(address));
+    }
+
+    private Generations retainGenerations() {
+        Generations current = generations;
+        while (!current.retain()) {
+            current = generations;
+        }
+        return current;
+    }
+
+    private void checkOpen() throws StorageFailure {
+        if (isClosed) {
+            throw new StorageFailure("the data directory is closed");
+        }
+    }
+
+    /// Returns whether RocksDB has an index row that has not been deleted since. For a new key, this is much cheaper
+    /// than [#get], which sorts the changed index rows.
+    public boolean hasStoredIndexRow(byte[] key, ReadMode readMode) throws StorageFailure {
+        return database.get(Family.INDEX, key, readMode) != null && get(Family.INDEX, key, readMode) != null;
+    }
+
+    /// Returns a small object that is in memory, and otherwise null. It does not wait for the lock, whose owner may
+    /// have a low priority.
+    public byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
+        ReentrantLock lock = lockOf(key);
+        if (!lock.tryLock()) {
+            return null;
+        }
+        try {
+            checkOpen();
+            return objects.get(ObjectCache.hashOf(key), key);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /// Removes an object from the cache, so that its next read can notice damage.
+    public void evictObject(byte[] key) throws StorageFailure {
+        lockOf(key).lock();
+        try {
+            checkOpen();
+            objects.put(ObjectCache.hashOf(key), key, null);
+        } finally {
+            lockOf(key).unlock();
+        }
+    }
+
+    /// Passes the keys and values in a snapshot of one partition to `visitor`, in order, until it returns false.
+    ///
+    /// @param from the first key, which starts with the partition
+    /// @param end the key before which the scan ends, at most the start of the next partition
+    public void scan(Family table, byte[] from, byte[] end, ReadMode readMode, BiPredicate<byte[], byte[]> visitor)
+            throws StorageFailure {
+        boolean isDone = false;
+        while (!isDone) {
+            Generations current = retainGenerations();
+            // The iterator also keeps the database, and so this cache, from closing.
+            try (Rows stored = database.rows(table, end, readMode)) {
+                // If the generation has been sealed meanwhile, the iterator may show later changes.
+                isDone = current.active().equals(active());
+                if (isDone) {
+                    snapshot(new MergedScan(table, from, end), lockOf(from), current)
+                            .run(stored, visitor);
+                }
+            } finally {
+                current.release();
+            }
+        }
+    }
+
+    private static MergedScan snapshot(MergedScan scan, ReentrantLock lock, Generations current) {
+        if (current.sealed() != null) {
+            scan.include(current.sealed());
+        }
+        lock.lock();
+        try {
+            scan.include(current.active());
+        } finally {
+            lock.unlock();
+        }
+        return scan;
+    }
+
+    /// Frees the memory. The database must be closed first, and no batch or checkpoint may be running.
+    @Override
+    public void close() {
+        locks.forEach(ReentrantLock::lock);
+        try {
+            if (isClosed) {
+                return;
+            }
+            isClosed = true;
+            Generations last = generations;
+            // Readers that come later must still be able to retain something.
+            generations = new Generations(new Generation(pool, true), null);
+            last.release();
+            objects.close();
+            pool.close();
+        } finally {
+            locks.forEach(ReentrantLock::unlock);
+        }
+    }
+}

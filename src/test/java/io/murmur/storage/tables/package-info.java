@@ -1,0 +1,5 @@
+/// Tests of `storage.tables`.
+@NullMarked
+package io.murmur.storage.tables;
+
+import org.jspecify.annotations.NullMarked;
