@@ -62,18 +62,23 @@ public final class Inbox<C> {
     ///
     /// @return false if the inbox is full; then the command was not added
     public boolean offer(C command) {
-        return offer(command, normalQueue);
+        return offer(command, normalQueue, capacity);
+    }
+
+    /// Like [#offer], but also uses a reserve that is as large as the capacity.
+    public boolean offerWithReserve(C command) {
+        return offer(command, normalQueue, 2 * capacity);
     }
 
     /// Adds a command ahead of all commands that were added by [#offer]. Use it for commands that complete work,
     /// such as replies. If they waited behind commands that start work, the amount of work in progress would keep
     /// growing.
     public boolean offerFirst(C command) {
-        return offer(command, priorityQueue);
+        return offer(command, priorityQueue, capacity);
     }
 
-    private boolean offer(C command, Queue<C> queue) {
-        if (size.incrementAndGet() > capacity) {
+    private boolean offer(C command, Queue<C> queue, int limit) {
+        if (size.incrementAndGet() > limit) {
             size.decrementAndGet();
             hasOverflowed.set(true);
             return false;

@@ -155,6 +155,7 @@ final class DataPath {
             Broker broker,
             KeyStatistics keys) {
         return new MessageDispatcher(
+                replicas.self().node(),
                 coordinators,
                 lanes,
                 clientThread == null ? readers : List.of(cacheReader),

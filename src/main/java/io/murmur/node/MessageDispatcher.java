@@ -41,6 +41,7 @@ import java.util.function.BiConsumer;
 /// @param shardFrames receives the frames for the shard, which runs the `raft` and `paxos` namespaces
 /// @param lanes the inboxes of the lanes. Partition p belongs to lane p modulo the number of lanes.
 record MessageDispatcher(
+        NodeId self,
         Coordinators coordinators,
         List<Inbox<LaneActor.Command>> lanes,
         List<Inbox<ReaderActor.Command>> readers,
@@ -134,7 +135,10 @@ record MessageDispatcher(
     /// Adds a change to the queue of a lane. If the queue is long, a large object is dropped as if the network had
     /// lost it. The sender retries such a change, and the queued copies would otherwise fill the memory. An object
     /// that anti-entropy has fetched is not dropped, because it is sent only once.
-    private static boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
+    ///
+    /// A replica that is slower than a quorum fills its queue with writes that nobody waits for. The requests of
+    /// this node's own coordinators must still get in.
+    private boolean change(Inbox<LaneActor.Command> lane, LaneActor.Command.Change change) {
         boolean isRetriedBySender = (change.request() instanceof ReplicaRequest.Merge merge
                         && merge.askedAt() == ReplicaRequest.Merge.UNASKED)
                 || (change.request() instanceof ReplicaRequest.MergeRows rows
@@ -142,7 +146,9 @@ record MessageDispatcher(
         boolean isDropped =
                 isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
         // A dropped change counts as delivered, because false would report that the inbox is full.
-        return isDropped || lane.offer(change);
+        boolean isOwn = change.from().equals(self)
+                && !Coordinators.isForBackgroundActor(change.request().routing().correlation());
+        return isDropped || (isOwn ? lane.offerWithReserve(change) : lane.offer(change));
     }
 
     @Override

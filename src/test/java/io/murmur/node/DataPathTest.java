@@ -202,10 +202,8 @@ final class DataPathTest {
         return operation(0, "key" + number, "v");
     }
 
-    /// The node must not execute the writes that it rejected. It must accept writes again once the earlier writes
-    /// have finished.
     @Test
-    void refusesWritesAboveInFlightLimit() throws Exception {
+    void letsWritesAboveInFlightLimitWait() throws Exception {
         ReplicationLimits usual = ReplicationLimits.DEFAULT;
         var limits = new ReplicationLimits(
                 IN_FLIGHT_MAX,
@@ -219,19 +217,18 @@ final class DataPathTest {
         trio.close();
         trio = new ThreeNodes(folder.resolve("limited"), limits);
         trio.mute(0);
-        List<CompletableFuture<Outcome>> waiting = IntStream.range(0, IN_FLIGHT_MAX)
+        List<CompletableFuture<Outcome>> waiting = IntStream.range(0, 10 * IN_FLIGHT_MAX)
                 .mapToObj(number -> trio.submit(0, numbered(number)))
                 .toList();
-        assertEquals(new Outcome.Failed(Failure.OVERLOADED), trio.ask(0, numbered(IN_FLIGHT_MAX)));
-        waiting.forEach(answer -> assertFalse(answer.isDone(), "those before it wait for the other replicas"));
+
+        waiting.forEach(answer -> assertFalse(answer.isDone(), "all wait for the other replicas"));
 
         trio.reconnect();
         for (CompletableFuture<Outcome> answer : waiting) {
             assertInstanceOf(Outcome.Written.class, answer.join());
         }
-        var refused = assertInstanceOf(
+        var late = assertInstanceOf(
                 Outcome.Read.class, trio.ask(1, new ClientOperation.Get(Key.of("key" + IN_FLIGHT_MAX), 3)));
-        assertFalse(refused.object().isKnown(), "what was refused was carried out");
-        assertInstanceOf(Outcome.Written.class, trio.ask(0, numbered(IN_FLIGHT_MAX + 1)));
+        assertTrue(late.object().isAlive());
     }
 }

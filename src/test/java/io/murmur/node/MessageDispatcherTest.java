@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.actor.Inbox;
@@ -27,12 +28,14 @@ import org.junit.jupiter.api.Test;
 /// Tests how the dispatcher handles objects when the queue of a lane is full.
 final class MessageDispatcherTest {
 
+    private static final NodeId SELF = new NodeId(1);
     private static final NodeId OTHER = new NodeId(2);
     private static final int MANY = 100;
     private static final int LARGE_BYTES = 1 << 20;
 
     private final Inbox<LaneActor.Command> lane = new Inbox<>(10 * MANY, LaneActor.Command::objectBytes);
     private final MessageDispatcher dispatcher = new MessageDispatcher(
+            SELF,
             new Coordinators(1, 1, NodeClock.SYSTEM),
             List.of(lane),
             List.of(),
@@ -52,6 +55,19 @@ final class MessageDispatcherTest {
         Sibling sibling = new Sibling(dot, 1, new OperationId(1, 1), Value.of("x".repeat(valueBytes)));
         StoredObject object = StoredObject.of(VersionVector.of(dot), List.of(sibling));
         return new ReplicaRequest.Merge(new Routing(1, 0, 1), Key.of("k"), object, List.of(), askedAt);
+    }
+
+    @Test
+    void acceptsOwnRequestsWhileOtherNodesHaveFilledTheQueue() {
+        ReplicaRequest small = merge(1, ReplicaRequest.Merge.UNASKED);
+        for (int i = 0; i < 10 * MANY; i++) {
+            assertTrue(dispatcher.deliver(OTHER, small));
+        }
+        assertFalse(dispatcher.deliver(OTHER, small));
+        for (int i = 0; i < 10 * MANY; i++) {
+            assertTrue(dispatcher.deliver(SELF, small));
+        }
+        assertFalse(dispatcher.deliver(SELF, small), "the queue of a stalled lane must not grow for ever");
     }
 
     @Test

@@ -25,25 +25,28 @@ public final class Coordinators implements ClientOperations {
 
     /// The inbox capacity for each operation in flight. An operation has only a few replies, so they always fit.
     private static final int COMMANDS_PER_OPERATION = 16;
+    /// The most new operations in an inbox. The coordinator soon takes them, and lets them wait if it is busy.
+    private static final int QUEUED_OPERATIONS_MAX = 1 << 16;
+
     /// Total size of the objects that may wait in an inbox before further reads from disk should pause.
     private static final long BACKLOG_BYTES_MAX = 8L << 20;
 
     private final List<Inbox<CoordinatorActor.Command>> inboxes;
-    private final int queuedOperationsMax;
+
     private final NodeClock clock;
 
     /// Creates the inboxes of the coordinators.
     ///
     /// @param count the number of coordinators, from 1 to [#COUNT_MAX]
-    /// @param inFlightMax the maximum number of operations in flight per coordinator. The same number may wait in
-    ///     its inbox
+    /// @param inFlightMax the maximum number of operations in flight per coordinator
     /// @param clock provides the arrival time of operations
     public Coordinators(int count, int inFlightMax, NodeClock clock) {
         this.clock = clock;
         this.inboxes = new ArrayList<>(count);
-        this.queuedOperationsMax = inFlightMax;
+
         for (int i = 0; i < count; i++) {
-            inboxes.add(new Inbox<>(COMMANDS_PER_OPERATION * inFlightMax, Coordinators::bytesOf));
+            inboxes.add(
+                    new Inbox<>(QUEUED_OPERATIONS_MAX + COMMANDS_PER_OPERATION * inFlightMax, Coordinators::bytesOf));
         }
     }
 
@@ -81,7 +84,7 @@ public final class Coordinators implements ClientOperations {
     public void submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver) {
         Inbox<CoordinatorActor.Command> inbox = inboxes.get(indexOf(operation));
         // New operations may fill only a part of the inbox. The rest is reserved for replies.
-        boolean isAccepted = inbox.size() < queuedOperationsMax
+        boolean isAccepted = inbox.size() < QUEUED_OPERATIONS_MAX
                 && inbox.offer(new CoordinatorActor.Command.Submit(operation, timeoutMillis, receiver, clock.nanos()));
         if (!isAccepted) {
             receiver.onOutcome(new Outcome.Failed(Failure.OVERLOADED), null);

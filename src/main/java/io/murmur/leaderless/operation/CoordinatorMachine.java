@@ -70,6 +70,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private final CoordinatorSettings settings;
     /// The operations of clients that are in flight.
     private final RequestTable requests;
+
+    private final WaitingOperations waiting;
     /// The [GapMachine]s in flight. They have their own table, because each may wait a minute for a replica and must
     /// not take up the capacity that clients need.
     private final RequestTable gapNotices;
@@ -108,7 +110,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.settings = settings;
         this.ackTimes = new AckTimes(limits.resendMillis());
         this.resendTimeout = ackTimes::resendTimeoutMillis;
-        this.requests = new RequestTable(limits.inFlightMax(), bootId);
+        this.requests = new RequestTable(Math.min(2 * limits.inFlightMax(), RequestTable.CAPACITY_MAX), bootId);
+        this.waiting = new WaitingOperations(requests);
         // Each table flips a different random bit, so that the tables have different correlation ids. The low bits
         // stay the same, because they identify the coordinator.
         this.gapNotices = new RequestTable(GAP_NOTICES_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 1));
@@ -138,7 +141,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case CoordinatorInput.Submitted submitted -> {
                 long deadlineNanos = now.nanosAfterMillis(submitted.timeoutMillis());
                 Ticket ticket = new Ticket(null, submitted.ticket(), deadlineNanos, submitted.trace());
-                submit(ticket, submitted.operation(), now);
+                accept(ticket, submitted.operation(), now);
             }
             case CoordinatorInput.Replied replied -> replied(replied, now);
             case CoordinatorInput.PeerMessageReceived(var from, PeerMessage.Forward forward, var serviceTime) ->
@@ -149,6 +152,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case CoordinatorInput.Ticked _ -> tick(now);
         }
         continueRowSyncs(now);
+        for (Ticket next = waiting.next(); next != null; next = waiting.next()) {
+            submit(next, next.operation(), now);
+            continueRowSyncs(now);
+        }
+    }
+
+    private void accept(Ticket ticket, ClientOperation operation, Now now) {
+        ticket.setOperation(operation);
+        waiting.add(ticket, now);
     }
 
     /// Starts the [RowSync]s that are due, and continues the commands for which one has ended.
@@ -191,6 +203,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         // This adds and removes requests, so it must not happen during the sweep.
         ended.forEach(request -> startSuccessor(request, now));
         outdated.forEach(request -> continueInCurrentEpoch(request, now));
+        waiting.expire(now, ticket -> {
+            beginTraceStep(ticket);
+            ticket.fail(Failure.OVERLOADED, out);
+        });
         cleanups.sweep(request -> tick(request, now));
         startCleanups(now);
         out.setTrace(null);
@@ -332,10 +348,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         beginTraceStep(ticket);
         ticket.setOperation(operation);
         ticket.extendIfLarge(now);
-        if (requests.isFull()) {
-            ticket.fail(Failure.OVERLOADED, out);
-            return;
-        }
+
         Target target = switch (operation) {
             case ClientOperation.OfKey keyOperation -> targets.of(keyOperation, requests.nextCorrelation());
             case ClientOperation.List list -> targets.of(list.partition(), requests.nextCorrelation());
@@ -608,7 +621,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             OperationTrace trace = new OperationTrace(targets.cluster().self(), arrivedNanos, forward.isDetailed());
             long deadlineNanos = now.nanosAfterMillis(forward.timeoutMillis());
             Ticket ticket = new Ticket(from, forward.correlation(), deadlineNanos, trace);
-            submit(ticket, forwards.operationOf(forward, targets), now);
+            accept(ticket, forwards.operationOf(forward, targets), now);
         }
     }
 

@@ -2,8 +2,8 @@ package io.murmur.leaderless.operation;
 
 /// The limits and intervals of a coordinator.
 ///
-/// @param inFlightMax the maximum number of requests in flight, from 1 to [#IN_FLIGHT_MAX]. Further requests fail as
-///     overloaded
+/// @param inFlightMax the maximum number of operations in flight, from 1 to [#IN_FLIGHT_MAX]. It applies separately
+///     to those that other nodes have forwarded. Further operations wait
 /// @param tickMillis the interval at which deadlines are checked
 /// @param resendMillis how long a write waits for a replica's acknowledgement before it is resent, in addition
 ///     to the time that the links need

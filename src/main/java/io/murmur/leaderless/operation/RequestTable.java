@@ -42,6 +42,8 @@ final class RequestTable {
     /// The sum of [RequestMachine#heldBytes] over all requests in the table.
     private long heldBytes;
 
+    private int forwardedCount;
+
     /// Creates an empty table.
     ///
     /// @param requester identifies this table in its correlation ids, see [DialogueTable#requesterOf]
@@ -61,6 +63,20 @@ final class RequestTable {
         return freeCount == 0;
     }
 
+    int capacity() {
+        return machines.length;
+    }
+
+    /// Returns the number of requests whose operations other nodes have forwarded.
+    int forwardedCount() {
+        return forwardedCount;
+    }
+
+    private static int forwardedCountOf(@Nullable RequestMachine machine) {
+        Ticket ticket = machine == null ? null : machine.ticket();
+        return ticket != null && ticket.isForwarded() ? 1 : 0;
+    }
+
     int size() {
         return machines.length - freeCount;
     }
@@ -78,6 +94,7 @@ final class RequestTable {
     void add(RequestMachine machine) {
         int index = free[--freeCount];
         machines[index] = machine;
+        forwardedCount += forwardedCountOf(machine);
         usedEnd = Math.max(usedEnd, index + 1);
     }
 
@@ -129,6 +146,7 @@ final class RequestTable {
     private void free(int index) {
         RequestMachine machine = machines[index];
         heldBytes -= machine == null ? 0 : machine.heldBytes();
+        forwardedCount -= forwardedCountOf(machine);
         machines[index] = null;
         generations[index]++;
         free[freeCount++] = index;

@@ -238,16 +238,48 @@ class CoordinatorMachineTest {
     }
 
     @Test
-    void rejectsOperationsAboveInFlightLimit() {
+    void startsWaitingOperationsInOrderAsOthersEnd() {
+        long first = read(submit(get(KEY)).getFirst()).routing().correlation();
+        for (int i = 1; i < 4; i++) {
+            submit(get(KEY));
+        }
+        assertEquals(List.of(), submit(get(KEY)));
+        assertEquals(List.of(), submit(get(ELSEWHERE)));
+        assertEquals(4, coordinator.inFlight());
+        reply(A, new ReplicaReply.Held(first, StoredObject.ABSENT));
+        List<Output<Outcome>> outputs = reply(C, new ReplicaReply.Held(first, StoredObject.ABSENT));
+        assertEquals(new Output.Answer<>(1, new Outcome.Read(StoredObject.ABSENT)), outputs.getFirst());
+        assertEquals(List.of(A, C), receivers(outputs.subList(1, outputs.size())));
+    }
+
+    /// Otherwise two nodes could wait for each other.
+    @Test
+    void limitsOwnAndForwardedOperationsSeparately() {
+        for (int i = 0; i < 4; i++) {
+            submit(get(ELSEWHERE));
+        }
+        for (int i = 0; i < 4; i++) {
+            assertEquals(List.of(A, C), receivers(spoke(D, new PeerMessage.Forward(i, serial(), get(KEY), 500))));
+        }
+        assertEquals(List.of(), spoke(D, new PeerMessage.Forward(9, serial(), get(KEY), 500)));
+        millis += 250;
+        var refusal = message(
+                PeerMessage.Forwarded.class, tell(new CoordinatorInput.Ticked()).getLast());
+        assertEquals(9, refusal.correlation());
+        assertEquals(new Outcome.Failed(Failure.OVERLOADED), refusal.outcome());
+    }
+
+    @Test
+    void refusesOperationThatHasWaitedForHalfOfItsTime() {
         for (int i = 0; i < 4; i++) {
             submit(get(KEY));
         }
-        assertEquals(4, coordinator.inFlight());
-        assertEquals(List.of(failed(5, Failure.OVERLOADED)), submit(get(KEY)));
-        assertEquals(
-                List.of(OperationHarness.sent(D, new PeerMessage.Forwarded(9, new Outcome.Failed(Failure.OVERLOADED)))),
-                spoke(D, new PeerMessage.Forward(9, serial(), get(KEY), 500)));
-        millis += 1000;
+        submit(put(KEY));
+        millis += 499;
+        assertFalse(tell(new CoordinatorInput.Ticked()).contains(failed(5, Failure.OVERLOADED)));
+        millis += 1;
+        assertEquals(List.of(failed(5, Failure.OVERLOADED)), tell(new CoordinatorInput.Ticked()));
+        millis += 500;
         assertEquals(
                 List.of(1L, 2L, 3L, 4L),
                 tell(new CoordinatorInput.Ticked()).stream()
