@@ -1,5 +1,7 @@
 package io.murmur.actor;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
@@ -18,6 +20,9 @@ import java.util.function.ToLongFunction;
 ///
 /// @param <C> the owner's commands
 public final class Inbox<C> {
+
+    /// The wake-ups that [#wakeAfter] holds back on the current thread.
+    private static final ScopedValue<List<Runnable>> HELD_WAKE_UPS = ScopedValue.newInstance();
 
     private final int capacity;
     private final Queue<C> normalQueue = new ConcurrentLinkedQueue<>();
@@ -92,7 +97,23 @@ public final class Inbox<C> {
     private void wakeOnce() {
         // The plain read avoids a contended write while a wake-up is pending.
         if (!isWakePending.get() && isWakePending.compareAndSet(false, true)) {
-            waker.execute(wakeCallback);
+            if (HELD_WAKE_UPS.isBound()) {
+                HELD_WAKE_UPS.get().add(() -> waker.execute(wakeCallback));
+            } else {
+                waker.execute(wakeCallback);
+            }
+        }
+    }
+
+    /// Runs `sender`, and only then wakes the owners of the inboxes to which it has added commands. An owner that is
+    /// woken at the first command often takes the sender's core, and then handles that command as a batch of its
+    /// own.
+    public static void wakeAfter(Runnable sender) {
+        List<Runnable> wakeUps = new ArrayList<>(2);
+        try {
+            ScopedValue.where(HELD_WAKE_UPS, wakeUps).run(sender);
+        } finally {
+            wakeUps.forEach(Runnable::run);
         }
     }
 

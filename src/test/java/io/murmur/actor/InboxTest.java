@@ -2,6 +2,7 @@ package io.murmur.actor;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.util.ArrayList;
@@ -37,6 +38,20 @@ final class InboxTest {
         assertEquals(List.of(1, 2, 3), received);
         inbox.offer(4);
         assertEquals(2, calls.get());
+    }
+
+    @Test
+    void wakesItsActorWhenTheSenderHasFinishedOrFailed() {
+        Inbox<Integer> inbox = inbox(10);
+        assertThrows(
+                IllegalStateException.class,
+                () -> Inbox.wakeAfter(() -> {
+                    inbox.offer(1);
+                    inbox.offer(2);
+                    assertEquals(0, calls.get());
+                    throw new IllegalStateException();
+                }));
+        assertEquals(1, calls.get());
     }
 
     @Test

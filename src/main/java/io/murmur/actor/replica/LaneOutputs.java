@@ -1,5 +1,6 @@
 package io.murmur.actor.replica;
 
+import io.murmur.actor.Inbox;
 import io.murmur.actor.Outbox;
 import io.murmur.leaderless.replica.LaneState;
 import io.murmur.leaderless.replica.ReplicaState;
@@ -67,8 +68,10 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     /// Executes outputs and flushes the outbox. Any data that the outputs depend on must already be durable.
     void runAndFlush(List<Output<ReplicaReply>> outputs) {
-        runAll(outputs);
-        outbox.flush();
+        Inbox.wakeAfter(() -> {
+            runAll(outputs);
+            outbox.flush();
+        });
     }
 
     /// Handles a batch that has become durable. Must be called before the outputs that waited for the batch are
