@@ -105,9 +105,10 @@ public final class PurgeRule {
     /// local wall clock alone cannot decide that such a value may be dropped.
     public static boolean wouldResurrectValue(List<Sibling> purgedSiblings, StoredObject object, long wallMillis) {
         boolean areAllSeenBefore = purgedSiblings.size() == object.siblings().size();
-        return purgedSiblings.stream()
-                .anyMatch(sibling ->
-                        sibling.isValue() && (!areAllSeenBefore || object.expiryTimeOf(sibling) > wallMillis));
+        return !purgedSiblings.isEmpty()
+                && purgedSiblings.stream()
+                        .anyMatch(sibling ->
+                                sibling.isValue() && (!areAllSeenBefore || object.expiryTimeOf(sibling) > wallMillis));
     }
 
     /// Returns the applied dots of a message that the replica may add to its clock. There are none if some siblings

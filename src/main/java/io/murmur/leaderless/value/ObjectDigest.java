@@ -21,7 +21,8 @@ public record ObjectDigest(long version, long content) {
     }
 
     static ObjectDigest compute(StoredObject object) {
-        BytesWriter versionBytes = new BytesWriter(64);
+        BytesWriter versionBytes = new BytesWriter(
+                32 * (1 + object.context().size() + object.siblings().size()));
         object.context().writeTo(versionBytes);
         versionBytes.varint(object.siblings().size());
         for (Sibling sibling : object.siblings()) {

@@ -43,6 +43,7 @@ public final class StoredObject {
     private final long expiresAt;
     private final long firstExpiresAt;
     private final int valueBytes;
+    private final boolean isAlive;
     /// The type of the collection if all values are its elements, and otherwise null.
     private final @Nullable KeyType onlyType;
 
@@ -60,6 +61,7 @@ public final class StoredObject {
         long latest = Long.MIN_VALUE;
         long earliest = Expiry.NEVER;
         int bytes = 0;
+        boolean hasValue = false;
         KeyType type = null;
         List<Sibling> spans = List.of();
         for (int i = 0; i < siblings.size(); i++) {
@@ -71,6 +73,7 @@ public final class StoredObject {
             }
             type = sibling.isValue() ? commonType(type, sibling.element()) : type;
             if (sibling.isValue()) {
+                hasValue = true;
                 long expiryTime = expiryTimeOf(sibling);
                 latest = Math.max(latest, expiryTime);
                 earliest = Math.min(earliest, expiryTime);
@@ -80,6 +83,7 @@ public final class StoredObject {
         this.expiresAt = latest;
         this.firstExpiresAt = earliest;
         this.valueBytes = bytes;
+        this.isAlive = hasValue;
         this.onlyType = type == KeyType.STRING ? null : type;
     }
 
@@ -200,12 +204,7 @@ public final class StoredObject {
 
     /// Returns whether the object has a value, even an expired one.
     public boolean isAlive() {
-        for (Sibling sibling : siblings) {
-            if (sibling.isValue()) {
-                return true;
-            }
-        }
-        return false;
+        return isAlive;
     }
 
     /// Returns whether a reader sees a value at the given time.

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.NodeId;
 import java.util.HexFormat;
+import org.jspecify.annotations.Nullable;
 
 /// Identifies a *writer*, which is one incarnation of a node in its role as the creator of events. The name "actor"
 /// comes from the literature on version vectors, and has nothing to do with Pekko actors.
@@ -20,6 +21,10 @@ public record ActorId(NodeId node, long incarnation) implements Comparable<Actor
     public static final int BYTES = 16;
 
     private static final int GENERATION_SHIFT = 48;
+
+    /// The ids that were decoded last. Each object names its writers several times, and shared instances stay in the
+    /// processor's cache. Threads may overwrite each other's entries, which is harmless because ids are immutable.
+    private static final @Nullable ActorId[] DECODED = new ActorId[256];
 
     /// Returns the writer of `generation`. This id must be that of generation 0.
     public ActorId inGeneration(int generation) {
@@ -41,7 +46,15 @@ public record ActorId(NodeId node, long incarnation) implements Comparable<Actor
     }
 
     public static ActorId readFrom(BytesReader in) {
-        return new ActorId(new NodeId(in.i64()), in.i64());
+        long node = in.i64();
+        long incarnation = in.i64();
+        int slot = Long.hashCode(node + 31 * incarnation) & (DECODED.length - 1);
+        ActorId id = DECODED[slot];
+        if (id == null || id.incarnation != incarnation || id.node.bits() != node) {
+            id = new ActorId(new NodeId(node), incarnation);
+            DECODED[slot] = id;
+        }
+        return id;
     }
 
     @Override

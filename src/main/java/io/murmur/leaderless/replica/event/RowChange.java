@@ -56,9 +56,13 @@ public record RowChange(
         return removed;
     }
 
-    /// Returns the dots to add to the dot index.
+    /// Returns the dots to add to the dot index, which has none of them yet.
     public List<Dot> addedDots() {
-        return missingFrom(after, before);
+        List<Dot> added = missingFrom(after, before);
+        if (!staleDots.isEmpty()) {
+            added.removeAll(staleDots);
+        }
+        return added;
     }
 
     /// Returns the change of the number of keys with a visible value.
@@ -69,7 +73,7 @@ public record RowChange(
     /// Returns the dots of the siblings that `object` has and `other` does not have.
     @SuppressWarnings("ReferenceEquality")
     public static List<Dot> missingFrom(StoredObject object, StoredObject other) {
-        List<Dot> dots = new ArrayList<>();
+        List<Dot> dots = new ArrayList<>(1);
         List<Sibling> others = other.siblings();
         int index = 0;
         // Both lists are sorted by dot.
