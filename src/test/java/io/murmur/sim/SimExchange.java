@@ -148,7 +148,7 @@ final class SimExchange implements Holdings {
                 this::living,
                 (partition, segment) -> segment(partition, segment).sum(),
                 new SimRowStore(shell.disk(), shell::load),
-                shell.rowLimits(),
+                _ -> shell.rowLimits(),
                 cluster.safeguards());
     }
 

@@ -191,7 +191,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         var objects =
                 new ObjectLoader(dependencies.dataDirectory().objects(), dependencies.statistics(), outputs::publish);
         this.collections = new LaneCollections(dependencies, objects);
-        this.tables = new LaneTables(dependencies, collections.store());
+        this.tables = new LaneTables(dependencies, collections.store(), lane.namespaces());
         this.gatherer = new BatchGatherer(objects, outputs);
     }
 

@@ -1,6 +1,8 @@
 package io.murmur.actor.replica;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.antientropy.answer.LaneSurveyor;
@@ -39,13 +41,20 @@ final class LaneTables {
     private final LaneSurveyor surveyor;
     private final Supplier<ClusterState> cluster;
 
-    LaneTables(ReplicaDependencies dependencies, RowStore store) {
+    LaneTables(ReplicaDependencies dependencies, RowStore store, NamespaceSource namespaces) {
         this.table = dependencies.dataDirectory().objects();
         this.rows = new TableHoldings(table.uncached());
         this.statistics = dependencies.statistics();
         this.cluster = dependencies.cluster();
         this.surveyor = new LaneSurveyor(
-                this::liveDots, this::segmentSumOf, store, dependencies.limits().rows(), Safeguards.ALL);
+                this::liveDots,
+                this::segmentSumOf,
+                store,
+                key -> dependencies
+                        .limits()
+                        .rows()
+                        .forTransfer(namespaces.of(key), dependencies.features().has(Feature.HIDDEN_WRITES)),
+                Safeguards.ALL);
     }
 
     void answer(LaneState state, Survey survey, Consumer<SurveyAnswer> answer) {

@@ -1,8 +1,10 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.rows.RowSender;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.OmittedElements;
@@ -17,9 +19,11 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
         LargeCollection collection = collections.of(replica, request.key(), loaded.object());
         RowVersion version = collection.version();
         RowVersion known = request.known();
+        RowLimits limits = context.rows()
+                .forTransfer(collection.namespace(), context.batch().features().has(Feature.HIDDEN_WRITES));
         RowDelta page = known == null
                 ? null
-                : new RowSender(request.key(), collection.local(), collection::objectOf, context.rows())
+                : new RowSender(request.key(), collection.local(), collection::objectOf, limits)
                         .pageAfter(known, version);
         boolean isBehind = !request.seen().isEmpty()
                 && (context.batch().cluster().isJoining(request.routing().partition())

@@ -1,5 +1,7 @@
 package io.murmur.leaderless.rows;
 
+import io.murmur.cluster.namespace.Namespace;
+
 /// The sizes that steer large collections.
 ///
 /// @param headElements the number of elements from which further ones get rows. It is 0 if they never do
@@ -11,6 +13,19 @@ public record RowLimits(int headElements, int stepRows, int wholeElements) {
 
     /// The head also has a limit on its bytes, which is this much for each of [#headElements].
     static final long BYTES_PER_HEAD_ELEMENT = 64;
+
+    /// The bound for [#wholeElements] where a replica hides a write until it is whole. Other clients of a lane wait
+    /// while it reads or merges one step.
+    private static final int WHOLE_ELEMENTS_WITH_HIDING = 512;
+
+    /// Returns the limits for sending a collection of this namespace to another replica.
+    ///
+    /// @param canHideWrites whether the feature level lets replicas hide partial writes
+    public RowLimits forTransfer(Namespace namespace, boolean canHideWrites) {
+        return namespace.sloppy() || !canHideWrites
+                ? this
+                : new RowLimits(headElements, stepRows, Math.min(wholeElements, WHOLE_ELEMENTS_WITH_HIDING));
+    }
 
     /// Returns the number of elements above which a head of this size is converted. Ordinary use stays below it.
     static int oversizedAbove(int headElements, long valueBytes) {

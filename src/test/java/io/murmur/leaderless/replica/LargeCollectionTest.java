@@ -113,6 +113,15 @@ class LargeCollectionTest {
         assertEquals(7, second.pull(first, KEY).size());
     }
 
+    /// Other clients of the lane wait for each step.
+    @Test
+    void sendsThousandsOfElementsInSteps() {
+        start(RowLimits.DEFAULT, Safeguards.ALL);
+        first.run("SADD k " + words("m#", 0, 2_000));
+        assertEquals(4, second.pull(first, KEY).size());
+        assertBoth(Reply.number(2_000), "SCARD k");
+    }
+
     @Test
     void freesDeletedRowsInSteps() {
         first.run("ZADD k " + words("# m#", 0, 500));

@@ -11,11 +11,13 @@ import io.murmur.leaderless.rows.RowStore;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.IntervalSet;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Answers a [Survey], which is a query for the clocks and Merkle trees that a lane holds in memory. Stateless.
@@ -30,7 +32,7 @@ public final class LaneSurveyor {
     private final DotTable dots;
     private final RowSums rowSums;
     private final RowStore store;
-    private final RowLimits limits;
+    private final Function<Key, RowLimits> limits;
     private final Safeguards safeguards;
 
     /// Finds live events in the dot index of the table.
@@ -56,10 +58,12 @@ public final class LaneSurveyor {
 
     /// Creates the surveyor of a lane without large collections.
     public LaneSurveyor(DotTable dots, RowSums rowSums, Safeguards safeguards) {
-        this(dots, rowSums, RowStore.EMPTY, RowLimits.DEFAULT, safeguards);
+        this(dots, rowSums, RowStore.EMPTY, _ -> RowLimits.DEFAULT, safeguards);
     }
 
-    public LaneSurveyor(DotTable dots, RowSums rowSums, RowStore store, RowLimits limits, Safeguards safeguards) {
+    /// @param limits returns the limits for sending a large collection
+    public LaneSurveyor(
+            DotTable dots, RowSums rowSums, RowStore store, Function<Key, RowLimits> limits, Safeguards safeguards) {
         this.store = store;
         this.limits = limits;
         this.safeguards = safeguards;

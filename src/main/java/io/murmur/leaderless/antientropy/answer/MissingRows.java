@@ -12,16 +12,17 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Adds the rows of large collections to the answer of one survey. Other objects are read later, one by one. Rows are
 /// read by the lane, together with their head, so that the requester gets all elements of a write at once. Mutable.
 final class MissingRows {
     private final RowStore store;
-    private final RowLimits limits;
+    private final Function<Key, RowLimits> limits;
     private long bytesLeft;
 
-    MissingRows(RowStore store, RowLimits limits, long bytesMax) {
+    MissingRows(RowStore store, Function<Key, RowLimits> limits, long bytesMax) {
         this.store = store;
         this.limits = limits;
         this.bytesLeft = bytesMax;
@@ -87,7 +88,7 @@ final class MissingRows {
                             owner,
                             new LocalCollection(store, partition, owner),
                             key -> store.object(partition, key),
-                            limits)
+                            limits.apply(owner))
                     .forRepair(listed, missing.isComplete(), known);
             bytesLeft -= delta.encodedBytes();
             // A head without rows is sent as an ordinary object.

@@ -27,7 +27,7 @@ class MissingRowsTest {
         looked.addAll(List.of(first));
         var page = new SurveyAnswer.Missing(0, 0, List.of(new SurveyAnswer.LiveDot(first, KEY)), looked, true, false);
 
-        SurveyAnswer.Missing answer = new MissingRows(lane, LIMITS, 1 << 10).addTo(page, new PartitionClock());
+        SurveyAnswer.Missing answer = new MissingRows(lane, _ -> LIMITS, 1 << 10).addTo(page, new PartitionClock());
 
         assertEquals(3, answer.collections().get(KEY).rows().size());
     }
