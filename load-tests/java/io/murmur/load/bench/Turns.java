@@ -29,7 +29,7 @@ public final class Turns {
     private final double seconds;
     private final int threads;
     private final Consumer<String> progress;
-    private final Generator generator = new Generator();
+    private final Generator generator;
 
     /// Measures one store at one step.
     public interface Visit<S> {
@@ -39,6 +39,11 @@ public final class Turns {
     /// @param seconds the measured time of a round
     /// @param threads the number of threads of the load generator
     public Turns(KeySpace space, double seconds, int threads, Consumer<String> progress) {
+        this(space, seconds, threads, progress, new Generator());
+    }
+
+    Turns(KeySpace space, double seconds, int threads, Consumer<String> progress, Generator generator) {
+        this.generator = generator;
         this.space = space;
         this.seconds = seconds;
         this.threads = threads;

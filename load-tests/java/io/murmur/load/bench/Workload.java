@@ -20,21 +20,25 @@ enum Workload {
     RAFT_WRITES(Group.RAFT, 1.5, 2),
     RAFT_READS(Group.RAFT, 0.6, 0.9),
     ACTIVE_WRITES(Group.ACTIVE, 1.7, 2.5),
-    ACTIVE_SET(Group.LEADERLESS, 0.5, 1),
-    ACTIVE_GET(Group.LEADERLESS, 0.7, 1),
-    ACTIVE_PIPELINE(Group.LEADERLESS, 0.3, 0.6),
+    ACTIVE_SET(Group.LEADERLESS, 0.65, 1),
+    ACTIVE_SET_EX(Group.LEADERLESS, 0.6, 1),
+    ACTIVE_ONE_CONNECTION(Group.LEADERLESS, 0.6, 1),
+    ACTIVE_GET(Group.LEADERLESS, 0.85, 1.2),
+    ACTIVE_INCR(Group.LEADERLESS, 0.45, 0.8),
     ACTIVE_HOT_KEY(Group.LEADERLESS, 0.3, 0.6),
-    ACTIVE_HGET(Group.LEADERLESS, 0.5, 1),
-    ACTIVE_HSET(Group.LEADERLESS, 0.3, 0.6),
+    ACTIVE_HGET(Group.LEADERLESS, 0.85, 1.2),
+    ACTIVE_HSET(Group.LEADERLESS, 0.45, 0.8),
+    ACTIVE_PIPELINE(Group.LEADERLESS, 0.5, 0.8),
+    ACTIVE_NEW_KEYS(Group.LEADERLESS, 0.25, 0.6),
     LARGE_READS(Group.LARGE, 0.9, 1.3);
 
     /// The suffix for the name of a store that runs the `--before` build.
     static final String BEFORE = "-before";
 
     static final String NAMES = "all, pipelines (set, get, incr, lpush, hset, zadd), loads (load-hash, load-zset),"
-            + " raft (raft-writes, raft-reads), active (active-writes), leaderless (active-set, active-get,"
-            + " active-pipeline, active-hot-key, active-hget, active-hset), large (large-reads), and small for all"
-            + " but large";
+            + " raft (raft-writes, raft-reads), active (active-writes), leaderless (active-set, active-set-ex,"
+            + " active-one-connection, active-get, active-incr, active-hot-key, active-hget, active-hset,"
+            + " active-pipeline, active-new-keys), large (large-reads), and small for all but large";
 
     static final int CONNECTIONS = 200;
 
@@ -42,6 +46,11 @@ enum Workload {
     static final String RAFT_NAMESPACE = "rft";
 
     static final int HASH_FIELDS = 5_000;
+
+    /// So many keys that almost no write meets an existing one.
+    private static final long NEW_KEYS = 1_000_000_000_000L;
+
+    private static final String EXPIRING_VALUE = "v".repeat(100);
     private static final int LEADERLESS_CONNECTIONS = 150;
     private static final int PIPELINE_DEPTH = 16;
 
@@ -104,6 +113,10 @@ enum Workload {
             case RAFT_WRITES -> "raft writes, Redis with WAIT 1";
             case RAFT_READS -> "raft reads, Redis";
             case ACTIVE_SET -> "active SET, raft";
+            case ACTIVE_SET_EX -> "active SET with EX, raft";
+            case ACTIVE_ONE_CONNECTION -> "active SET on one connection, raft";
+            case ACTIVE_INCR -> "active INCR of many keys, raft";
+            case ACTIVE_NEW_KEYS -> "active pipelined SET of new keys, raft";
             case ACTIVE_GET -> "active GET, raft";
             case ACTIVE_PIPELINE -> "active pipelined SET, raft";
             case ACTIVE_HOT_KEY -> "active pipelined INCR of one key, raft";
@@ -127,14 +140,26 @@ enum Workload {
         String command = Map.of(
                         ACTIVE_HOT_KEY,
                         "INCR %snumber",
+                        ACTIVE_SET_EX,
+                        "SET %ssession# " + EXPIRING_VALUE + " EX 3600",
+                        ACTIVE_INCR,
+                        "INCR %scount#",
                         ACTIVE_HGET,
                         "HGET %shash f#",
                         ACTIVE_HSET,
                         "HSET %shash f# v#")
                 .getOrDefault(this, "")
                 .replace("%s", prefix);
-        int depth = this == ACTIVE_PIPELINE || this == ACTIVE_HOT_KEY ? PIPELINE_DEPTH : 1;
-        return new Scenario(this == ACTIVE_GET ? 100 : 0, false, LEADERLESS_CONNECTIONS, depth, 0, false, command);
+        int depth = this == ACTIVE_PIPELINE || this == ACTIVE_HOT_KEY || this == ACTIVE_NEW_KEYS ? PIPELINE_DEPTH : 1;
+        int connections = this == ACTIVE_ONE_CONNECTION ? 1 : LEADERLESS_CONNECTIONS;
+        return new Scenario(this == ACTIVE_GET ? 100 : 0, false, connections, depth, 0, false, command);
+    }
+
+    /// Returns among how many keys or fields a row of the group `LEADERLESS` chooses.
+    ///
+    /// @param keys the value of `--keys`
+    long names(long keys) {
+        return this == ACTIVE_HGET || this == ACTIVE_HSET ? HASH_FIELDS : this == ACTIVE_NEW_KEYS ? NEW_KEYS : keys;
     }
 
     /// Returns the name of the Murmur cluster that runs this row.

@@ -69,8 +69,8 @@ final class WorkloadTableTest {
 
     @Test
     void selectsRowsByNameAndGroup() {
-        assertEquals(18, Workload.named("all").size());
-        assertEquals(17, Workload.named("small").size());
+        assertEquals(22, Workload.named("all").size());
+        assertEquals(21, Workload.named("small").size());
         assertEquals(Workload.named("all"), Workload.named("small,large"));
         assertEquals(6, Workload.named("pipelines,set").size());
         assertEquals(List.of(Workload.ZADD, Workload.RAFT_WRITES, Workload.RAFT_READS), Workload.named("raft,zadd"));

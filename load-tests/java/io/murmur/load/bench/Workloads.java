@@ -21,6 +21,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongUnaryOperator;
@@ -64,6 +65,10 @@ final class Workloads {
     private final List<Target> targets;
     private final Consumer<String> progress;
     private final KeySpace space;
+
+    /// Gives each turn of new keys other keys.
+    private final SplittableRandom seeds = new SplittableRandom(1);
+
     private final CheckedKeys largeKeys;
     private final Map<String, RedisBenchmark> benchmarks = new HashMap<>();
     private final Map<Workload, BulkLoad> loads = new EnumMap<>(Workload.class);
@@ -200,8 +205,10 @@ final class Workloads {
     }
 
     private Turns turnsInNamespace(Workload row, Target target, double seconds) {
-        long names = row == Workload.ACTIVE_HGET || row == Workload.ACTIVE_HSET ? Workload.HASH_FIELDS : space.keys();
-        return turns(new KeySpace(prefixOf(target), names, space.valueBytes()), seconds);
+
+        var keys = new KeySpace(prefixOf(target), row.names(space.keys()), space.valueBytes());
+        Generator generator = row == Workload.ACTIVE_NEW_KEYS ? new Generator(seeds.nextLong()) : new Generator();
+        return new Turns(keys, Math.max(0.001, seconds), settings.threads(), progress, generator);
     }
 
     private boolean has(Group group) {
