@@ -65,7 +65,7 @@ class ActiveReplicationSimulationTest {
     /// Only one run in several hundred needs each of these safeguards, so the test names a seed for each.
     @Test
     void needsSafeguardsOfElementChanges() {
-        assertNeededWithoutOrderedAnswers(Safeguard.REDO_ON_QUORUM_STATE, 733);
+        assertNeededWithoutOrderedAnswers(Safeguard.REDO_ON_QUORUM_STATE, 322);
         assertNeededWithoutOrderedAnswers(Safeguard.CONFIRM_REJECTION, 784);
         assertNeededWithoutOrderedAnswers(Safeguard.WITHDRAW_REFUSED_WRITE, 954);
     }
@@ -80,7 +80,7 @@ class ActiveReplicationSimulationTest {
     /// Without the safeguard, a client's retry is executed a second time.
     @Test
     void recognisesRetriesOfOneOperation() {
-        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 163);
+        assertNeeded(Safeguard.REMEMBER_OPERATIONS, 392);
     }
 
     private static void assertNeeded(Safeguard safeguard, long seed) {
