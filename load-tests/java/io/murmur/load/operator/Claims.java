@@ -48,12 +48,13 @@ final class Claims {
         return wrong;
     }
 
-    /// Checks the sizes of both logs in a data directory: the replicated log, and the log of the leaderless
-    /// database.
+    /// Checks the sizes of the logs in a data directory: the replicated log, and the two of the leaderless database.
     static List<String> ofLogs(Path dataDirectory) throws IOException {
         List<String> wrong = new ArrayList<>();
-        for (String folder : List.of("partitions/log", "db")) {
-            long bytes = logBytes(dataDirectory.resolve(folder));
+        for (String folder : List.of("partitions/log", "db", "db/journal")) {
+            // The journal exists only from the first write to a clean stop.
+            boolean isAbsent = folder.endsWith("journal") && !Files.exists(dataDirectory.resolve(folder));
+            long bytes = isAbsent ? 0 : logBytes(dataDirectory.resolve(folder));
             if (bytes > LOG_BYTES_MAX) {
                 wrong.add(dataDirectory.getFileName() + "/" + folder + " has " + (bytes >> 20)
                         + " MiB of log, more than " + (LOG_BYTES_MAX >> 20));

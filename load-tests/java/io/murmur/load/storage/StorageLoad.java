@@ -36,7 +36,7 @@ public final class StorageLoad implements Callable<Integer> {
 
     @Option(
             names = "--tail",
-            description = "Size of the log in MiB at which the process is killed (default: ${DEFAULT-VALUE}).")
+            description = "MiB of further values after which the process is killed (default: ${DEFAULT-VALUE}).")
     private long tailMib = 100;
 
     @Option(names = "--heap", description = "Heap size of the process (default: ${DEFAULT-VALUE}).")
@@ -115,7 +115,7 @@ public final class StorageLoad implements Callable<Integer> {
             BufferedReader lines = child.lines();
             lines.readLine();
             long writtenMib = 0;
-            while (writtenMib < 2 * tailMib || Usage.logMib(dataDirectory()) < tailMib) {
+            while (writtenMib < tailMib) {
                 String line = lines.readLine();
                 if (line == null) {
                     throw new IOException("the process ended before it was killed");

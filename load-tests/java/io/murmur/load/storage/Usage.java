@@ -48,7 +48,7 @@ public final class Usage {
 
     /// Returns the total size of the write-ahead logs in a data directory.
     static long logMib(Path dataDirectory) throws IOException {
-        try (Stream<Path> files = Files.list(dataDirectory.resolve("db"))) {
+        try (Stream<Path> files = Files.walk(dataDirectory.resolve("db"))) {
             List<Path> logs =
                     files.filter(file -> file.toString().endsWith(".log")).toList();
             long bytes = 0;
