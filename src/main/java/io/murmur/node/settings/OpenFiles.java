@@ -25,9 +25,9 @@ public record OpenFiles(int redisConnections, int httpConnections, int tables, i
     private static final Path DESCRIPTORS_DIRECTORY = Path.of("/proc/self/fd");
     private static final String LIMIT_LINE_PREFIX = "Max open files";
 
-    /// The descriptors reserved for the database's log, manifest and lock, for the selectors of links and of Pekko,
-    /// and for files that the JVM opens later.
-    private static final int RESERVED_PERMANENT = 44;
+    /// The descriptors reserved for the database's logs with their segments, its manifest and its lock, for the
+    /// selectors of links and of Pekko, and for files that the JVM opens later.
+    private static final int RESERVED_PERMANENT = 84;
     /// The descriptors of the selector of one thread that serves clients.
     private static final int PER_THREAD = 2;
     /// The descriptors reserved for short use: output files of compactions, connections that are being refused, and

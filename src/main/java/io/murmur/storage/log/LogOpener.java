@@ -40,10 +40,9 @@ final class LogOpener {
         }
         SegmentList list = SegmentList.open(disk, 0, knownSyncedRecord);
         SegmentList.Content content = list.content();
-        list.close();
         List<Segment> segments = new ArrayList<>();
         try {
-            var _ = unlistedFiles(disk, content);
+            List<String> unlistedFiles = unlistedFiles(disk, content);
             for (long number = content.firstSegment(); number <= content.lastSegment(); number++) {
                 segments.add(Segment.open(disk, number, content.logId()));
             }
@@ -51,8 +50,14 @@ final class LogOpener {
             recovery.run(knownSyncedRecord);
             if (!isReadOnly) {
                 recovery.rewriteUnconfirmed();
+                // The reader may need their space. An older list that names them must not return.
+                list.write(content);
+                for (String name : unlistedFiles) {
+                    disk.delete(name);
+                }
             }
         } finally {
+            list.close();
             for (Segment segment : segments) {
                 segment.file().close();
             }

@@ -17,9 +17,10 @@ import org.jspecify.annotations.Nullable;
 /// Checks the write-ahead log before RocksDB opens it, to distinguish an incomplete end from lost writes.
 ///
 /// RocksDB recovers the log up to the first damage, and silently drops everything after it. That is correct if the
-/// end was never synced, and a data loss otherwise. Every write stores its chain number (writes are numbered
-/// consecutively) and the highest chain number that was synced when it was built. So an intact record after the
-/// damage proves which writes must be recovered.
+/// end was never synced, and a data loss otherwise. A batch that goes directly to RocksDB stores its chain number
+/// (batches are numbered consecutively) and the highest chain number that was synced when it was built. So an intact
+/// record after the damage proves which writes must be recovered. The writes of checkpoints are not audited. If one is
+/// lost, `Replay` repeats it or finds a gap.
 ///
 /// Damage to the very last synced record leaves no such proof in the log. The minimum chain number in the identity
 /// file, or other nodes, may still reveal it.
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 /// The audit needs 32 KiB of memory for a log of any length.
 public final class LogAudit {
 
-    /// The bytes that start the last operation of every write. That operation puts the 16-byte row `chain` into the
+    /// The bytes that start the last operation of every batch. That operation puts the 16-byte row `chain` into the
     /// default family.
     private static final byte[] CHAIN_PUT = {0x01, 0x05, 'c', 'h', 'a', 'i', 'n', 0x10};
 

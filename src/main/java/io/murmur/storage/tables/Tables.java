@@ -101,6 +101,7 @@ public final class Tables implements BatchWriter, Reclaimable {
             BatchLog current = log == null && mayUseLog ? createLog() : log;
             if (current == null) {
                 database.write(batch, sync);
+                cache.onWrittenDirectly(batch);
             } else {
                 append(current, batch, sync);
             }
@@ -137,7 +138,7 @@ public final class Tables implements BatchWriter, Reclaimable {
     }
 
     private void beginCheckpointInBackground() throws StorageFailure, LogFull {
-        Sealed sealed = beginCheckpoint(disk.canFit());
+        Sealed sealed = beginCheckpoint();
         if (sealed != null) {
             checkpointer.execute(() -> {
                 var _ = finishCheckpoint(sealed);
@@ -149,15 +150,15 @@ public final class Tables implements BatchWriter, Reclaimable {
     ///
     /// @throws StorageFailure also if the disk has no space for them
     public void checkpoint() throws StorageFailure {
-        if (!checkpointIf(disk.canFit())) {
+        if (!checkpointIfItFits()) {
             throw new StorageFailure("the disk is too full for a checkpoint");
         }
     }
 
     /// Returns false if the disk has no space for the checkpoint.
-    private boolean checkpointIf(LongPredicate hasSpaceFor) throws StorageFailure {
+    private boolean checkpointIfItFits() throws StorageFailure {
         try {
-            Sealed sealed = beginCheckpoint(hasSpaceFor);
+            Sealed sealed = beginCheckpoint();
             if (sealed != null && !finishCheckpoint(sealed)) {
                 checkNotFailed();
             }
@@ -168,14 +169,14 @@ public final class Tables implements BatchWriter, Reclaimable {
     }
 
     /// Waits for the running checkpoint, and seals the active generation. Returns null if that is empty.
-    private @Nullable Sealed beginCheckpoint(LongPredicate hasSpaceFor) throws StorageFailure, LogFull {
+    private @Nullable Sealed beginCheckpoint() throws StorageFailure, LogFull {
         Sealed sealed = null;
         checkpointPermit.acquireUninterruptibly();
         writeLock.lock();
         try {
             checkNotFailed();
             if (log != null && !cache.active().isEmpty()) {
-                sealed = seal(log, hasSpaceFor);
+                sealed = seal(log);
             }
             return sealed;
         } finally {
@@ -186,8 +187,8 @@ public final class Tables implements BatchWriter, Reclaimable {
         }
     }
 
-    private Sealed seal(BatchLog current, LongPredicate hasSpaceFor) throws StorageFailure, LogFull {
-        if (!hasSpaceFor.test(2 * cache.active().bytes())) {
+    private Sealed seal(BatchLog current) throws StorageFailure, LogFull {
+        if (!disk.canFit().test(2 * cache.active().bytes())) {
             throw new LogFull();
         }
         try {
@@ -249,11 +250,19 @@ public final class Tables implements BatchWriter, Reclaimable {
     /// the previous inspection are written now.
     @Override
     public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
-        if (cache.active().equals(inspected) && checkpointIf(hasSpaceFor)) {
-            shrinkLog();
+        if (isShortOfSpace || cache.active().equals(inspected)) {
+            freeLog();
         }
         inspected = cache.active();
         database.inspectSpace(isShortOfSpace, hasSpaceFor);
+    }
+
+    /// Unused segments are deleted even if the checkpoint does not fit. Their space may let the next attempt succeed.
+    private void freeLog() throws StorageFailure {
+        shrinkLog();
+        if (checkpointIfItFits()) {
+            shrinkLog();
+        }
     }
 
     private void shrinkLog() {
@@ -274,15 +283,13 @@ public final class Tables implements BatchWriter, Reclaimable {
 
     @Override
     public boolean reclaim(LongPredicate hasSpaceFor) throws IOException {
-        if (checkpointIf(hasSpaceFor)) {
-            shrinkLog();
-        }
+        freeLog();
         return database.reclaim(hasSpaceFor);
     }
 
     /// Makes all writes durable, and deletes the log if the disk has space for a last checkpoint. No write may follow.
     public void finish() throws IOException {
-        boolean isComplete = checkpointIf(disk.canFit());
+        boolean isComplete = checkpointIfItFits();
         writeLock.lock();
         try {
             if (log == null) {

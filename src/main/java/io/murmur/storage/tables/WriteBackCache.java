@@ -14,6 +14,7 @@ import io.murmur.storage.rocks.WriteOperations;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.BiPredicate;
 import java.util.stream.Stream;
@@ -72,8 +73,9 @@ public final class WriteBackCache implements AutoCloseable {
 
     private volatile Generations generations;
 
-    /// False until the first batch. Before it, RocksDB may get writes that bypass this class.
-    private volatile boolean cachesObjects;
+    /// Increases when changes can reach RocksDB that are not in the active generation. A read from RocksDB that has
+    /// overlapped this may have returned an outdated row.
+    private final AtomicLong handovers = new AtomicLong();
 
     /// Is set under all locks.
     private boolean isClosed;
@@ -87,8 +89,16 @@ public final class WriteBackCache implements AutoCloseable {
 
     /// Makes the changes of a batch visible.
     void apply(byte[] batch) {
-        cachesObjects = true;
-        Generation active = active();
+        apply(batch, active());
+    }
+
+    /// Updates the cached objects after a batch has gone directly to RocksDB.
+    void onWrittenDirectly(byte[] batch) {
+        handovers.incrementAndGet();
+        apply(batch, null);
+    }
+
+    private void apply(byte[] batch, @Nullable Generation active) {
         try {
             for (var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES); operation.next(); ) {
                 apply(operation, active);
@@ -99,7 +109,7 @@ public final class WriteBackCache implements AutoCloseable {
         }
     }
 
-    private void apply(OperationReader operation, Generation active) {
+    private void apply(OperationReader operation, @Nullable Generation active) {
         if (Generation.isTable(operation.family()) && !heldLocks.get(operation.partition() % LOCKS)) {
             heldLocks.set(operation.partition() % LOCKS);
             locks.get(operation.partition() % LOCKS).lock();
@@ -110,7 +120,9 @@ public final class WriteBackCache implements AutoCloseable {
             hash = ObjectCache.hashOf(key);
             objects.put(hash, key, operation.kind() == OperationReader.Kind.PUT ? operation.value() : null);
         }
-        active.add(operation, hash);
+        if (active != null) {
+            active.add(operation, hash);
+        }
     }
 
     Generation active() {
@@ -121,6 +133,7 @@ public final class WriteBackCache implements AutoCloseable {
     Generation seal() {
         Generations old = generations;
         Invariant.check(old.sealed() == null, "a checkpoint must end before the next one begins");
+        handovers.incrementAndGet();
         generations = new Generations(new Generation(pool, true), old.active());
         return old.active();
     }
@@ -139,12 +152,11 @@ public final class WriteBackCache implements AutoCloseable {
     /// Returns the value of a row, or null if the row does not exist.
     public byte @Nullable [] get(Family table, byte[] key, ReadMode readMode) throws StorageFailure {
         long hash = table == Family.OBJECTS ? ObjectCache.hashOf(key) : 0;
-        boolean usesCache = table == Family.OBJECTS && readMode == ReadMode.OFTEN && cachesObjects;
-        Generation active;
+        boolean usesCache = table == Family.OBJECTS && readMode == ReadMode.OFTEN;
+        long handoversBefore = handovers.get();
         Found found;
         lockOf(key).lock();
         try {
-            active = active();
             found = find(table, key, hash, usesCache);
         } finally {
             lockOf(key).unlock();
@@ -154,16 +166,16 @@ public final class WriteBackCache implements AutoCloseable {
         }
         byte[] stored = database.get(table, key, readMode);
         if (usesCache && stored != null) {
-            offer(key, hash, stored, active);
+            offer(key, hash, stored, handoversBefore);
         }
         return stored;
     }
 
-    /// Caches a stored object, unless it may have changed since the read began in the generation `active`.
-    private void offer(byte[] key, long hash, byte[] stored, Generation active) throws StorageFailure {
+    /// Caches a stored object, unless it may have changed since the read began.
+    private void offer(byte[] key, long hash, byte[] stored, long handoversBefore) throws StorageFailure {
         lockOf(key).lock();
         try {
-            if (find(Family.OBJECTS, key, hash, false) == null && active.equals(active())) {
+            if (find(Family.OBJECTS, key, hash, false) == null && handovers.get() == handoversBefore) {
                 objects.put(hash, key, ByteSlice.ofOwned(stored));
             }
         } finally {

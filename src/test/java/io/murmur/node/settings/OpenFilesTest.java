@@ -12,8 +12,8 @@ class OpenFilesTest {
     private static final int REDIS = 10_000;
     private static final int HTTP = 256;
     /// The number of files that one of three nodes has open besides clients, tables, connections and jars. The
-    /// value was measured and includes a margin.
-    private static final int IDLE = 40;
+    /// first value was measured and includes a margin. The second is for the segments of the leaderless log.
+    private static final int IDLE = 40 + 40;
 
     @Test
     void readsSoftLimit() {

@@ -216,6 +216,7 @@ final class TablesTest {
             assertEquals(1, lengthOf(tables, key(1, 1)));
             put(tables, key(1, 1), 2);
             assertEquals(2, lengthOf(tables, key(1, 1)));
+            assertArrayEquals(new byte[2], tables.cache().cachedObject(key(1, 1)));
 
             tables.setSpace(true);
             put(tables, key(1, 1), 3);
@@ -225,16 +226,30 @@ final class TablesTest {
         }
     }
 
+    /// Deletions are accepted with less free space than compactions need.
+    @Test
+    void shortageOfSpaceCheckpointsDeletionsAndFreesTheLog() throws Exception {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            for (int i = 0; i < 500; i++) {
+                put(tables, key(1, i), 2_000);
+            }
+            tables.write(operations -> operations.delete(Family.OBJECTS, key(1, 0)));
+
+            var _ = tables.tables().reclaim(_ -> false);
+
+            assertNull(tables.database().get(Family.OBJECTS, key(1, 0)));
+            await("only the current segment and two spare ones are left", () -> logFiles() == 1 + 3);
+        }
+    }
+
     @Test
     void logStaysBoundedAndEndsWithACleanStop() throws IOException {
         try (OpenTables tables = open(Safeguards.ALL)) {
             for (int i = 0; i < 2_000; i++) {
                 put(tables, key(i % 3, i), 2_000);
             }
-            try (Stream<Path> files = Files.list(folder.resolve("db/journal"))) {
-                long count = files.count();
-                assertTrue(count < 30, count + " files for 125 segments");
-            }
+            long count = logFiles();
+            assertTrue(count < 30, count + " files for 125 segments");
 
             tables.tables().finish();
 
@@ -256,6 +271,12 @@ final class TablesTest {
             assertThrows(StorageFailure.class, () -> tables.cache().get(Family.OBJECTS, key(1, 1), ReadMode.ONCE));
             tables.cache().evictObject(key(1, 1));
             assertThrows(StorageFailure.class, () -> lengthOf(tables, key(1, 1)));
+        }
+    }
+
+    private long logFiles() throws IOException {
+        try (Stream<Path> files = Files.list(folder.resolve("db/journal"))) {
+            return files.count();
         }
     }
 
