@@ -95,7 +95,7 @@ class JournalStoreTest {
         journal.deleteTo("a", 1).join();
         // The first round flushes the deletion, and later ones compact.
         for (int round = 0; round < 3; round++) {
-            dataDirectory.database().reclaim(_ -> true);
+            dataDirectory.tables().reclaim(_ -> true);
         }
 
         long bytes = dataDirectory.database().estimatedBytes(Family.JOURNAL);
