@@ -1,6 +1,7 @@
 package io.murmur.bytes;
 
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.zip.CRC32C;
@@ -57,6 +58,26 @@ public final class ByteSlice {
     /// Appends the bytes to `out`, without a length prefix.
     public void writeTo(BytesWriter out) {
         out.raw(array, offset, length);
+    }
+
+    /// Returns whether `memory` has these bytes at `position`.
+    public boolean isAt(ByteBuffer memory, int position) {
+        boolean swaps = memory.order() == ByteOrder.BIG_ENDIAN;
+        int at = 0;
+        for (; at + Long.BYTES <= length; at += Long.BYTES) {
+            long word = memory.getLong(position + at);
+            if (XxHash64.longAt(array, offset + at) != (swaps ? Long.reverseBytes(word) : word)) {
+                return false;
+            }
+        }
+        while (at < length && array[offset + at] == memory.get(position + at)) {
+            at++;
+        }
+        return at == length;
+    }
+
+    public long xxHash64() {
+        return XxHash64.hash(array, offset, length, 0);
     }
 
     public int crc32c() {

@@ -89,6 +89,7 @@ final class DataPath {
     /// later.
     private static final int BACKGROUND_QUEUE_CAPACITY = 65_536;
 
+    private static final Props LANE_DISPATCHER = DispatcherSelector.fromConfig(PekkoSettings.LANE_DISPATCHER);
     private static final Props READER_DISPATCHER = DispatcherSelector.fromConfig(PekkoSettings.READER_DISPATCHER);
 
     private final ReplicaActorSettings actorSettings;
@@ -212,7 +213,10 @@ final class DataPath {
                     namespaces,
                     _ -> onLaneReady());
             NodeGuardian.start(
-                    guardian, LaneActor.create(replicas, laneSettings, lanes.get(lane)), "lane-" + lane, Props.empty());
+                    guardian,
+                    LaneActor.create(replicas, laneSettings, lanes.get(lane)),
+                    "lane-" + lane,
+                    LANE_DISPATCHER);
         }
         for (int reader = 0; reader < readers.size(); reader++) {
             NodeGuardian.start(

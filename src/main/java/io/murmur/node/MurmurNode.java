@@ -134,6 +134,7 @@ public final class MurmurNode implements AutoCloseable {
                 CertificateWatch.start(certificates, settings.tls().expiryWarning(), system, metrics);
         StorageExtension.of(system.classicSystem())
                 .setDataDirectory(openDirectory.dataDirectory())
+                .setLanes(openDirectory.lanes())
                 .registerDecoder(LaneBatch.TAG, LaneBatch::decode);
         Identity identity = openDirectory.dataDirectory().identity();
         Peer self = new Peer(identity.node(), identity.incarnation(), boot);

@@ -278,6 +278,10 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         return committer.submit(request);
     }
 
+    CompletableFuture<Void> writeIfIdle(WriteRequest request) {
+        return committer.writeIfIdle(request);
+    }
+
     /// Returns the last sequence number that each journal has written since this directory was opened.
     ConcurrentMap<String, Long> writtenSequences() {
         return writtenSequences;

@@ -14,6 +14,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /// Stores the event journals of Pekko's persistent actors in a data directory. Thread-safe.
 ///
@@ -72,11 +73,20 @@ public final class JournalStore {
 
         /// Submits the write to the committer. Returns a completed future if there are no events.
         public CompletableFuture<Void> submit() {
+            return submit(dataDirectory::submit);
+        }
+
+        /// Like [#submit()], but may block, see [Committer#writeIfIdle].
+        public CompletableFuture<Void> writeIfIdle() {
+            return submit(dataDirectory::writeIfIdle);
+        }
+
+        private CompletableFuture<Void> submit(Function<WriteRequest, CompletableFuture<Void>> committer) {
             if (operations.count() == 0) {
                 return CompletableFuture.completedFuture(null);
             }
-            return dataDirectory
-                    .submit(WriteRequest.of(operations, chainOffsets, requiresSync)
+            return committer
+                    .apply(WriteRequest.of(operations, chainOffsets, requiresSync)
                             .withOnWriteBegins(this::notifyWriteBegins))
                     .thenRun(() -> dataDirectory.writtenSequences().put(persistenceId, lastSequence));
         }

@@ -49,7 +49,7 @@ public final class ObjectTable {
         byte[] rowKey = Keys.object(partition, key);
         byte[] object = tables.get(Family.OBJECTS, rowKey, readMode);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && tables.hasStoredIndexRow(rowKey, readMode)) {
+        if (object == null && tables.get(Family.INDEX, rowKey, readMode) != null) {
             object = tables.get(Family.OBJECTS, rowKey, readMode);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");

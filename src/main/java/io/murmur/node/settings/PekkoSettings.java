@@ -20,6 +20,9 @@ public final class PekkoSettings {
     /// The dispatcher of the readers: a few threads that may block on the disk.
     public static final String READER_DISPATCHER = "murmur.dispatchers.readers";
 
+    /// The dispatcher of the lanes and their journal: one thread for each lane, which may block on the disk.
+    public static final String LANE_DISPATCHER = "murmur.dispatchers.lanes";
+
     /// The dispatcher of membership: one thread, so that a busy lane delays no heartbeat.
     public static final String MEMBERSHIP_DISPATCHER = "murmur.dispatchers.membership";
 
@@ -36,8 +39,9 @@ public final class PekkoSettings {
     ///
     /// @param config the complete configuration, of which the sections `murmur` and `pekko` are used
     /// @param readers the number of readers, each of which needs a thread
+    /// @param lanes the number of lanes, likewise
     /// @param tls whether connections between nodes are encrypted
-    static Config of(Config config, NodePlace place, FrameLimits frames, int readers, TlsMode tls) {
+    static Config of(Config config, NodePlace place, FrameLimits frames, int readers, int lanes, TlsMode tls) {
         Map<String, Object> derived = new LinkedHashMap<>();
         String artery = "pekko.remote.artery.";
         derived.put(artery + "canonical.hostname", place.address().host());
@@ -49,6 +53,7 @@ public final class PekkoSettings {
             derived.put(artery + "transport", "tls-tcp");
         }
         derived.put(READER_DISPATCHER + ".thread-pool-executor.fixed-pool-size", readers);
+        derived.put(LANE_DISPATCHER + ".thread-pool-executor.fixed-pool-size", lanes);
         Config derivedConfig = ConfigFactory.parseMap(derived, "from other keys of murmur");
         return derivedConfig
                 .withFallback(withoutMovedClasses(config))

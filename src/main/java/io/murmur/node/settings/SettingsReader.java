@@ -185,7 +185,7 @@ final class SettingsReader {
                 log,
                 shutdown,
                 resources,
-                PekkoSettings.of(config, place, frames, replicaActors.readers(), tls.nodes()),
+                PekkoSettings.of(config, place, frames, replicaActors.readers(), lanes, tls.nodes()),
                 warnings);
     }
 }

@@ -1,8 +1,7 @@
 package io.murmur.shard.rows;
 
-import java.lang.foreign.Arena;
+import io.murmur.bytes.Slabs;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;
 import org.jspecify.annotations.Nullable;
@@ -18,35 +17,29 @@ final class Chunks {
     /// Chunks of the largest size are cut from allocations of this size, for which the kernel can use huge pages.
     private static final int SLAB_BYTES = 8 << 20;
 
-    /// The alignment of chunks, so that a set of the [SlotTable] is one line of the CPU's cache.
-    private static final int CACHE_LINE_BYTES = 64;
-
     /// Sparse chunks are evicted before cold ones while at most one in this number of chunks is cold.
     private static final int COLD_DIVISOR = 8;
 
-    private final int chunkBytes;
     /// The chunks by their numbers, which start at 1.
     private final Chunk[] all;
     private final SequencedSet<Chunk> cold = new LinkedHashSet<>();
     private final SequencedSet<Chunk> sparse = new LinkedHashSet<>();
     private final SequencedSet<Chunk> hot = new LinkedHashSet<>();
-    /// The source of memory for a large cache, or null. The JVM limits direct buffers to the size of the heap, and
-    /// connections need some of them. The memory of an arena does not count.
-    private final @Nullable Arena arena;
+    private final Slabs slabs;
 
-    /// The latest allocation. Its remaining bytes are not in use yet.
-    private ByteBuffer slab = ByteBuffer.allocate(0);
-    private long unallocatedBytes;
     private int allocatedCount;
     private long serial;
 
     /// @param slotPages the number of pages that the [SlotTable] may allocate, in addition to the chunks
-    @SuppressWarnings("MustBeClosedChecker") // The method close() closes the arena.
     Chunks(long bytes, int chunkBytes, int slotPages) {
-        this.chunkBytes = chunkBytes;
+
         this.all = new Chunk[Math.toIntExact(bytes / chunkBytes) + 1];
-        this.arena = bytes > Runtime.getRuntime().maxMemory() / 4 ? Arena.ofShared() : null;
-        this.unallocatedBytes = ((long) countMax() + slotPages) * chunkBytes;
+        // Connections also need direct buffers, so a large cache must not use them up.
+        this.slabs = new Slabs(
+                (long) countMax() + slotPages,
+                chunkBytes,
+                chunkBytes < Chunk.BYTES_MAX ? chunkBytes : SLAB_BYTES,
+                bytes > Runtime.getRuntime().maxMemory() / 4);
     }
 
     int countMax() {
@@ -69,15 +62,7 @@ final class Chunks {
 
     /// Allocates zeroed memory of the size of a chunk.
     ByteBuffer allocate() {
-        if (!slab.hasRemaining()) {
-            int bytes = chunkBytes < Chunk.BYTES_MAX ? chunkBytes : (int) Math.min(SLAB_BYTES, unallocatedBytes);
-            slab = arena == null
-                    ? ByteBuffer.allocateDirect(bytes + CACHE_LINE_BYTES - 1).alignedSlice(CACHE_LINE_BYTES)
-                    : arena.allocate(bytes, CACHE_LINE_BYTES).asByteBuffer();
-            unallocatedBytes -= bytes;
-        }
-        int offset = slab.position();
-        return slab.position(offset + chunkBytes).slice(offset, chunkBytes).order(ByteOrder.nativeOrder());
+        return slabs.next();
     }
 
     /// Returns a new chunk or the next one to evict, or null if all chunks are held. The caller holds the chunk, and
@@ -148,8 +133,6 @@ final class Chunks {
 
     /// Frees the memory, or leaves that to the garbage collector.
     void close() {
-        if (arena != null && arena.scope().isAlive()) {
-            arena.close();
-        }
+        slabs.close();
     }
 }

@@ -55,7 +55,7 @@ public final class RocksJournal extends AsyncWriteJournal {
                 rejections.add(Optional.of(unserializable));
             }
         }
-        appends.values().forEach(append -> writes.add(append.submit()));
+        appends.values().forEach(append -> writes.add(storage.hasOneWriter() ? append.writeIfIdle() : append.submit()));
         boolean allAccepted = rejections.stream().allMatch(Optional::isEmpty);
         // Pekko accepts an empty result to mean that no write was rejected.
         Iterable<Optional<Exception>> results = allAccepted ? List.of() : rejections;

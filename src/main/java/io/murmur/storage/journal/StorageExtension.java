@@ -18,6 +18,8 @@ public final class StorageExtension implements Extension {
     private final ConcurrentHashMap<Integer, Function<byte[], Object>> decoders = new ConcurrentHashMap<>();
     private volatile @Nullable DataDirectory dataDirectory;
 
+    private volatile boolean hasOneWriter;
+
     private StorageExtension() {}
 
     public static StorageExtension of(ActorSystem system) {
@@ -28,6 +30,17 @@ public final class StorageExtension implements Extension {
     public StorageExtension setDataDirectory(DataDirectory directory) {
         dataDirectory = directory;
         return this;
+    }
+
+    /// Sets the number of lanes. A single lane shares the journal's thread, and has nothing to do while it waits for
+    /// the disk. The journal then writes on that thread.
+    public StorageExtension setLanes(int lanes) {
+        hasOneWriter = lanes == 1;
+        return this;
+    }
+
+    boolean hasOneWriter() {
+        return hasOneWriter;
     }
 
     /// Sets the function that decodes records with the [io.murmur.storage.StorableEvent#recordTag] `tag`.

@@ -11,12 +11,14 @@ import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.ReentrantLock;
 import org.jspecify.annotations.Nullable;
 
 /// The only source of changes in a data directory (group commit). One thread takes all queued requests, writes them
-/// as one batch, syncs once, and then completes their futures. [#submit] is thread-safe and keeps the order
-/// of each submitter's requests.
+/// as one batch, syncs once, and then completes their futures. A submitter may do that itself while the thread is idle
+/// ([#writeIfIdle]). Both ways are thread-safe and keep the order of the requests.
 ///
 /// State changes:
 ///
@@ -44,6 +46,11 @@ public final class Committer implements AutoCloseable {
     /// The request that [#close] queues to stop the thread after all earlier requests.
     private final WriteRequest close = WriteRequest.barrier();
     private final Thread thread;
+    /// Is held while a batch is built and written.
+    private final ReentrantLock turn = new ReentrantLock();
+    /// The number of submitted requests that the thread has not completed.
+    private final AtomicInteger unfinished = new AtomicInteger();
+
     private volatile boolean failed;
     private volatile long chain;
     private volatile long syncedChain;
@@ -73,7 +80,9 @@ public final class Committer implements AutoCloseable {
     /// Queues a write. The future fails at once when the queue is full, or the committer has failed or is closed.
     public CompletableFuture<Void> submit(WriteRequest request) {
         StorageFailure reason = stopReason.get();
+        unfinished.incrementAndGet();
         if (reason == null && !queue.offer(request)) {
+            unfinished.decrementAndGet();
             reason = new StorageFailure("too many writes are waiting for the disk");
         }
         if (reason != null) {
@@ -81,6 +90,25 @@ public final class Committer implements AutoCloseable {
         } else if (stopReason.get() != null) {
             // The committer ended while the request was being queued. The request would otherwise wait forever.
             failAllQueued();
+        }
+        return request.done();
+    }
+
+    /// Like [#submit], but blocks and writes on the calling thread if no other write is in progress. That saves two
+    /// thread switches.
+    public CompletableFuture<Void> writeIfIdle(WriteRequest request) {
+        if (unfinished.get() > 0 || !turn.tryLock()) {
+            return submit(request);
+        }
+        try {
+            if (stopReason.get() != null) {
+                return submit(request);
+            }
+            commit(List.of(request));
+        } catch (RuntimeException cause) {
+            fail(new StorageFailure("the committer failed", cause), List.of(request));
+        } finally {
+            turn.unlock();
         }
         return request.done();
     }
@@ -104,15 +132,30 @@ public final class Committer implements AutoCloseable {
         try {
             while (stopReason.get() == null) {
                 takeBatch(requestsInBatch);
-                commit(requestsInBatch);
-                if (requestsInBatch.contains(close)) {
-                    stop(new StorageFailure("the data directory is closed"));
-                }
+                commitInTurn(requestsInBatch);
+                unfinished.addAndGet(-requestsInBatch.size());
                 requestsInBatch.clear();
             }
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
             stop(new StorageFailure("the committer was interrupted"));
+        }
+    }
+
+    private void commitInTurn(List<WriteRequest> requestsInBatch) {
+        turn.lock();
+        try {
+            StorageFailure reason = stopReason.get();
+            if (reason != null) {
+                requestsInBatch.forEach(request -> request.done().completeExceptionally(reason));
+                return;
+            }
+            commit(requestsInBatch);
+            if (requestsInBatch.contains(close)) {
+                stop(new StorageFailure("the data directory is closed"));
+            }
+        } finally {
+            turn.unlock();
         }
     }
 
@@ -255,6 +298,10 @@ public final class Committer implements AutoCloseable {
         try {
             while (stopReason.get() == null && !queue.offer(close, 100, TimeUnit.MILLISECONDS)) {
                 // The queue is full. Retry until the committer has taken a request or has ended.
+            }
+            if (stopReason.get() != null) {
+                // A write on another thread has failed, and this one may be waiting for requests.
+                boolean _ = queue.offer(close);
             }
             thread.join();
         } catch (InterruptedException stopped) {

@@ -100,7 +100,7 @@ public final class Database implements BatchWriter, AutoCloseable {
     private Database(Path directory, StorageSettings settings, boolean readOnly) throws RocksDBException {
         this.directory = directory;
 
-        long blockBytes = settings.cacheBytes() - settings.objectCacheBytes() - settings.dirtyBytesMax();
+        long blockBytes = settings.cacheBytes() - settings.rowCacheBytes();
         Cache cache = closeLater(new LRUCache(blockBytes, CACHE_SHARD_BITS, false, METADATA_CACHE_SHARE));
         WriteBufferManager memtables = closeLater(new WriteBufferManager(settings.memtableBytes(), cache));
         DBOptions options = closeLater(optionsThatTrackLogs()

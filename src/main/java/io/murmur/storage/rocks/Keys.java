@@ -97,11 +97,15 @@ public final class Keys {
 
     /// Returns the key of a dot row: partition (2 bytes), writer (16 bytes), counter (8 bytes).
     public static byte[] dot(int partition, Dot dot) {
+        return dot(partition, dot.actor().node().bits(), dot.actor().incarnation(), dot.counter());
+    }
+
+    public static byte[] dot(int partition, long node, long incarnation, long counter) {
         return ByteBuffer.allocate(26)
                 .putShort((short) partition)
-                .putLong(dot.actor().node().bits())
-                .putLong(dot.actor().incarnation())
-                .putLong(dot.counter())
+                .putLong(node)
+                .putLong(incarnation)
+                .putLong(counter)
                 .array();
     }
 

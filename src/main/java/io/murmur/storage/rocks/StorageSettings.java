@@ -18,7 +18,7 @@ public record StorageSettings(
     private static final long CHECKPOINT_BYTES_MAX = 64 * MIB;
 
     private static final long SMALL_OBJECT_CACHE_BYTES_MAX = 128 * MIB;
-    /// The cache of objects is allocated and cleared at once, which delays the first writes.
+
     private static final long OBJECT_CACHE_BYTES_MAX = 1024 * MIB;
 
     public static final StorageSettings DEFAULT = new StorageSettings(64 * MIB, 32 * MIB, 160 * MIB, 256 * MIB, 65_536);
@@ -30,7 +30,7 @@ public record StorageSettings(
 
     /// Returns the size of the changes at which a checkpoint begins.
     public long checkpointBytes() {
-        return Math.min(memtableBytes / 8 * 3, CHECKPOINT_BYTES_MAX);
+        return Math.min(Math.min(memtableBytes, rowCacheBytes() / 8 * 5), CHECKPOINT_BYTES_MAX);
     }
 
     /// Returns the growth of the log at which a checkpoint begins. Each record takes at least a page.
@@ -38,16 +38,11 @@ public record StorageSettings(
         return Math.min(logBytesMax / 2, 3 * checkpointBytes());
     }
 
-    /// Returns the part of the cache for the changes of the running checkpoint and of the next one.
-    public long dirtyBytesMax() {
-        return 2 * checkpointBytes();
-    }
-
-    /// Returns the part of the cache that small objects get. It is most of a small cache, but only a third of a
-    /// large one, because large objects need the block cache.
-    public long objectCacheBytes() {
-        long readBytes = cacheBytes - memtableBytes;
-        long bytesMax = Math.clamp(readBytes / 3, SMALL_OBJECT_CACHE_BYTES_MAX, OBJECT_CACHE_BYTES_MAX);
-        return Math.clamp(readBytes / 4 * 3, 0, bytesMax);
+    /// Returns the part of the cache for changes that wait for a checkpoint, and for small objects. It is most of a
+    /// small cache, but only a third of a large one, because large objects need the block cache.
+    public long rowCacheBytes() {
+        long objectBytes =
+                Math.clamp((cacheBytes - memtableBytes) / 3, SMALL_OBJECT_CACHE_BYTES_MAX, OBJECT_CACHE_BYTES_MAX);
+        return Math.min(cacheBytes / 4 * 3, objectBytes + Math.min(memtableBytes, 2 * CHECKPOINT_BYTES_MAX));
     }
 }

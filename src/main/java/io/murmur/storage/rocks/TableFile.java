@@ -2,7 +2,6 @@ package io.murmur.storage.rocks;
 
 import io.murmur.storage.failure.StorageFailure;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -64,19 +63,10 @@ public final class TableFile implements AutoCloseable {
         }
     }
 
-    /// Adds a row from direct buffers, which are not copied into the heap.
-    ///
-    /// @param value null to delete the row
-    public void add(ByteBuffer key, @Nullable ByteBuffer value) throws StorageFailure {
+    /// Like [#add], for callers that do not know RocksDB.
+    public void write(byte[] key, byte @Nullable [] value) throws StorageFailure {
         try {
-            open();
-            if (value == null) {
-                byte[] copy = new byte[key.remaining()];
-                key.get(copy);
-                table.delete(copy);
-            } else {
-                table.put(key, value);
-            }
+            add(key, value);
         } catch (RocksDBException cause) {
             throw new StorageFailure("a table file cannot be written", cause);
         }

@@ -75,7 +75,7 @@ final class BatchLog implements AutoCloseable {
 
     /// Each segment keeps a file open, and two generations take at most about 40.
     private static long segmentBytes(StorageSettings settings) {
-        return Math.clamp(settings.memtableBytes() / 16 / PAGE_BYTES * PAGE_BYTES, 64 << 10, 16 << 20);
+        return Math.clamp(settings.checkpointLogBytes() / 18 / PAGE_BYTES * PAGE_BYTES, 64 << 10, 16 << 20);
     }
 
     /// Creates a log with one empty record, so that a [LogMark] can demand that record.

@@ -5,8 +5,11 @@ import io.murmur.storage.rocks.Committer;
 import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.rocks.OperationReader;
 import io.murmur.storage.rocks.WriteOperations;
 import java.util.Arrays;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /// Writes one sealed [Generation] to RocksDB. Not thread-safe.
 ///
@@ -21,7 +24,7 @@ final class Checkpoint {
 
     private final Database database;
     private final Generation generation;
-    private final RowMemory memory;
+
     private final LogMark mark;
     private final WriteOperations output = new WriteOperations(1 << 12);
 
@@ -29,7 +32,7 @@ final class Checkpoint {
     Checkpoint(Database database, Generation generation, LogMark mark) {
         this.database = database;
         this.generation = generation;
-        this.memory = generation.memory();
+
         this.mark = mark;
     }
 
@@ -37,13 +40,13 @@ final class Checkpoint {
     ///
     /// @param fullBytes the size of a full generation
     void write(long fullBytes) throws StorageFailure {
-        boolean isLarge = generation.bytes() >= fullBytes / 2;
+        boolean isLarge = generation.bytes() >= fullBytes / 4;
         if (isLarge) {
             // A file is durable at once, so the mark must be durable first.
             mark.write(database);
         }
         for (Family table : Generation.TABLES) {
-            if (isLarge && generation.bytesOf(table) >= fullBytes / 16) {
+            if (isLarge && generation.bytesOf(table) >= fullBytes / 32) {
                 writeFile(table);
             } else {
                 generation.visitRows(table, this::addToWrite);
@@ -55,24 +58,18 @@ final class Checkpoint {
     }
 
     private void writeFile(Family table) throws StorageFailure {
-        database.ingest(
-                table,
-                file -> generation.visitRows(
-                        table,
-                        address -> file.add(
-                                memory.key(address), memory.isDelete(address) ? null : memory.value(address))));
+        database.ingest(table, file -> generation.visitRows(table, (_, _, key, value) -> file.write(key, value)));
     }
 
-    private void addToWrite(long address) throws StorageFailure {
-        Family family = memory.familyOf(address);
-        byte[] key = memory.copyKey(address);
+    private void addToWrite(Family family, OperationReader.Kind kind, byte[] key, byte @Nullable [] value)
+            throws StorageFailure {
         if (family == Family.META && Arrays.equals(key, Keys.chain())) {
             return;
         }
-        switch (memory.kindOf(address)) {
-            case PUT -> output.put(family, key, memory.copyValue(address));
+        switch (kind) {
+            case PUT -> output.put(family, key, Objects.requireNonNull(value));
             case DELETE -> output.delete(family, key);
-            case DELETE_RANGE -> output.deleteRange(family, key, memory.copyValue(address));
+            case DELETE_RANGE -> output.deleteRange(family, key, Objects.requireNonNull(value));
         }
         if (output.size() >= WRITE_BYTES_MAX) {
             mark.writeAfter(output, database, false);

@@ -1,40 +1,73 @@
 package io.murmur.storage.tables;
 
-import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
+import io.murmur.bytes.Slabs;
 import java.util.ArrayDeque;
-import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The native memory of all generations, in chunks that are reused. Fresh memory would cost a page fault for every
-/// dozen writes. Thread-safe.
+/// The memory of the generations and of the [ObjectCache]. Thread-safe.
+///
+/// A chunk of small objects keeps its content after its checkpoint, and is then part of the cache. When no chunk is
+/// free, the one that has been cached for the longest time is evicted.
 final class ChunkPool implements AutoCloseable {
-    static final int OFFSET_BITS = 17;
-    static final int CHUNK_BYTES = 1 << OFFSET_BITS;
 
-    private final Arena arena = Arena.ofShared();
-    private final ArrayDeque<ByteBuffer> free = new ArrayDeque<>();
-    private long chunksLeft;
+    private static final int SLAB_BYTES = 8 << 20;
 
-    ChunkPool(long bytesMax) {
-        this.chunksLeft = bytesMax / CHUNK_BYTES;
+    private final Slabs slabs;
+    private final Consumer<Chunk> onEvict;
+    /// The chunks by their numbers, which start at 1.
+    private final Chunk[] all;
+
+    private final ArrayDeque<Chunk> free = new ArrayDeque<>();
+    private final ArrayDeque<Chunk> cached = new ArrayDeque<>();
+    private int allocatedCount;
+
+    /// @param onEvict must remove all references to the entries of a cached chunk
+    ChunkPool(long bytes, Consumer<Chunk> onEvict) {
+        this.all = new Chunk[Math.toIntExact(bytes / Chunk.BYTES) + 1];
+        this.slabs = new Slabs(all.length - 1, Chunk.BYTES, SLAB_BYTES, true);
+        this.onEvict = onEvict;
     }
 
-    /// Returns a chunk with arbitrary content, or null if all are in use.
-    synchronized @Nullable ByteBuffer take() {
-        if (!free.isEmpty() || chunksLeft == 0) {
-            return free.pollLast();
+    long bytes() {
+        return (all.length - 1L) * Chunk.BYTES;
+    }
+
+    /// Returns the chunk of an address that the caller has received under a lock.
+    Chunk of(int address) {
+        return all[Chunk.numberIn(address)];
+    }
+
+    /// Returns an empty chunk, or null if generations have all.
+    @Nullable
+    Chunk take(boolean isCacheable) {
+        Chunk chunk = removeNext();
+        if (chunk != null) {
+            if (chunk.isCacheable()) {
+                onEvict.accept(chunk);
+            }
+            chunk.reset(isCacheable);
         }
-        chunksLeft--;
-        return arena.allocate(CHUNK_BYTES, Long.BYTES).asByteBuffer();
+        return chunk;
     }
 
-    synchronized void giveBack(List<ByteBuffer> chunks) {
-        free.addAll(chunks);
+    private synchronized @Nullable Chunk removeNext() {
+        if (!free.isEmpty()) {
+            return free.removeLast();
+        } else if (!slabs.hasNext()) {
+            return cached.pollFirst();
+        }
+        allocatedCount++;
+        all[allocatedCount] = new Chunk(slabs.next(), allocatedCount);
+        return all[allocatedCount];
+    }
+
+    synchronized void giveBack(Chunk chunk) {
+        (chunk.isCacheable() ? cached : free).add(chunk);
     }
 
     @Override
     public synchronized void close() {
-        arena.close();
+        slabs.close();
     }
 }

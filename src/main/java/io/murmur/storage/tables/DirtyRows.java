@@ -1,126 +1,179 @@
 package io.murmur.storage.tables;
 
+import io.murmur.bytes.ByteSlice;
+import io.murmur.storage.rocks.Family;
 import java.util.Arrays;
-import java.util.function.LongPredicate;
+import java.util.function.IntPredicate;
+import org.jspecify.annotations.Nullable;
 
-/// The changes of one table and one partition in one [Generation], as addresses in its [RowMemory].
+/// The changed rows of one partition in one [Generation], as addresses in its [RowMemory].
 ///
-/// Adding a change only appends its address. The changes are sorted when a scan or a checkpoint needs them. Objects
-/// are read before every write, so they also have a hash table.
+/// A further change of a key overwrites its entry, so a hot key takes its memory only once. The entries are sorted when
+/// a scan or a checkpoint needs them.
 ///
 /// While changes are added, all calls need the lock of the partition. Afterwards this class is thread-safe.
 final class DirtyRows {
 
-    /// The address that stands for no change.
-    static final long NONE = 0;
+    /// The address that stands for no entry.
+    static final int NONE = 0;
 
-    /// Marks a sorted address whose row the table may have had before this generation.
-    private static final long MAY_BE_STORED = 1L << RowMemory.ADDRESS_BITS;
-
-    private static final long TAG_MASK = -1L << RowMemory.ADDRESS_BITS;
     private static final int INITIAL_CAPACITY = 16;
 
     private final RowMemory memory;
-    private final boolean putsOnlyNewRows;
-
-    /// The latest change of each row, as far as they are sorted. The array is replaced, never changed.
-    private long[] sorted = {};
-
-    /// The later changes, oldest first.
-    private long[] unsorted = new long[INITIAL_CAPACITY];
+    private final boolean holdsObjects;
+    /// The latest entry of each key, as far as they are sorted. The array is replaced, never changed.
+    private int[] sorted = {};
+    /// The later entries, oldest first.
+    private int[] unsorted = new int[INITIAL_CAPACITY];
 
     private int unsortedCount;
-
-    /// The hash table, which is empty if there is none. A slot has the upper bits of a key's hash, and an address.
-    private long[] slots;
+    /// The hash table, see [#slotOf].
+    private long[] slots = new long[INITIAL_CAPACITY];
 
     private int usedSlots;
 
-    /// @param isHashed whether [#find] is frequent
-    /// @param putsOnlyNewRows whether a row is put only while it does not exist. A put and a later delete then
-    ///     cancel each other
-    DirtyRows(RowMemory memory, boolean isHashed, boolean putsOnlyNewRows) {
+    DirtyRows(RowMemory memory, boolean holdsObjects) {
         this.memory = memory;
-        this.putsOnlyNewRows = putsOnlyNewRows;
-        this.slots = new long[isHashed ? INITIAL_CAPACITY : 0];
+        this.holdsObjects = holdsObjects;
     }
 
-    /// @param hash the hash of the key, if there is a hash table
-    void add(long address, long hash) {
+    static long slotOf(int hash, int address) {
+        return (long) hash << Integer.SIZE | Integer.toUnsignedLong(address);
+    }
+
+    static int hashIn(long slot) {
+        return (int) (slot >>> Integer.SIZE);
+    }
+
+    /// Adds a change, and returns the address of its entry.
+    ///
+    /// @param mayOverwrite false while a scan reads the entries
+    int add(Entry change, boolean mayOverwrite) {
+        int position = positionOf(change.hash(), change.key());
+        int old = (int) slots[position];
+        Entry entry = change;
+        if (old != NONE) {
+            Chunk chunk = memory.chunkOf(old);
+            int offset = Chunk.offsetIn(old);
+            entry = withEarlierCells(change, chunk, offset);
+            if (mayOverwrite && Chunk.sizeOf(entry) <= chunk.sizeAt(offset)) {
+                chunk.overwrite(offset, entry);
+                return old;
+            }
+        }
+        int address = memory.append(entry, holdsObjects && entry.isSmall());
         if (unsortedCount == unsorted.length) {
             unsorted = Arrays.copyOf(unsorted, 2 * unsortedCount);
         }
         unsorted[unsortedCount++] = address;
-        if (slots.length > 0) {
-            addToHashTable(address, hash & TAG_MASK);
-        }
-    }
-
-    private void addToHashTable(long address, long tag) {
-        int slot = firstSlotOf(tag);
-        while (slots[slot] != NONE
-                && ((slots[slot] & TAG_MASK) != tag || memory.compareKeys(slots[slot], address) != 0)) {
-            slot = slotAfter(slot);
-        }
-        usedSlots += slots[slot] == NONE ? 1 : 0;
-        slots[slot] = tag | address;
-        if (2 * usedSlots > slots.length) {
+        slots[position] = slotOf(entry.hash(), address);
+        if (old == NONE && 2 * ++usedSlots > slots.length) {
             growHashTable();
         }
+        return address;
+    }
+
+    private static Entry withEarlierCells(Entry change, Chunk chunk, int offset) {
+        return change.value().isUnchanged() || change.index().isUnchanged()
+                ? new Entry(
+                        change.key(),
+                        change.hash(),
+                        change.value().isUnchanged() ? chunk.copyCell(offset, Family.OBJECTS) : change.value(),
+                        change.index().isUnchanged() ? chunk.copyCell(offset, Family.INDEX) : change.index())
+                : change;
     }
 
     private void growHashTable() {
         long[] old = slots;
         slots = new long[2 * old.length];
-        for (long entry : old) {
-            if (entry != NONE) {
-                slots[freeSlotFor(entry)] = entry;
+        for (long slot : old) {
+            if (slot != NONE) {
+                int position = hashIn(slot) & (slots.length - 1);
+                while (slots[position] != NONE) {
+                    position = (position + 1) & (slots.length - 1);
+                }
+                slots[position] = slot;
             }
         }
     }
 
-    private int freeSlotFor(long tag) {
-        int slot = firstSlotOf(tag);
-        while (slots[slot] != NONE) {
-            slot = slotAfter(slot);
+    /// Returns the position of a key's slot, or else of the empty one that it would get.
+    private int positionOf(int hash, ByteSlice key) {
+        int position = hash & (slots.length - 1);
+        for (long slot = slots[position]; slot != NONE; slot = slots[position]) {
+            if (hashIn(slot) == hash && memory.chunkOf((int) slot).hasKeyAt(Chunk.offsetIn((int) slot), key)) {
+                break;
+            }
+            position = (position + 1) & (slots.length - 1);
         }
-        return slot;
+        return position;
     }
 
-    private int firstSlotOf(long tag) {
-        return (int) (tag >>> RowMemory.ADDRESS_BITS) & (slots.length - 1);
+    /// Returns the latest entry of a key, or [#NONE].
+    int find(int hash, ByteSlice key) {
+        return (int) slots[positionOf(hash, key)];
     }
 
-    private int slotAfter(int slot) {
-        return (slot + 1) & (slots.length - 1);
-    }
-
-    /// Returns the latest change of a row, or [#NONE].
-    long find(byte[] key, long hash) {
-        if (slots.length == 0) {
-            long[] rows = sorted();
-            int position = firstFrom(rows, key);
-            return position < rows.length && memory.compareKey(rows[position], key) == 0 ? rows[position] : NONE;
-        }
-        for (int slot = firstSlotOf(hash); slots[slot] != NONE; slot = slotAfter(slot)) {
-            if (((slots[slot] ^ hash) & TAG_MASK) == 0 && memory.compareKey(slots[slot], key) == 0) {
-                return slots[slot];
+    /// Passes the objects to the cache, because RocksDB has them.
+    void linkAll(ObjectCache cache) {
+        for (long slot : slots) {
+            if (slot != NONE) {
+                cache.link(hashIn(slot), memory.chunkOf((int) slot), Chunk.offsetIn((int) slot));
             }
         }
-        return NONE;
     }
 
-    /// Returns the position of the first row in a result of [#sorted] whose key is at least `key`.
-    int firstFrom(long[] rows, byte[] key) {
-        return search(rows, 0, row -> memory.compareKey(row, key) < 0);
+    /// Returns the changes of a table from the key `from` to before the key `end`.
+    Changes between(Family table, byte[] from, byte[] end) {
+        int[] rows = sorted();
+        return new Cursor(table, rows, firstFrom(rows, from), firstFrom(rows, end));
     }
 
-    private static int search(long[] rows, int from, LongPredicate isBefore) {
+    private final class Cursor implements Changes {
+        private final Family table;
+        private final int[] rows;
+        private final int end;
+        private int position;
+        private byte @Nullable [] key;
+
+        Cursor(Family table, int[] rows, int from, int end) {
+            this.table = table;
+            this.rows = rows;
+            this.end = end;
+            this.position = from - 1;
+            next();
+        }
+
+        @Override
+        public byte @Nullable [] key() {
+            return key;
+        }
+
+        @Override
+        public byte @Nullable [] value() {
+            return memory.copyValue(rows[position], table);
+        }
+
+        @Override
+        public void next() {
+            do {
+                position++;
+            } while (position < end && !memory.changes(rows[position], table));
+            key = position < end ? memory.copyKey(rows[position]) : null;
+        }
+    }
+
+    private int firstFrom(int[] rows, byte[] key) {
+        return search(0, rows.length, at -> Arrays.compareUnsigned(memory.copyKey(rows[at]), key) < 0);
+    }
+
+    /// Returns the first position from `from` to `end` for which `isBefore` is false.
+    static int search(int from, int end, IntPredicate isBefore) {
         int low = from;
-        int high = rows.length;
+        int high = end;
         while (low < high) {
             int middle = (low + high) >>> 1;
-            if (isBefore.test(rows[middle])) {
+            if (isBefore.test(middle)) {
                 low = middle + 1;
             } else {
                 high = middle;
@@ -129,40 +182,33 @@ final class DirtyRows {
         return low;
     }
 
-    /// Returns the latest change of each row, sorted by key. The caller must not modify the array.
-    synchronized long[] sorted() {
+    private synchronized int[] sorted() {
         if (unsortedCount > 0) {
             KeySort.sort(memory, unsorted, unsortedCount);
-            sorted = mergeLaterChanges();
+            sorted = unsortedCount == usedSlots && sorted.length == 0
+                    ? Arrays.copyOf(unsorted, unsortedCount)
+                    : mergeLaterEntries();
             unsortedCount = 0;
         }
         return sorted;
     }
 
-    private long[] mergeLaterChanges() {
-        long[] merged = new long[sorted.length + unsortedCount];
+    private int[] mergeLaterEntries() {
+        int[] earlier = sorted;
+        int[] merged = new int[usedSlots];
         int count = 0;
         int copied = 0;
-        int next = 0;
-        while (next < unsortedCount) {
-            long change = unsorted[next++];
-            int position = search(sorted, copied, row -> memory.compareKeys(row, change) < 0);
-            System.arraycopy(sorted, copied, merged, count, position - copied);
+        for (int next = 0; next < unsortedCount; next++) {
+            int entry = unsorted[next];
+            int position = search(copied, earlier.length, at -> memory.compareKeys(earlier[at], entry, 0) <= 0);
+            System.arraycopy(earlier, copied, merged, count, position - copied);
             count += position - copied;
             copied = position;
-            boolean isSorted = copied < sorted.length && memory.compareKeys(sorted[copied], change) == 0;
-            long first = isSorted ? sorted[copied++] : change;
-            while (next < unsortedCount && memory.compareKeys(unsorted[next], change) == 0) {
-                next++;
-            }
-            long last = unsorted[next - 1];
-            if (!putsOnlyNewRows || (first & MAY_BE_STORED) != 0 || memory.isDelete(first)) {
-                merged[count++] = last | MAY_BE_STORED;
-            } else if (!memory.isDelete(last)) {
-                merged[count++] = last;
-            }
+            boolean isNewKey = count == 0 || memory.compareKeys(merged[count - 1], entry, 0) != 0;
+            count += isNewKey ? 1 : 0;
+            merged[count - 1] = entry;
         }
-        System.arraycopy(sorted, copied, merged, count, sorted.length - copied);
-        return Arrays.copyOf(merged, count + sorted.length - copied);
+        System.arraycopy(earlier, copied, merged, count, earlier.length - copied);
+        return merged;
     }
 }

@@ -2,29 +2,46 @@ package io.murmur.storage.tables;
 
 import java.util.Arrays;
 
-/// Sorts operations of a [RowMemory] by key, and keeps the order of equal keys. All keys must be of one partition.
+/// Sorts entries of a [RowMemory] by key, and keeps the order of equal keys.
 ///
-/// The beginnings of the keys are copied into one array first, because comparing them there is several times faster.
+/// The first bytes in which the keys differ are copied into one array, because comparing them there is several times
+/// faster.
 final class KeySort {
 
-    /// The number of 8-byte words after the partition that are copied. They hold a whole dot, or the hash of a key.
+    /// The number of 8-byte words that are copied. They reach the counter of a dot, or the name of an element.
     private static final int WORDS = 3;
 
     private final RowMemory memory;
-    private final long[] addresses;
+    private final int[] addresses;
+    private final int equalBytes;
     private final long[] words;
 
-    private KeySort(RowMemory memory, long[] addresses) {
+    private KeySort(RowMemory memory, int[] addresses) {
         this.memory = memory;
         this.addresses = addresses;
+        this.equalBytes = commonPrefixLength(memory, addresses);
         this.words = new long[WORDS * addresses.length];
         for (int i = 0; i < words.length; i++) {
-            words[i] = memory.keyWord(addresses[i / WORDS], Short.BYTES + i % WORDS * Long.BYTES);
+            words[i] = memory.keyWord(addresses[i / WORDS], equalBytes + i % WORDS * Long.BYTES);
         }
     }
 
-    /// Sorts the first `count` addresses.
-    static void sort(RowMemory memory, long[] addresses, int count) {
+    /// The rows of a large collection have a long common prefix. Other keys differ in their first word.
+    private static int commonPrefixLength(RowMemory memory, int[] addresses) {
+        int length = 0;
+        for (; length + Long.BYTES <= memory.keyLengthOf(addresses[0]); length += Long.BYTES) {
+            long first = memory.keyWord(addresses[0], length);
+            for (int address : addresses) {
+                if (memory.keyWord(address, length) != first) {
+                    return length;
+                }
+            }
+        }
+        return length;
+    }
+
+    /// Sorts the first `count` addresses, which is at least one.
+    static void sort(RowMemory memory, int[] addresses, int count) {
         KeySort keys = new KeySort(memory, Arrays.copyOf(addresses, count));
         int[] order = new int[count];
         Arrays.setAll(order, position -> position);
@@ -57,6 +74,6 @@ final class KeySort {
                 return order;
             }
         }
-        return memory.compareKeys(addresses[left], addresses[right]);
+        return memory.compareKeys(addresses[left], addresses[right], equalBytes + WORDS * Long.BYTES);
     }
 }

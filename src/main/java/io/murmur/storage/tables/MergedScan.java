@@ -2,7 +2,6 @@ package io.murmur.storage.tables;
 
 import io.murmur.storage.failure.StorageFailure;
 import io.murmur.storage.rocks.Family;
-import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.Rows;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -12,29 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /// One scan of a table, in which changes that wait for a checkpoint replace or delete the stored rows.
 final class MergedScan {
-
-    /// The changes of one generation that the scan has not reached yet.
-    private static final class Changes {
-        private final RowMemory memory;
-        private final long[] addresses;
-        private final int end;
-        private int position;
-
-        /// The key at the position, or null at the end.
-        private byte @Nullable [] key;
-
-        Changes(RowMemory memory, DirtyRows rows, byte[] fromKey, byte[] endKey) {
-            this.memory = memory;
-            this.addresses = rows.sorted();
-            this.end = rows.firstFrom(addresses, endKey);
-            moveTo(rows.firstFrom(addresses, fromKey));
-        }
-
-        void moveTo(int next) {
-            position = next;
-            key = position < end ? memory.copyKey(addresses[position]) : null;
-        }
-    }
 
     private final Family table;
     private final byte[] from;
@@ -52,10 +28,9 @@ final class MergedScan {
     }
 
     /// Includes the present changes of a generation, which must be newer than those that are included already.
-    void include(Generation generation) {
-        DirtyRows rows = generation.rowsOf(table, Keys.partitionAt(from, 0));
-        if (rows != null) {
-            generations.add(new Changes(generation.memory(), rows, from, end));
+    void include(@Nullable DirtyPartition partition) {
+        if (partition != null) {
+            generations.add(partition.between(table, from, end));
         }
     }
 
@@ -67,11 +42,10 @@ final class MergedScan {
             boolean isChanged = false;
             byte[] value = null;
             for (Changes changes : generations) {
-                if (Arrays.equals(changes.key, key)) {
-                    long address = changes.addresses[changes.position];
+                if (Arrays.equals(changes.key(), key)) {
                     isChanged = true;
-                    value = changes.memory.isDelete(address) ? null : changes.memory.copyValue(address);
-                    changes.moveTo(changes.position + 1);
+                    value = changes.value();
+                    changes.next();
                 }
             }
             value = isChanged ? value : stored.value();
@@ -88,8 +62,9 @@ final class MergedScan {
     private byte @Nullable [] firstKey(byte @Nullable [] storedKey) {
         byte[] first = storedKey;
         for (Changes changes : generations) {
-            if (first == null || (changes.key != null && Arrays.compareUnsigned(changes.key, first) < 0)) {
-                first = changes.key;
+            byte[] key = changes.key();
+            if (first == null || (key != null && Arrays.compareUnsigned(key, first) < 0)) {
+                first = key;
             }
         }
         return first;

@@ -1,50 +1,162 @@
 package io.murmur.storage.tables;
 
 import io.murmur.bytes.ByteSlice;
-import io.murmur.bytes.XxHash64;
+import io.murmur.bytes.Slabs;
+import io.murmur.storage.rocks.Family;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// An off-heap cache of the rows of small objects that were recently written or read. Thread-safe.
+/// Finds the small objects that RocksDB has, and that were recently written or read. Thread-safe.
 ///
 /// Every write of a key first reads its object. RocksDB's block cache helps little with these reads. Rows are sorted
 /// by hash, so a block with one hot key is mostly filled with cold ones. Also, finding a cached block takes several
 /// searches.
 ///
-/// The cache may forget any row. It is divided by hash, so that lanes rarely meet at a lock.
+/// The objects are in chunks of the [ChunkPool], so a written object stays where its generation has put it. The hash of
+/// a key selects a set of slots, each with a hash and an address. The cache may forget any object, and two keys with
+/// the same hash evict each other.
 final class ObjectCache implements AutoCloseable {
-    private static final int PARTS = 16;
 
-    private final List<ObjectBuckets> parts;
+    /// A set is one line of the CPU's cache.
+    private static final int SET_SLOTS = 8;
+
+    /// The slots take this fraction of the memory, which gives one slot for 128 bytes.
+    private static final int SLOTS_DIVISOR = 17;
+
+    private static final int LOCKS = 64;
+    private static final long EMPTY = 0;
+
+    private final ChunkPool pool;
+    private final Slabs slotMemory;
+    private final int sets;
+    /// A set uses the lock with its number, modulo their count.
+    private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
+
+    /// They are allocated for the first object, because many nodes have no leaderless keys.
+    private volatile @Nullable ByteBuffer slots;
+
+    /// The chunk to which objects that were read are appended.
+    private @Nullable Chunk open;
 
     ObjectCache(long bytes) {
-        this.parts = Stream.generate(() -> new ObjectBuckets(bytes / PARTS))
-                .limit(PARTS)
-                .toList();
+        this.sets = Math.toIntExact(Math.max(1, bytes / SLOTS_DIVISOR / (SET_SLOTS * Long.BYTES)));
+        int slotBytes = sets * SET_SLOTS * Long.BYTES;
+        this.slotMemory = new Slabs(1, slotBytes, slotBytes, true);
+        this.pool = new ChunkPool(Math.max(0, bytes - slotBytes), this::evict);
     }
 
-    static long hashOf(byte[] key) {
-        return XxHash64.hash(key, 0, key.length, 0);
+    ChunkPool pool() {
+        return pool;
     }
 
-    /// Returns the value of a row, or null if it is not cached.
-    byte @Nullable [] get(long hash, byte[] key) {
-        return partOf(hash).get(hash, key);
+    /// Returns an object, or null if it is not cached.
+    byte @Nullable [] get(int hash, ByteSlice key) {
+        ByteBuffer table = slots;
+        if (table == null) {
+            return null;
+        }
+        synchronized (lockOf(hash)) {
+            int address = addressIn(table.getLong(positionOf(table, hash)), hash);
+            return address != 0 && pool.of(address).hasKeyAt(Chunk.offsetIn(address), key)
+                    ? pool.of(address).copyValue(Chunk.offsetIn(address), Family.OBJECTS)
+                    : null;
+        }
     }
 
-    /// @param value null to remove the row
-    void put(long hash, byte[] key, @Nullable ByteSlice value) {
-        partOf(hash).replace(hash, key, value);
+    /// Copies an object into the cache. If that is not possible, it removes the earlier object of its key.
+    synchronized void put(Entry object) {
+        boolean isWanted = object.isSmall() && object.value().length() >= 0;
+        if (isWanted && open != null && !open.hasSpaceFor(object)) {
+            pool.giveBack(open);
+            open = null;
+        }
+        if (isWanted && open == null) {
+            open = pool.take(true);
+        }
+        if (isWanted && open != null) {
+            link(object.hash(), open, open.append(object));
+        } else {
+            remove(object.hash());
+        }
     }
 
-    /// Uses bits of the hash that select neither the bucket nor the tag.
-    private ObjectBuckets partOf(long hash) {
-        return parts.get((int) (hash >>> Character.SIZE) & (PARTS - 1));
+    /// Makes an entry the object of its key. The chunk must not return to the pool meanwhile.
+    void link(int hash, Chunk chunk, int offset) {
+        if (!chunk.isCacheable()) {
+            remove(hash);
+            return;
+        }
+        ByteBuffer allocated = slots;
+        ByteBuffer table = allocated == null ? allocateSlots() : allocated;
+        synchronized (lockOf(hash)) {
+            table.putLong(positionOf(table, hash), DirtyRows.slotOf(hash, Chunk.addressOf(chunk.number(), offset)));
+        }
+    }
+
+    private synchronized ByteBuffer allocateSlots() {
+        ByteBuffer table = Objects.requireNonNullElseGet(slots, slotMemory::next);
+        slots = table;
+        return table;
+    }
+
+    void remove(int hash) {
+        remove(hash, 0);
+    }
+
+    /// @param onlyAddress the address that the slot must have, or 0 for any
+    private void remove(int hash, int onlyAddress) {
+        ByteBuffer table = slots;
+        if (table != null) {
+            synchronized (lockOf(hash)) {
+                int position = positionOf(table, hash);
+                int address = addressIn(table.getLong(position), hash);
+                if (address != 0 && (onlyAddress == 0 || address == onlyAddress)) {
+                    table.putLong(position, EMPTY);
+                }
+            }
+        }
+    }
+
+    private void evict(Chunk chunk) {
+        for (int offset = 0; offset < chunk.end(); offset += chunk.sizeAt(offset)) {
+            remove(chunk.hashAt(offset), Chunk.addressOf(chunk.number(), offset));
+        }
+    }
+
+    /// Returns the position of the slot that has a hash, or else of the one that it would get.
+    private int positionOf(ByteBuffer table, int hash) {
+        int first = setOf(hash) * SET_SLOTS * Long.BYTES;
+        int vacant = first + (hash & (SET_SLOTS - 1)) * Long.BYTES;
+        for (int position = first; position < first + SET_SLOTS * Long.BYTES; position += Long.BYTES) {
+            long slot = table.getLong(position);
+            if (addressIn(slot, hash) != 0) {
+                return position;
+            }
+            vacant = slot == EMPTY ? position : vacant;
+        }
+        return vacant;
+    }
+
+    /// Returns the address in a slot, or 0 if the slot has another hash.
+    private static int addressIn(long slot, int hash) {
+        return DirtyRows.hashIn(slot) == hash ? (int) slot : 0;
+    }
+
+    private int setOf(int hash) {
+        // Multiplying and shifting avoids a division.
+        return (int) ((Integer.toUnsignedLong(hash) * sets) >>> Integer.SIZE);
+    }
+
+    private Object lockOf(int hash) {
+        return locks.get(setOf(hash) % LOCKS);
     }
 
     @Override
-    public void close() {
-        parts.forEach(ObjectBuckets::close);
+    public synchronized void close() {
+        slotMemory.close();
+        pool.close();
     }
 }

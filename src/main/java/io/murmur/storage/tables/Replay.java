@@ -28,7 +28,7 @@ public final class Replay implements AutoCloseable {
     }
 
     private final Database database;
-    private final ChunkPool pool = new ChunkPool(0);
+    private final ChunkPool pool = new ChunkPool(0, _ -> {});
     private final Generation changes;
     private final LogMark mark;
     private final BatchLog.Reader batches;
@@ -58,7 +58,8 @@ public final class Replay implements AutoCloseable {
 
     private void read(boolean isReadOnly) throws IOException {
         try {
-            RowJournal.read(database, this::add);
+            RowJournal.read(database, changes::add);
+            changes.endBatch();
             Log.replay(database.directory().resolve(BatchLog.DIRECTORY), mark.record(), batches, isReadOnly);
         } catch (DamagedLog damaged) {
             hole = "synced data is damaged or missing: " + damaged.finding();
@@ -73,12 +74,9 @@ public final class Replay implements AutoCloseable {
 
     private void add(byte[] batch) {
         for (var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES); operation.next(); ) {
-            add(operation);
+            changes.add(operation);
         }
-    }
-
-    private void add(OperationReader operation) {
-        changes.add(operation, operation.family() == Family.OBJECTS ? ObjectCache.hashOf(operation.copyKey()) : 0);
+        changes.endBatch();
     }
 
     /// Returns the chain number of the last batch that can be recovered.
@@ -93,10 +91,9 @@ public final class Replay implements AutoCloseable {
 
     /// Visits the changed rows of one family. Deletions of ranges are left out.
     public void visit(Family family, ChangeVisitor visitor) throws StorageFailure {
-        RowMemory memory = changes.memory();
-        Generation.Visitor ofFamily = address -> {
-            if (memory.familyOf(address) == family && memory.kindOf(address) != OperationReader.Kind.DELETE_RANGE) {
-                visitor.visit(memory.copyKey(address), !memory.isDelete(address));
+        Generation.Visitor ofFamily = (changed, kind, key, value) -> {
+            if (changed == family && kind != OperationReader.Kind.DELETE_RANGE) {
+                visitor.visit(key, value != null);
             }
         };
         if (Generation.isTable(family)) {

@@ -1,204 +1,127 @@
 package io.murmur.storage.tables;
 
-import io.murmur.bytes.ByteSlice;
 import io.murmur.storage.rocks.Family;
-import io.murmur.storage.rocks.OperationReader;
 import java.lang.foreign.Arena;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Holds the operations of one [Generation] outside the heap. They are only appended, and each has an *address*.
+/// Holds the entries of one [Generation] outside the heap. Each has an *address*, which is never 0.
 ///
-/// One thread appends. Any thread may read an address that it has received under a lock, until [#close].
+/// One thread writes. Any thread may read an address that it has received under a lock, until [#close].
 final class RowMemory implements AutoCloseable {
 
-    /// An address has fewer bits than this, and is never 0. Readers ignore all higher bits.
-    static final int ADDRESS_BITS = 40;
-
-    // The fields of an operation. Its key and its value follow.
-    private static final int KEY_LENGTH = 0;
-    private static final int VALUE_LENGTH = 4;
-    private static final int KIND = 8;
-    private static final int FAMILY = 9;
-    private static final int HEADER_BYTES = 10;
-
-    /// A longer operation gets memory of its own, so that little of a chunk is wasted.
-    private static final int SHARED_BYTES_MAX = ChunkPool.CHUNK_BYTES / 8;
-
-    private static final List<OperationReader.Kind> KINDS = List.of(OperationReader.Kind.values());
-    private static final List<Family> FAMILIES = List.of(Family.values());
+    /// A longer entry gets memory of its own, so that little of a chunk is wasted.
+    private static final int SHARED_BYTES_MAX = Chunk.BYTES / 8;
 
     private final ChunkPool pool;
-    private final List<ByteBuffer> borrowed = new ArrayList<>();
-
     /// The memory that is not from the pool. Closing an arena involves all threads, so it exists only if needed.
     private @Nullable Arena ownArena;
-
-    /// The chunks by their number, which starts at 1.
-    private volatile ByteBuffer[] chunks = new ByteBuffer[16];
+    /// The chunks by their number in this generation, which starts at 1.
+    private volatile Chunk[] chunks = new Chunk[16];
 
     private int lastChunk;
-    private int openChunk;
-    private int openOffset = ChunkPool.CHUNK_BYTES;
+    // The numbers of the chunks that are being filled, or 0.
+    private int openCacheable;
+    private int openOther;
     private long bytes;
 
     RowMemory(ChunkPool pool) {
         this.pool = pool;
     }
 
-    /// Copies the current operation of a reader, and returns its address.
-    long append(OperationReader operation) {
-        ByteSlice key = operation.key();
-        ByteSlice value = operation.value();
-        long address = allocate(HEADER_BYTES + key.length() + value.length());
-        ByteBuffer chunk = chunkOf(address);
-        int offset = offsetOf(address);
-        chunk.putInt(offset + KEY_LENGTH, key.length())
-                .putInt(offset + VALUE_LENGTH, value.length())
-                .put(offset + KIND, (byte) KINDS.indexOf(operation.kind()))
-                .put(offset + FAMILY, (byte) operation.family().id());
-        key.copyTo(chunk, offset + HEADER_BYTES);
-        value.copyTo(chunk, offset + HEADER_BYTES + key.length());
-        return address;
+    /// Copies an entry, and returns its address.
+    ///
+    /// @param isCacheable whether the entry may stay in the [ObjectCache] after the checkpoint
+    int append(Entry entry, boolean isCacheable) {
+        int size = Chunk.sizeOf(entry);
+        bytes += size;
+        int number;
+        if (size > SHARED_BYTES_MAX) {
+            number = addChunk(allocateOwn(size));
+        } else if (isCacheable) {
+            openCacheable = chunkFor(entry, openCacheable, true);
+            number = openCacheable;
+        } else {
+            openOther = chunkFor(entry, openOther, false);
+            number = openOther;
+        }
+        return Chunk.addressOf(number, chunks[number].append(entry));
     }
 
-    private long allocate(int length) {
-        bytes += length;
-        if (length > SHARED_BYTES_MAX) {
-            return (long) addChunk(allocateOwn(length)) << ChunkPool.OFFSET_BITS;
+    private int chunkFor(Entry entry, int open, boolean isCacheable) {
+        if (open > 0 && chunks[open].hasSpaceFor(entry)) {
+            return open;
         }
-        if (openOffset + length > ChunkPool.CHUNK_BYTES) {
-            ByteBuffer pooled = pool.take();
-            if (pooled != null) {
-                borrowed.add(pooled);
-            }
-            openChunk = addChunk(pooled == null ? allocateOwn(ChunkPool.CHUNK_BYTES) : pooled);
-            openOffset = 0;
-        }
-        openOffset += length;
-        return (long) openChunk << ChunkPool.OFFSET_BITS | (openOffset - length);
+        Chunk pooled = pool.take(isCacheable);
+        return addChunk(pooled == null ? allocateOwn(Chunk.BYTES) : pooled);
     }
 
     @SuppressWarnings("MustBeClosedChecker") // The arena is closed with this object.
-    private ByteBuffer allocateOwn(int length) {
+    private Chunk allocateOwn(int length) {
         if (ownArena == null) {
             ownArena = Arena.ofShared();
         }
-        return ownArena.allocate(length).asByteBuffer();
+        return new Chunk(ownArena.allocate(length).asByteBuffer(), 0);
     }
 
-    private int addChunk(ByteBuffer chunk) {
-        ByteBuffer[] all = ++lastChunk < chunks.length ? chunks : Arrays.copyOf(chunks, 2 * lastChunk);
+    private int addChunk(Chunk chunk) {
+        Chunk[] all = ++lastChunk < chunks.length ? chunks : Arrays.copyOf(chunks, 2 * lastChunk);
         all[lastChunk] = chunk;
         chunks = all;
         return lastChunk;
     }
 
-    /// Returns the total length of the operations. Only for the thread that appends.
+    /// Returns the total size of the entries. Only for the thread that writes.
     long bytes() {
         return bytes;
     }
 
-    private ByteBuffer chunkOf(long address) {
-        return chunks[(int) ((address & ((1L << ADDRESS_BITS) - 1)) >>> ChunkPool.OFFSET_BITS)];
+    Chunk chunkOf(int address) {
+        return chunks[Chunk.numberIn(address)];
     }
 
-    private static int offsetOf(long address) {
-        return (int) address & (ChunkPool.CHUNK_BYTES - 1);
+    byte[] copyKey(int address) {
+        return chunkOf(address).copyKey(Chunk.offsetIn(address), 0);
     }
 
-    OperationReader.Kind kindOf(long address) {
-        return KINDS.get(chunkOf(address).get(offsetOf(address) + KIND));
+    /// See [Chunk#copyValue].
+    byte @Nullable [] copyValue(int address, Family table) {
+        return chunkOf(address).copyValue(Chunk.offsetIn(address), table);
     }
 
-    boolean isDelete(long address) {
-        return kindOf(address) == OperationReader.Kind.DELETE;
+    /// See [Chunk#lengthAt].
+    int lengthOf(int address, Family table) {
+        return chunkOf(address).lengthAt(Chunk.offsetIn(address), table);
     }
 
-    Family familyOf(long address) {
-        return FAMILIES.get(chunkOf(address).get(offsetOf(address) + FAMILY));
+    boolean changes(int address, Family table) {
+        return lengthOf(address, table) != Cell.UNCHANGED.length();
     }
 
-    /// Returns a view of the key.
-    ByteBuffer key(long address) {
-        ByteBuffer chunk = chunkOf(address);
-        int offset = offsetOf(address);
-        return chunk.slice(offset + HEADER_BYTES, chunk.getInt(offset + KEY_LENGTH));
+    /// See [Chunk#keyWord].
+    long keyWord(int address, int from) {
+        return chunkOf(address).keyWord(Chunk.offsetIn(address), from);
     }
 
-    /// Returns a view of the value.
-    ByteBuffer value(long address) {
-        ByteBuffer chunk = chunkOf(address);
-        int offset = offsetOf(address);
-        return chunk.slice(
-                offset + HEADER_BYTES + chunk.getInt(offset + KEY_LENGTH), chunk.getInt(offset + VALUE_LENGTH));
+    int keyLengthOf(int address) {
+        return chunkOf(address).keyLengthAt(Chunk.offsetIn(address));
     }
 
-    byte[] copyKey(long address) {
-        return copy(key(address));
-    }
-
-    byte[] copyValue(long address) {
-        return copy(value(address));
-    }
-
-    private static byte[] copy(ByteBuffer view) {
-        byte[] copy = new byte[view.remaining()];
-        view.get(0, copy);
-        return copy;
-    }
-
-    /// Returns the 8 bytes of a key that begin at `from`, as a big-endian number. A shorter key is padded with zeros.
-    long keyWord(long address, int from) {
-        ByteBuffer chunk = chunkOf(address);
-        int start = offsetOf(address) + HEADER_BYTES + from;
-        int available = keyLengthOf(address) - from;
-        if (available >= Long.BYTES) {
-            return chunk.getLong(start);
-        }
-        long word = 0;
-        for (int i = 0; i < available; i++) {
-            word |= (chunk.get(start + i) & 0xFFL) << (Long.SIZE - Byte.SIZE * (i + 1));
-        }
-        return word;
-    }
-
-    /// Compares the keys of two operations as RocksDB does.
-    int compareKeys(long left, long right) {
-        return compareKey(left, chunkOf(right), offsetOf(right) + HEADER_BYTES, keyLengthOf(right));
-    }
-
-    /// Compares the key of an operation with `key`, as RocksDB does.
-    int compareKey(long address, byte[] key) {
-        return compareKey(address, ByteBuffer.wrap(key), 0, key.length);
-    }
-
-    private int keyLengthOf(long address) {
-        return chunkOf(address).getInt(offsetOf(address) + KEY_LENGTH);
-    }
-
-    private int compareKey(long address, ByteBuffer other, int otherStart, int otherLength) {
-        ByteBuffer chunk = chunkOf(address);
-        int start = offsetOf(address) + HEADER_BYTES;
-        int length = keyLengthOf(address);
-        int common = Math.min(length, otherLength);
+    /// Compares the keys of two entries as RocksDB does. Their first `equalBytes` bytes must be equal.
+    int compareKeys(int left, int right, int equalBytes) {
+        int common = Math.min(keyLengthOf(left), keyLengthOf(right));
         int order = 0;
-        int at = 0;
-        for (; order == 0 && at + Long.BYTES <= common; at += Long.BYTES) {
-            order = Long.compareUnsigned(chunk.getLong(start + at), other.getLong(otherStart + at));
+        for (int at = equalBytes; order == 0 && at < common; at += Long.BYTES) {
+            order = Long.compareUnsigned(keyWord(left, at), keyWord(right, at));
         }
-        for (; order == 0 && at < common; at++) {
-            order = Byte.compareUnsigned(chunk.get(start + at), other.get(otherStart + at));
-        }
-        return order == 0 ? length - otherLength : order;
+        return order == 0 ? keyLengthOf(left) - keyLengthOf(right) : order;
     }
 
     @Override
     public void close() {
-        pool.giveBack(borrowed);
+        Arrays.stream(chunks, 1, lastChunk + 1)
+                .filter(chunk -> chunk.number() > 0)
+                .forEach(pool::giveBack);
         if (ownArena != null) {
             ownArena.close();
         }

@@ -21,8 +21,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Writes the batches of the committer, and runs the checkpoints. Thread-safe.
 ///
-/// A batch is one write to the log. Its rows then wait in the [WriteBackCache]. When they fill half of their memory, a
-/// checkpoint writes them to RocksDB on another thread. If the other half is full before it ends, batches wait.
+/// A batch is one write to the log. Its rows then wait in the [WriteBackCache]. When they fill their share of its
+/// memory, a checkpoint writes them to RocksDB on another thread. If the rest is full before it ends, batches wait.
 ///
 /// The log exists from the first batch until a clean stop. Without it, batches go directly to RocksDB. That is the case
 /// while an older release may still open the data directory, and while the disk has no space for a log.
@@ -61,6 +61,7 @@ public final class Tables implements BatchWriter, Reclaimable {
     private @Nullable Generation inspected;
 
     private volatile boolean isCheckpointDue;
+    private volatile boolean isCacheFull;
     private volatile boolean mayUseLog;
     private volatile @Nullable StorageFailure failure;
 
@@ -94,6 +95,9 @@ public final class Tables implements BatchWriter, Reclaimable {
     public void write(byte[] batch, boolean sync) throws StorageFailure, LogFull {
         if (isCheckpointDue) {
             beginCheckpointInBackground();
+        } else if (isCacheFull) {
+            checkpointPermit.acquireUninterruptibly();
+            checkpointPermit.release();
         }
         writeLock.lock();
         try {
@@ -133,6 +137,7 @@ public final class Tables implements BatchWriter, Reclaimable {
         }
         chain = batchChain;
         cache.apply(batch);
+        isCacheFull = cache.isFull();
         isCheckpointDue = cache.active().bytes() >= settings.checkpointBytes()
                 || current.bytes() - logBytesAtSeal >= settings.checkpointLogBytes();
     }
@@ -209,6 +214,7 @@ public final class Tables implements BatchWriter, Reclaimable {
         boolean isWritten = false;
         try {
             new Checkpoint(database, sealed.generation(), sealed.mark()).write(settings.checkpointBytes());
+            cache.cacheSealed();
             isWritten = true;
         } catch (StorageFailure cause) {
             onCheckpointFailure.accept(fail("a checkpoint failed", cause));

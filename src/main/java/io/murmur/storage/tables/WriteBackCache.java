@@ -20,8 +20,8 @@ import java.util.function.BiPredicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Serves all reads of objects, index rows and dot rows. It looks at the [ObjectCache], then at the changes that wait
-/// for a checkpoint, and then at RocksDB. Thread-safe, but only one thread at a time may apply or seal.
+/// Serves all reads of objects, index rows and dot rows. It looks at the changes that wait for a checkpoint, then at
+/// the [ObjectCache], and then at RocksDB. Thread-safe, but only one thread at a time may apply or seal.
 ///
 /// Each partition has a lock. A batch holds the locks of all its partitions, so its rows appear together.
 public final class WriteBackCache implements AutoCloseable {
@@ -82,8 +82,8 @@ public final class WriteBackCache implements AutoCloseable {
 
     WriteBackCache(Database database, StorageSettings settings) {
         this.database = database;
-        this.pool = new ChunkPool(settings.dirtyBytesMax());
-        this.objects = new ObjectCache(settings.objectCacheBytes());
+        this.objects = new ObjectCache(settings.rowCacheBytes());
+        this.pool = objects.pool();
         this.generations = new Generations(new Generation(pool, true), null);
     }
 
@@ -103,8 +103,13 @@ public final class WriteBackCache implements AutoCloseable {
             for (var operation = new OperationReader(batch, WriteOperations.HEADER_BYTES); operation.next(); ) {
                 apply(operation, active);
             }
+            if (active != null) {
+                active.endBatch();
+            }
         } finally {
-            heldLocks.stream().forEach(number -> locks.get(number).unlock());
+            for (int number = heldLocks.nextSetBit(0); number >= 0; number = heldLocks.nextSetBit(number + 1)) {
+                locks.get(number).unlock();
+            }
             heldLocks.clear();
         }
     }
@@ -114,14 +119,10 @@ public final class WriteBackCache implements AutoCloseable {
             heldLocks.set(operation.partition() % LOCKS);
             locks.get(operation.partition() % LOCKS).lock();
         }
-        long hash = 0;
-        if (operation.family() == Family.OBJECTS) {
-            byte[] key = operation.copyKey();
-            hash = ObjectCache.hashOf(key);
-            objects.put(hash, key, operation.kind() == OperationReader.Kind.PUT ? operation.value() : null);
-        }
         if (active != null) {
-            active.add(operation, hash);
+            active.add(operation);
+        } else if (operation.family() == Family.OBJECTS) {
+            objects.put(new Entry(operation.key(), Cell.of(operation), Cell.UNCHANGED));
         }
     }
 
@@ -138,10 +139,28 @@ public final class WriteBackCache implements AutoCloseable {
         return old.active();
     }
 
-    /// Forgets the sealed generation, because RocksDB has its changes.
+    /// Returns whether the generations have more changes than the pool has memory. Only for the thread that applies.
+    boolean isFull() {
+        Generations current = generations;
+        return current.sealed() != null
+                && current.active().bytes() + current.sealed().bytes() > pool.bytes();
+    }
+
+    /// Passes the objects of the sealed generation to the cache, because RocksDB has them. Batches may be applied
+    /// meanwhile.
+    void cacheSealed() {
+        Objects.requireNonNull(generations.sealed()).linkAll(objects);
+    }
+
+    /// Forgets the sealed generation. [#cacheSealed] must come first.
     void dropSealed() {
         Generations old = generations;
         generations = new Generations(old.active(), null);
+        // A read of one row does not retain the generation, but holds a lock.
+        for (ReentrantLock lock : locks) {
+            lock.lock();
+            lock.unlock();
+        }
         Objects.requireNonNull(old.sealed()).release();
     }
 
@@ -149,15 +168,15 @@ public final class WriteBackCache implements AutoCloseable {
         return locks.get(Keys.partitionAt(key, 0) % LOCKS);
     }
 
-    /// Returns the value of a row, or null if the row does not exist.
+    /// Returns the value of a row that is not a dot row, or null if the row does not exist.
     public byte @Nullable [] get(Family table, byte[] key, ReadMode readMode) throws StorageFailure {
-        long hash = table == Family.OBJECTS ? ObjectCache.hashOf(key) : 0;
+        int hash = Entry.hashOf(ByteSlice.ofOwned(key));
         boolean usesCache = table == Family.OBJECTS && readMode == ReadMode.OFTEN;
         long handoversBefore = handovers.get();
         Found found;
         lockOf(key).lock();
         try {
-            found = find(table, key, hash, usesCache);
+            found = find(table, key, hash, usesCache, Integer.MAX_VALUE);
         } finally {
             lockOf(key).unlock();
         }
@@ -165,18 +184,19 @@ public final class WriteBackCache implements AutoCloseable {
             return found.value;
         }
         byte[] stored = database.get(table, key, readMode);
-        if (usesCache && stored != null) {
+        if (usesCache && stored != null && stored.length <= Entry.CACHED_BYTES_MAX) {
             offer(key, hash, stored, handoversBefore);
         }
         return stored;
     }
 
     /// Caches a stored object, unless it may have changed since the read began.
-    private void offer(byte[] key, long hash, byte[] stored, long handoversBefore) throws StorageFailure {
+    private void offer(byte[] key, int hash, byte[] stored, long handoversBefore) throws StorageFailure {
         lockOf(key).lock();
         try {
-            if (find(Family.OBJECTS, key, hash, false) == null && handovers.get() == handoversBefore) {
-                objects.put(hash, key, ByteSlice.ofOwned(stored));
+            if (find(Family.OBJECTS, key, hash, false, 0) == null && handovers.get() == handoversBefore) {
+                objects.put(
+                        new Entry(ByteSlice.ofOwned(key), hash, Cell.of(ByteSlice.ofOwned(stored)), Cell.UNCHANGED));
             }
         } finally {
             lockOf(key).unlock();
@@ -184,27 +204,25 @@ public final class WriteBackCache implements AutoCloseable {
     }
 
     /// Returns null if only RocksDB knows the row. The caller holds the lock of the partition.
-    private @Nullable Found find(Family table, byte[] key, long hash, boolean usesCache) throws StorageFailure {
+    ///
+    /// @param bytesMax a longer value is reported as absent
+    private @Nullable Found find(Family table, byte[] key, int hash, boolean usesCache, int bytesMax)
+            throws StorageFailure {
         checkOpen();
-        byte[] cached = usesCache ? objects.get(hash, key) : null;
-        if (cached != null) {
-            return new Found(cached);
+        ByteSlice slice = ByteSlice.ofOwned(key);
+        Generations current = generations;
+        Generation holder = current.active();
+        int address = holder.find(table, Keys.partitionAt(key, 0), hash, slice);
+        if (address == DirtyRows.NONE && current.sealed() != null) {
+            holder = current.sealed();
+            address = holder.find(table, Keys.partitionAt(key, 0), hash, slice);
         }
-        Generations current = retainGenerations();
-        try {
-            Found found = findIn(current.active(), table, key, hash);
-            return found != null || current.sealed() == null ? found : findIn(current.sealed(), table, key, hash);
-        } finally {
-            current.release();
+        if (address != DirtyRows.NONE) {
+            RowMemory memory = holder.memory();
+            return new Found(memory.lengthOf(address, table) > bytesMax ? null : memory.copyValue(address, table));
         }
-    }
-
-    private static @Nullable Found findIn(Generation generation, Family table, byte[] key, long hash) {
-        long address = generation.find(table, key, hash);
-        RowMemory memory = generation.memory();
-        return address == DirtyRows.NONE
-                ? null
-                : new Found(memory.isDelete(address) ? null : memory.copyValue(address));
+        byte[] cached = usesCache ? objects.get(hash, slice) : null;
+        return cached == null ? null : new Found(cached);
     }
 
     private Generations retainGenerations() {
@@ -221,12 +239,6 @@ public final class WriteBackCache implements AutoCloseable {
         }
     }
 
-    /// Returns whether RocksDB has an index row that has not been deleted since. For a new key, this is much cheaper
-    /// than [#get], which sorts the changed index rows.
-    public boolean hasStoredIndexRow(byte[] key, ReadMode readMode) throws StorageFailure {
-        return database.get(Family.INDEX, key, readMode) != null && get(Family.INDEX, key, readMode) != null;
-    }
-
     /// Returns a small object that is in memory, and otherwise null. It does not wait for the lock, whose owner may
     /// have a low priority.
     public byte @Nullable [] cachedObject(byte[] key) throws StorageFailure {
@@ -235,8 +247,8 @@ public final class WriteBackCache implements AutoCloseable {
             return null;
         }
         try {
-            checkOpen();
-            return objects.get(ObjectCache.hashOf(key), key);
+            Found found = find(Family.OBJECTS, key, Entry.hashOf(ByteSlice.ofOwned(key)), true, Entry.CACHED_BYTES_MAX);
+            return found == null ? null : found.value;
         } finally {
             lock.unlock();
         }
@@ -247,7 +259,7 @@ public final class WriteBackCache implements AutoCloseable {
         lockOf(key).lock();
         try {
             checkOpen();
-            objects.put(ObjectCache.hashOf(key), key, null);
+            objects.remove(Entry.hashOf(ByteSlice.ofOwned(key)));
         } finally {
             lockOf(key).unlock();
         }
@@ -267,8 +279,7 @@ public final class WriteBackCache implements AutoCloseable {
                 // If the generation has been sealed meanwhile, the iterator may show later changes.
                 isDone = current.active().equals(active());
                 if (isDone) {
-                    snapshot(new MergedScan(table, from, end), lockOf(from), current)
-                            .run(stored, visitor);
+                    run(new MergedScan(table, from, end), Keys.partitionAt(from, 0), current, stored, visitor);
                 }
             } finally {
                 current.release();
@@ -276,17 +287,33 @@ public final class WriteBackCache implements AutoCloseable {
         }
     }
 
-    private static MergedScan snapshot(MergedScan scan, ReentrantLock lock, Generations current) {
+    private void run(
+            MergedScan scan, int partition, Generations current, Rows stored, BiPredicate<byte[], byte[]> visitor)
+            throws StorageFailure {
         if (current.sealed() != null) {
-            scan.include(current.sealed());
+            scan.include(current.sealed().partition(partition));
         }
+        DirtyPartition changing;
+        ReentrantLock lock = locks.get(partition % LOCKS);
         lock.lock();
         try {
-            scan.include(current.active());
+            changing = current.active().partition(partition);
+            scan.include(changing);
+            countScans(changing, 1);
         } finally {
             lock.unlock();
         }
-        return scan;
+        try {
+            scan.run(stored, visitor);
+        } finally {
+            countScans(changing, -1);
+        }
+    }
+
+    private static void countScans(@Nullable DirtyPartition partition, int change) {
+        if (partition != null) {
+            partition.scans().addAndGet(change);
+        }
     }
 
     /// Frees the memory. The database must be closed first, and no batch or checkpoint may be running.
@@ -303,7 +330,6 @@ public final class WriteBackCache implements AutoCloseable {
             generations = new Generations(new Generation(pool, true), null);
             last.release();
             objects.close();
-            pool.close();
         } finally {
             locks.forEach(ReentrantLock::unlock);
         }

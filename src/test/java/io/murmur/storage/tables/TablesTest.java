@@ -2,6 +2,7 @@ package io.murmur.storage.tables;
 
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -50,8 +51,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// [io.murmur.storage.faults.RecordedPowerCutTest] covers writes that did not reach the disk.
 final class TablesTest {
 
-    /// Gives segments of 64 KiB, and a checkpoint for each 192 KiB of rows.
-    private static final StorageSettings SMALL = new StorageSettings(16 << 20, 512 << 10, 64 << 20, 0, 1024);
+    /// Gives segments of 64 KiB, a checkpoint for each 192 KiB of rows, and a cache that often has to evict.
+    private static final StorageSettings SMALL = new StorageSettings(1 << 20, 192 << 10, 64 << 20, 0, 1024);
 
     /// Includes neighbours, partitions that share a lock, and local rows.
     private static final List<Integer> PARTITIONS = List.of(0, 1, 255, 256, 257, 16_383, Keys.LOCAL_PARTITIONS);
@@ -90,7 +91,8 @@ final class TablesTest {
         for (int count = 1 + random.nextInt(6); count > 0; count--) {
             Family family = pick(Generation.TABLES, random);
             Map<byte[], byte[]> rows = Objects.requireNonNull(model.get(family));
-            byte[] key = key(pick(PARTITIONS, random), random.nextInt(KEYS));
+            int partition = pick(PARTITIONS, random);
+            byte[] key = key(partition, random.nextInt(KEYS));
             if (random.nextInt(4) == 0 || (family == Family.DOTS && rows.containsKey(key))) {
                 operations.delete(family, key);
                 rows.remove(key);
@@ -99,7 +101,21 @@ final class TablesTest {
                 random.nextBytes(value);
                 operations.put(family, key, value);
                 rows.put(key, value);
+                if (family == Family.OBJECTS && random.nextBoolean()) {
+                    addDerivedRows(operations, model, key, key(partition, random.nextInt(KEYS)));
+                }
             }
+        }
+    }
+
+    /// Adds the index row and a dot row in the order of a lane, in which they share the entry of the object.
+    private static void addDerivedRows(
+            WriteOperations operations, Map<Family, NavigableMap<byte[], byte[]>> model, byte[] key, byte[] dot) {
+        operations.put(Family.INDEX, key, dot);
+        Objects.requireNonNull(model.get(Family.INDEX)).put(key, dot);
+        byte[] userKey = Arrays.copyOfRange(key, Keys.PREFIX_BYTES, key.length);
+        if (Objects.requireNonNull(model.get(Family.DOTS)).putIfAbsent(dot, userKey) == null) {
+            operations.put(Family.DOTS, dot, userKey);
         }
     }
 
@@ -108,7 +124,9 @@ final class TablesTest {
         int partition = pick(PARTITIONS, random);
         ReadMode mode = pick(List.of(ReadMode.values()), random);
         byte[] from = key(partition, random.nextInt(KEYS));
-        assertArrayEquals(rows.get(from), cache.get(family, from, mode));
+        if (family != Family.DOTS) {
+            assertArrayEquals(rows.get(from), cache.get(family, from, mode));
+        }
         byte[] cached = family == Family.OBJECTS ? cache.cachedObject(from) : null;
         assertArrayEquals(cached == null ? null : rows.get(from), cached);
         byte[] end = pick(
@@ -135,11 +153,56 @@ final class TablesTest {
             tables.write(operations -> operations.delete(Family.DOTS, key(1, 1)));
             tables.write(operations -> operations.delete(Family.DOTS, key(1, 2)));
 
-            assertEquals(
-                    1,
-                    Objects.requireNonNull(tables.cache().active().rowsOf(Family.DOTS, 1))
-                            .sorted()
-                            .length);
+            List<Long> written = new ArrayList<>();
+            tables.cache().active().visitRows(Family.DOTS, (_, _, key, _) -> written.add(Keys.counterOf(key)));
+            assertEquals(List.of(2L), written);
+        }
+    }
+
+    @Test
+    void hotKeyTakesItsMemoryOnce() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            put(tables, key(1, 1), 1_000);
+            long bytes = tables.cache().active().bytesOf(Family.OBJECTS);
+            for (int i = 0; i < 50; i++) {
+                put(tables, key(1, 1), 1_000 - i);
+            }
+
+            assertEquals(bytes, tables.cache().active().bytesOf(Family.OBJECTS));
+            assertEquals(951, lengthOf(tables, key(1, 1)));
+        }
+    }
+
+    @Test
+    void scanDoesNotSeeAWriteThatFollowsItsStart() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            put(tables, key(1, 1), 2);
+            put(tables, key(1, 2), 2);
+            List<Integer> lengths = new ArrayList<>();
+
+            tables.cache().scan(Family.OBJECTS, key(1, 0), Keys.partitionStart(2), ReadMode.ONCE, (_, value) -> {
+                assertDoesNotThrow(() -> put(tables, key(1, 2), 1));
+                return lengths.add(value.length);
+            });
+
+            assertEquals(List.of(2, 2), lengths);
+            assertEquals(1, lengthOf(tables, key(1, 2)));
+        }
+    }
+
+    @Test
+    void evictedObjectsAreReadFromTheTables() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            for (int round = 0; round < 2; round++) {
+                for (int i = 0; i < 1_500; i++) {
+                    put(tables, key(i % 3, i), 1_000 + round + i % 500);
+                }
+            }
+            assertNull(tables.cache().cachedObject(key(0, 0)));
+
+            for (int i = 0; i < 1_500; i++) {
+                assertEquals(1_001 + i % 500, lengthOf(tables, key(i % 3, i)));
+            }
         }
     }
 
@@ -154,7 +217,7 @@ final class TablesTest {
 
             tables.crash();
 
-            assertEquals(hasSafeguard, tables.cache().get(Family.DOTS, key(1, 1), ReadMode.ONCE) == null);
+            assertEquals(hasSafeguard, tables.database().get(Family.DOTS, key(1, 1)) == null);
         }
     }
 
@@ -397,14 +460,10 @@ final class TablesTest {
         database.write(operations.toBatch(), false);
     }
 
-    /// Returns a key that sorts by `number`. Some keys differ in their first eight bytes, and some only later.
+    /// Returns a key of any table that sorts by `number`. Some keys differ in their first eight bytes, and some only
+    /// later.
     private static byte[] key(int partition, int number) {
-        return new BytesWriter(16)
-                .u16(partition)
-                .u16(number / 4 * 80)
-                .u8(0)
-                .i64(number)
-                .toByteArray();
+        return Keys.dot(partition, (number / 4 * 80L) << 48, 0, number);
     }
 
     private static String text(byte[] key, byte[] value) {

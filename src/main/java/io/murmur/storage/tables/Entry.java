@@ -1,0 +1,30 @@
+package io.murmur.storage.tables;
+
+import io.murmur.bytes.ByteSlice;
+
+/// The changes under one key. An object and its index row have the same key, and share an entry.
+///
+/// @param hash [#hashOf] the key
+/// @param index the change of [Family#INDEX]
+record Entry(ByteSlice key, int hash, Cell value, Cell index) {
+
+    /// The largest key and value that stay in the [ObjectCache] after their checkpoint.
+    static final int CACHED_BYTES_MAX = 2048;
+
+    Entry(ByteSlice key, Cell value, Cell index) {
+        this(key, hashOf(key), value, index);
+    }
+
+    static int hashOf(ByteSlice key) {
+        return (int) key.xxHash64();
+    }
+
+    boolean isSmall() {
+        return key.length() + value.length() <= CACHED_BYTES_MAX;
+    }
+
+    /// Returns the length of the key and the cells.
+    int bytes() {
+        return key.length() + value.bytes().length() + index.bytes().length();
+    }
+}
