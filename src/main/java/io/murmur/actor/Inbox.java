@@ -21,6 +21,11 @@ import java.util.function.ToLongFunction;
 /// @param <C> the owner's commands
 public final class Inbox<C> {
 
+    /// A command that counts as several, towards the capacity and the size of a batch.
+    public interface Counted {
+        int count();
+    }
+
     /// The wake-ups that [#wakeAfter] holds back on the current thread.
     private static final ScopedValue<List<Runnable>> HELD_WAKE_UPS = ScopedValue.newInstance();
 
@@ -83,8 +88,9 @@ public final class Inbox<C> {
     }
 
     private boolean offer(C command, Queue<C> queue, int limit) {
-        if (size.incrementAndGet() > limit) {
-            size.decrementAndGet();
+        int count = countOf(command);
+        if (size.getAndAdd(count) >= limit) {
+            size.addAndGet(-count);
             hasOverflowed.set(true);
             return false;
         }
@@ -92,6 +98,10 @@ public final class Inbox<C> {
         queue.add(command);
         wakeOnce();
         return true;
+    }
+
+    private static int countOf(Object command) {
+        return command instanceof Counted counted ? counted.count() : 1;
     }
 
     private void wakeOnce() {
@@ -154,13 +164,14 @@ public final class Inbox<C> {
 
     private void pollBatch(int max, Predicate<? super C> handler) {
         boolean wantsMore = true;
-        for (int taken = 0; wantsMore && taken < max; taken++) {
+        for (int taken = 0; wantsMore && taken < max; ) {
             C urgent = priorityQueue.poll();
             C next = urgent == null ? normalQueue.poll() : urgent;
             if (next == null) {
                 return;
             }
-            size.decrementAndGet();
+            taken += countOf(next);
+            size.addAndGet(-countOf(next));
             bytes.addAndGet(-weigher.applyAsLong(next));
             wantsMore = handler.test(next);
         }

@@ -24,7 +24,7 @@
 /// To follow a `SET`, read these classes in order:
 ///
 /// 1. [io.murmur.leaderless.operation.CoordinatorMachine] receives the operation and selects the replicas.
-/// 2. `WriteMachine`, in the same package, has the local replica create an event and sends it to the other replicas.
+/// 2. `Runs`, in the same package, has the local replica create an event and sends it to the other replicas.
 /// 3. [io.murmur.leaderless.replica.LaneDecider] creates or merges the event on each replica.
 /// 4. [io.murmur.leaderless.value.StoredObject] is the resulting state of the key.
 ///

@@ -35,6 +35,12 @@ public enum Safeguard {
     MERGE_IGNORES_OPERATION_IDS,
     /// A plain write passes to the general route if a replica of its quorum knew more about the key. Protects: G3, G11.
     SUPERSEDE_ROUND,
+    /// A key leaves its run if a replica reports another object. Protects: G3, G11.
+    LEAVE_RUN_ON_DIFFERENCE,
+    /// A write that leaves its run waits for the event that the run has requested, and does not request another.
+    ADOPT_EVENT_OF_RUN,
+    /// A single element is read from its row only if the replica has all rows of the writes that its head knows.
+    LOOK_UP_WHOLE_WRITES,
     /// The general route replaces the first events of a write if it has another effect on the quorum's state.
     /// Protects: G11.
     REDO_ON_QUORUM_STATE,

@@ -297,7 +297,8 @@ final class DataPath {
                 replicas.self().node(),
                 replicas.newOutbox(),
                 replicas.clock(),
-                inFlightCount);
+                inFlightCount,
+                replicas.features());
         Duration tick = Duration.ofMillis(settings.limits().tickMillis());
         return CoordinatorActor.create(dependencies, coordinators, index, boot, tick);
     }

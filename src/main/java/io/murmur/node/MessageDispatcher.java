@@ -4,6 +4,7 @@ import io.murmur.access.exchange.UserMessage;
 import io.murmur.actor.Inbox;
 import io.murmur.actor.LocalActors;
 import io.murmur.actor.NodeClock;
+import io.murmur.actor.Overload;
 import io.murmur.actor.access.UserActor;
 import io.murmur.actor.background.BackgroundActor;
 import io.murmur.actor.capacity.CapacityActor;
@@ -26,6 +27,7 @@ import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.ServiceTime;
@@ -77,6 +79,15 @@ record MessageDispatcher(
             case ReplicaRequest.Query query ->
                 inboxFor(readers, query.routing().partition())
                         .offer(new ReaderActor.Command.ReadRequest(from, query, deadline(timing), clock.nanos()));
+            case RunRequest.Changes run -> {
+                for (int lane = 0; lane < lanes.size(); lane++) {
+                    deliverToLane(lane, from, run, timing);
+                }
+                yield true;
+            }
+            case RunRequest.Queries run ->
+                inboxFor(readers, run.routingAt(0).partition())
+                        .offer(new ReaderActor.Command.Run(from, run, deadline(timing), clock.nanos()));
             case ShardFrame frame -> {
                 shardFrames.accept(from, frame);
                 yield true;
@@ -130,6 +141,18 @@ record MessageDispatcher(
             case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.NoticeReceived(notice));
             default -> throw new IllegalArgumentException("there is no handler for " + message.getClass());
         };
+    }
+
+    /// Gives a lane its part of a run. If its queue is full, this node's writes are refused, and other nodes resend
+    /// theirs.
+    private void deliverToLane(int lane, NodeId from, RunRequest.Changes run, Timing timing) {
+        RunRequest.Changes part = lanes.size() == 1 ? run : run.only(partition -> partition % lanes.size() == lane);
+        var command = new LaneActor.Command.Run(from, part, deadline(timing), clock.nanos());
+        if (part.size() > 0 && !from.equals(self)) {
+            boolean _ = lanes.get(lane).offer(command);
+        } else if (part.size() > 0 && !lanes.get(lane).offerWithReserve(command)) {
+            deliver(self, Overload.refusalOfAll(part));
+        }
     }
 
     /// Adds a change to the queue of a lane. If the queue is long, a large object is dropped as if the network had

@@ -16,6 +16,15 @@ public final class RowWriter {
         this.operations = operations;
     }
 
+    /// Returns a writer whose rows can later be [appended][#append] to another.
+    public static RowWriter detached(int capacity) {
+        return new RowWriter(new WriteOperations(capacity));
+    }
+
+    public void append(RowWriter other) {
+        operations.append(other.operations);
+    }
+
     /// Writes the object of a key and its index row.
     public void putObject(int partition, Key key, byte[] object, byte[] indexRow) {
         byte[] rowKey = Keys.object(partition, key);

@@ -8,8 +8,10 @@ import io.murmur.actor.Inbox;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.coordinator.Coordinators;
 import io.murmur.actor.replica.LaneActor;
+import io.murmur.leaderless.replica.message.EncodedMerge;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -22,6 +24,7 @@ import io.murmur.machine.Value;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.MemoryHost;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import java.util.Collections;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -68,6 +71,21 @@ final class MessageDispatcherTest {
             assertTrue(dispatcher.deliver(SELF, small));
         }
         assertFalse(dispatcher.deliver(SELF, small), "the queue of a stalled lane must not grow for ever");
+    }
+
+    @Test
+    void countsEachRequestOfARun() {
+        var merge = (ReplicaRequest.Merge) merge(1, ReplicaRequest.Merge.UNASKED);
+        var run = new RunRequest.Merges(
+                Collections.nCopies(MANY, EncodedMerge.of(merge.routing(), merge.key(), merge.object(), List.of())));
+
+        for (int i = 0; i < 20; i++) {
+            dispatcher.deliver(OTHER, run);
+        }
+        assertEquals(10 * MANY, lane.size());
+        lane.drain(MANY + 1, _ -> {});
+
+        assertEquals(8 * MANY, lane.size());
     }
 
     @Test

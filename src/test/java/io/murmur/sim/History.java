@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ExecutedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -428,6 +429,9 @@ public final class History {
         }
 
         void sent(Message message) {
+            if (message instanceof RunRequest.CreateEvents run) {
+                run.requests().forEach(this::sent);
+            }
             if (message instanceof ReplicaRequest.CreateEvent || message instanceof ReplicaRequest.Recall) {
                 long correlation = ((ReplicaRequest) message).routing().correlation();
                 triesNanos.putIfAbsent(tryOf(correlation), world.nanos());

@@ -121,14 +121,17 @@ enum LeaderlessSeeds {
 
     private static Verdicts runAll(Seeds seeds, LongFunction<Simulation.Result> simulation) {
         var judged = new Verdicts();
-        seeds.stream().boxed().gather(Gatherers.windowFixed(BATCH_SEEDS)).forEach(batch -> {
-            List<Simulation.Result> results = SeedPool.get(
-                    () -> batch.parallelStream().map(simulation::apply).toList());
-            for (Simulation.Result result : results) {
-                judged.addAll(verdictsOfPassed(result));
-                judged.add(MOVES, result.moves());
-            }
-        });
+        World.halfWithRuns(seeds)
+                .boxed()
+                .gather(Gatherers.windowFixed(BATCH_SEEDS))
+                .forEach(batch -> {
+                    List<Simulation.Result> results = SeedPool.get(
+                            () -> batch.parallelStream().map(simulation::apply).toList());
+                    for (Simulation.Result result : results) {
+                        judged.addAll(verdictsOfPassed(result));
+                        judged.add(MOVES, result.moves());
+                    }
+                });
         return judged;
     }
 

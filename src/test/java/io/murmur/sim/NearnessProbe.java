@@ -5,6 +5,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -57,6 +58,8 @@ final class NearnessProbe {
     }
 
     private static boolean isRead(Message message) {
-        return message instanceof ReplicaRequest.Read || message instanceof PeerMessage.Forward;
+        return message instanceof ReplicaRequest.Read
+                || message instanceof RunRequest.Comparisons
+                || message instanceof PeerMessage.Forward;
     }
 }

@@ -150,6 +150,11 @@ public final class ScriptedCluster {
         return cluster.history().verdicts().get("rows.conversions");
     }
 
+    /// Returns how often a replica has read an element without a program.
+    public long lookups() {
+        return cluster.history().verdicts().get("lookups.found");
+    }
+
     public Shape shape() {
         return shape;
     }

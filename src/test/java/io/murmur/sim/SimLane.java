@@ -12,6 +12,8 @@ import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunReplies;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.CommandRunner;
@@ -84,6 +86,7 @@ final class SimLane {
     private final Shell shell;
     private final LaneState state;
     private final List<Waiting> waiting = new ArrayList<>();
+    private final List<Consumer<RunReplies>> waitingRuns = new ArrayList<>();
     private final List<Consumer<LaneState>> surveys = new ArrayList<>();
     /// The dots of each partition that were durably applied without a gap.
     private final TreeMap<Integer, VersionVector> applied = new TreeMap<>();
@@ -123,13 +126,16 @@ final class SimLane {
     /// Serves a read that must include earlier events. In a real node, the reader actor does this outside the lane.
     ReplicaReply readAfter(ReplicaRequest.ReadAfter after, SimDisk disk) {
         boolean isBehind = shell.known().isJoining(after.routing().partition())
-                || !applied.getOrDefault(after.routing().partition(), VersionVector.EMPTY)
-                        .dominates(after.seen());
+                || !appliedIn(after.routing().partition()).dominates(after.seen());
         int fullBytesMax = isBehind ? Integer.MAX_VALUE : after.fullBytesMax();
         ReplicaReply reply = disk.read(new ReplicaRequest.Read(after.routing(), after.key(), fullBytesMax));
         return isBehind && reply instanceof ReplicaReply.Held(var correlation, var object)
                 ? new ReplicaReply.HeldBehind(correlation, object)
                 : reply;
+    }
+
+    VersionVector appliedIn(int partition) {
+        return applied.getOrDefault(partition, VersionVector.EMPTY);
     }
 
     private void showApplied() {
@@ -155,6 +161,18 @@ final class SimLane {
     void enqueue(NodeId from, ReplicaRequest.Change request, Deadline deadline) {
         waiting.add(new Waiting(from, request, deadline));
         pump();
+    }
+
+    /// Takes the requests of a run that belong to this lane.
+    void enqueue(NodeId from, RunRequest.Changes run, int lanes, Deadline deadline) {
+        RunRequest.Changes part = run.only(partition -> partition % lanes == number);
+        for (int index = 0; index < part.size(); index++) {
+            waiting.add(new Waiting(from, part.changeAt(index), deadline));
+        }
+        if (part.size() > 0) {
+            waitingRuns.add(replies -> replies.expect(from, part, 0));
+            pump();
+        }
     }
 
     /// Makes the lane count and evict its keys.
@@ -235,11 +253,14 @@ final class SimLane {
     }
 
     private void carryOut(Decision<Recorded, ReplicaReply> decision) {
+        RunReplies replies = new RunReplies(state.self().node());
+        waitingRuns.forEach(run -> run.accept(replies));
+        waitingRuns.clear();
         decision.sendNow().forEach(shell::note);
-        decision.sendNow().forEach(shell::run);
+        runAll(decision.sendNow(), replies);
         if (decision.events().isEmpty()) {
             showApplied();
-            decision.afterDurable().forEach(shell::run);
+            runAll(decision.afterDurable(), replies);
             pump();
             return;
         }
@@ -262,9 +283,19 @@ final class SimLane {
             }
             showApplied();
             answerSurveys();
-            decision.afterDurable().forEach(shell::run);
+            runAll(decision.afterDurable(), replies);
             pump();
         });
+    }
+
+    private void runAll(List<Output<ReplicaReply>> outputs, RunReplies replies) {
+        for (Output<ReplicaReply> output : outputs) {
+            if (!(output instanceof Output.Send<ReplicaReply>(var to, ReplicaReply reply, _)
+                    && replies.add(to, reply))) {
+                shell.run(output);
+            }
+        }
+        replies.flush((to, all, _) -> shell.run(new Output.Send<>(to, all)));
     }
 
     boolean isIdle() {

@@ -34,6 +34,9 @@ import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunReplies;
+import io.murmur.leaderless.replica.message.RunRequest;
+import io.murmur.leaderless.rows.ElementLookup;
 import io.murmur.leaderless.rows.PendingCollections;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.ConversionMark;
@@ -75,6 +78,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private static final long REPLACED_MILLIS = 500;
     /// The longest time for which the kernel keeps unsynced writes in memory.
     private static final long KERNEL_MILLIS_MAX = 400;
+    private static final long BATCH_NANOS_MAX = World.MILLI;
     private static final long TIDYING_NANOS = 20 * World.MILLI;
 
     private final SimCluster cluster;
@@ -92,6 +96,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private @Nullable LaneDecider decider;
     private Peer self;
     private @Nullable CoordinatorMachine coordinator;
+    /// The coordinator while its batch is open.
+    private @Nullable CoordinatorMachine batching;
+
     private @Nullable SimExchange exchange;
     private @Nullable Rebuild bootstrap;
     private EnvelopeCheck check;
@@ -358,6 +365,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     private void handle(NodeId from, Message message, Deadline deadline) {
         switch (message) {
             case ReplicaRequest.Change change -> laneOf(change).enqueue(from, change, deadline);
+            case RunRequest.Changes run -> lanes.forEach(lane -> lane.enqueue(from, run, lanes.size(), deadline));
+            case RunRequest.Queries _ when deadline.hasPassed(now()) -> {}
+            case RunRequest.Queries run -> look(from, run);
             case ReplicaRequest.Query _ when deadline.hasPassed(now()) -> {}
             case ReplicaRequest.Query look -> send(from, look(look), Outputs.NO_DEADLINE);
             case ReplicaReply reply
@@ -379,6 +389,23 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return lanes.get(request.routing().partition() % lanes.size());
     }
 
+    /// Answers the reads of a run. Some objects are not in memory.
+    private void look(NodeId from, RunRequest.Queries run) {
+        RunReplies replies = new RunReplies(self.node());
+        replies.expect(from, run, 0);
+        for (ReplicaRequest.Query query : run.queries()) {
+            ReplicaReply reply = look(query);
+            if (query instanceof ReplicaRequest.Read
+                    && (!(reply instanceof ReplicaReply.Held) || random.nextInt(8) == 0)) {
+                reply = new ReplicaReply.Postponed(reply.correlation());
+            }
+            if (!replies.add(from, reply)) {
+                send(from, reply, Outputs.NO_DEADLINE);
+            }
+        }
+        replies.flush((to, all, _) -> send(to, all, Outputs.NO_DEADLINE));
+    }
+
     private ReplicaReply look(ReplicaRequest.Query look) {
         long correlation = look.routing().correlation();
         ReplicaReply corrupt = new ReplicaReply.Refused(correlation, Refusal.ROTTEN);
@@ -391,11 +418,28 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
         return switch (look) {
             case ReplicaRequest.Read read -> isCorrupt(read.key()) ? corrupt : disk.read(read);
+            case ReplicaRequest.Compare compare -> compare.shorten(look(compare.asRead()));
+            case ReplicaRequest.ReadElement element -> lookUp(element);
             case ReplicaRequest.ReadAfter after ->
                 isCorrupt(after.key()) ? corrupt : laneOf(look).readAfter(after, disk);
             case ReplicaRequest.ListRows list -> disk.rows(list, this::partitionOf);
             case ReplicaRequest.Count(var to) -> new ReplicaReply.Counted(correlation, livingKeys(to.partition()));
         };
+    }
+
+    private ReplicaReply lookUp(ReplicaRequest.ReadElement request) {
+        StoredObject head = load(request.key());
+        StoredObject row = load(request.row());
+        if (head == null || row == null) {
+            return request.refusal();
+        }
+        var lookup = new ElementLookup(head);
+        StoredObject found =
+                lookup.isPossible(laneOf(request).appliedIn(request.routing().partition()), cluster.safeguards())
+                        ? lookup.find(request.element(), row, now().wallMillis())
+                        : null;
+        cluster.history().judged(found == null ? "lookups.refused" : "lookups.found");
+        return request.replyWith(found, head);
     }
 
     /// Returns this node's count of live keys, without reading its rows.
@@ -404,7 +448,28 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         return replica == null ? KeyCounts.EMPTY : replica.liveKeyCounts();
     }
 
+    /// Keeps a batch open for a while, so that the operations of several clients meet in one run.
+    private void beginBatch() {
+        CoordinatorMachine running = coordinator;
+        if (running != null && cluster.world().usesRuns() && !running.equals(batching)) {
+            batching = running;
+            running.beginBatch();
+            cluster.world()
+                    .after(
+                            random.nextLong(BATCH_NANOS_MAX),
+                            () -> whenAwake(() -> {
+                                if (alive && running.equals(coordinator)) {
+                                    batching = null;
+                                    step(new CoordinatorInput.BatchEnded());
+                                }
+                            }));
+        }
+    }
+
     private void step(CoordinatorInput input) {
+        if (!(input instanceof CoordinatorInput.BatchEnded)) {
+            beginBatch();
+        }
         RecordedOutputs<Outcome> out = new RecordedOutputs<>();
         if (coordinator != null) {
             coordinator.on(input, known(), now(), out);
@@ -415,6 +480,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                 case Output.Send<Outcome>(var to, var message, var waitsMillis) -> {
                     requestWatcher.accept(to, message);
                     countConversion(message);
+                    if (message instanceof RunRequest run && !to.equals(self.node())) {
+                        cluster.history().judged(run.size() > 1 ? "runs.ofSeveralKeys" : "runs.ofOneKey");
+                    }
                     send(to, message, waitsMillis);
                 }
                 case Output.Answer<Outcome>(var ticket, var outcome) -> answer(ticket, outcome);

@@ -1,8 +1,10 @@
 package io.murmur.sim;
 
+import io.murmur.testing.Seeds;
 import java.util.Arrays;
 import java.util.SplittableRandom;
 import java.util.function.BooleanSupplier;
+import java.util.stream.LongStream;
 
 /// Simulates time with a queue of scheduled actions. Actions with the same time run in the order of scheduling, so a
 /// run depends only on its seed. Everything that happens is added to a trace hash.
@@ -11,6 +13,11 @@ public final class World {
     /// One millisecond, in nanoseconds.
     public static final long MILLI = 1_000_000;
 
+    /// The first seed with which leaderless coordinators form runs. Below it, each key has a machine of its own, as in
+    /// a cluster that is being upgraded.
+    public static final long RUN_SEEDS = 1_000_000_000;
+
+    private final boolean usesRuns;
     private final EventQueue queue = new EventQueue();
     private final SplittableRandom random;
     private long now;
@@ -21,6 +28,17 @@ public final class World {
 
     public World(long seed) {
         this.random = new SplittableRandom(seed);
+        this.usesRuns = seed >= RUN_SEEDS;
+    }
+
+    /// Replaces every other group of four seeds by seeds with runs.
+    public static LongStream halfWithRuns(Seeds seeds) {
+        return seeds.stream()
+                .map(seed -> seeds.isReplay() || seed >= RUN_SEEDS || seed % 8 < 4 ? seed : RUN_SEEDS + seed);
+    }
+
+    public boolean usesRuns() {
+        return usesRuns;
     }
 
     /// Returns the wall clock time that a correct clock shows.

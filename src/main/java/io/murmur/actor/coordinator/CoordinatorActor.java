@@ -4,10 +4,14 @@ import io.murmur.actor.Inbox;
 import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.Ticks;
+import io.murmur.cluster.features.CommonFeatures;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorInput;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.DialogueTable;
@@ -42,6 +46,9 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         record Submit(ClientOperation operation, long timeoutMillis, OutcomeReceiver receiver, long arrivedNanos)
                 implements Command {}
 
+        /// A write whose combination with others was refused.
+        record Retry(Submit submit) implements Command {}
+
         /// Any other input, such as the reply of a replica or a message of another coordinator.
         record Input(CoordinatorInput input) implements Command {}
 
@@ -64,7 +71,8 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
             NodeId self,
             Outbox outbox,
             NodeClock clock,
-            AtomicInteger inFlight) {}
+            AtomicInteger inFlight,
+            CommonFeatures features) {}
 
     private final Inbox<Command> inbox;
     private final CoordinatorMachine machine;
@@ -74,6 +82,8 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     private final NodeClock clock;
     private final AtomicInteger inFlight;
     private final PendingReplies outputs;
+    private final CommonFeatures features;
+    private final CombinedWrites combined = new CombinedWrites(this::submit, this::retry);
     private Now now;
 
     /// Creates one of a node's coordinators.
@@ -107,6 +117,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
         this.outputs = new PendingReplies(dependencies.outbox(), clock);
         this.now = clock.now();
         this.cluster = dependencies.cluster();
+        this.features = dependencies.features();
     }
 
     @Override
@@ -120,7 +131,7 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
                 drain();
                 runMachine(new CoordinatorInput.Ticked());
             }
-            case Command.Submit _, Command.Input _ -> handle(command);
+            case Command.Submit _, Command.Retry _, Command.Input _ -> handle(command);
         }
         outputs.flush();
         machine.messagesSent(clock.nanos());
@@ -131,15 +142,32 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
 
     private void drain() {
         long deadlineNanos = now.nanosAfterMillis(BATCH_MILLIS_MAX);
+        boolean hasRuns = features.has(Feature.RUNS);
+        if (hasRuns) {
+            machine.beginBatch();
+        }
         inbox.drainWhile(BATCH_MAX, command -> {
-            handle(command);
+            if (hasRuns && command instanceof Command.Submit submit) {
+                combined.add(submit);
+            } else {
+                handle(command);
+            }
             return clock.nanos() - deadlineNanos < 0;
         });
+        combined.flush();
+        runMachine(new CoordinatorInput.BatchEnded());
+    }
+
+    private void retry(Command.Submit submit) {
+        if (!inbox.offer(new Command.Retry(submit))) {
+            submit.receiver().onOutcome(new Outcome.Failed(Failure.OVERLOADED), null);
+        }
     }
 
     private void handle(Command command) {
         switch (command) {
             case Command.Submit submit -> submit(submit);
+            case Command.Retry(var submit) -> submit(submit);
             case Command.Input(var input) -> runMachine(input);
             case Command.Drain _, TickDue _ -> {}
         }

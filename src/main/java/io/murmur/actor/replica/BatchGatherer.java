@@ -1,9 +1,11 @@
 package io.murmur.actor.replica;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.replica.Loaded;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
@@ -77,6 +79,15 @@ final class BatchGatherer {
             refuse(from, request);
         } else {
             batch.add(new Loaded(from, request, object, isUnindexed(request, object) ? NO_INDEX_ROW : null));
+        }
+    }
+
+    /// Adds one request of a run. A request that cannot be decoded is dropped, as its frame would have been.
+    void add(NodeId from, RunRequest.Changes run, int index) {
+        try {
+            add(from, run.changeAt(index));
+        } catch (MalformedBytes malformed) {
+            LOG.warn("A write from node {} is malformed and was dropped: {}", from, malformed.getMessage());
         }
     }
 

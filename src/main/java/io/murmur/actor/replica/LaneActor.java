@@ -13,6 +13,7 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.Deadline;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.apache.pekko.actor.typed.Behavior;
 import org.apache.pekko.actor.typed.SupervisorStrategy;
+import org.apache.pekko.actor.typed.TypedActorContext;
 import org.apache.pekko.actor.typed.javadsl.ActorContext;
 import org.apache.pekko.actor.typed.javadsl.Behaviors;
 import org.apache.pekko.actor.typed.javadsl.TimerScheduler;
@@ -60,7 +62,9 @@ import org.jspecify.annotations.Nullable;
 /// the thread.
 public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, LaneBatch, LaneState> {
 
-    private static final int BATCH_MAX = 512;
+    /// The objects of a larger batch would not stay in the CPU's cache from one pass to the next.
+    private static final int BATCH_MAX = 256;
+
     private static final int SNAPSHOTS_KEPT = 2;
     /// Maximum time to load objects for a batch. Lanes share threads, and a slow disk would otherwise delay
     /// them all.
@@ -76,6 +80,16 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         /// @param arrivedNanos the arrival time on the monotonic clock
         record Change(NodeId from, ReplicaRequest.Change request, Deadline deadline, long arrivedNanos)
                 implements Command {}
+
+        /// The changes of a run.
+        record Run(NodeId from, RunRequest.Changes changes, Deadline deadline, long arrivedNanos)
+                implements Command, Inbox.Counted {
+
+            @Override
+            public int count() {
+                return changes.size();
+            }
+        }
 
         /// A query about the durable state of the replicas.
         ///
@@ -156,6 +170,11 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Created for the first program, because it has its own Lua interpreter.
     private @Nullable CommandRunner runner;
 
+    /// The run whose requests did not all fit into the previous batch, and the first one that is left.
+    private Command.@Nullable Run unfinishedRun;
+
+    private int nextOfRun;
+
     private boolean isStarted;
     private boolean ticksSlowly;
 
@@ -199,6 +218,13 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         capacity.onEvicted(key);
     }
 
+    /// Pekko would publish each batch on its event stream, which wakes another thread. The Java API has no switch.
+    @Override
+    @SuppressWarnings("unchecked") // Every EventSourcedBehavior of Pekko is a Behavior of its commands.
+    public Behavior<Command> apply(TypedActorContext<Command> actorContext) {
+        return (Behavior<Command>) createEventSourcedBehavior().withEventPublishing(false);
+    }
+
     @Override
     public LaneState emptyState() {
         return new LaneState(dependencies.self(), lane.partitions(), dependencies.limits(), lookedUpOperations);
@@ -209,8 +235,12 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         return (state, command) -> switch (command) {
             // These commands arrive through the inbox only. Sent directly, they could be handled before the
             // lane has started.
-            case Command.Change _, Command.Survey _, Command.VictimChecked _, Command.CorrectTree _, WorkLeft _ ->
-                Effect().unhandled();
+            case Command.Change _,
+                    Command.Run _,
+                    Command.Survey _,
+                    Command.VictimChecked _,
+                    Command.CorrectTree _,
+                    WorkLeft _ -> Effect().unhandled();
             case Command.Drain _ ->
                 isStarted ? processNextBatch(state) : Effect().none();
             case JournalReplayed _ -> start(state);
@@ -253,7 +283,7 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     private void release() {
         Now now = dependencies.clock().now();
         collections.onBatchEnded(now);
-        if (capacity.hasMoreWork(now) || !surveys.isEmpty()) {
+        if (capacity.hasMoreWork(now) || !surveys.isEmpty() || unfinishedRun != null) {
             boolean _ = inbox.offer(new WorkLeft());
         }
         if (ticksSlowly && isBusy(now)) {
@@ -269,14 +299,16 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         Now startTime = dependencies.clock().now();
         outputs.beginBatch(startTime.nanos());
         long deadlineNanos = startTime.nanosAfterMillis(GATHERING_MILLIS_MAX);
+        gatherRun(startTime, deadlineNanos);
         // The inbox does not wake the lane again until the batch has ended and calls `release`.
-        inbox.drainAndHold(BATCH_MAX, command -> {
+        inbox.drainAndHold(unfinishedRun == null ? BATCH_MAX : 0, command -> {
             Now now = dependencies.clock().now();
             gather(command, state, now);
+            gatherRun(now, deadlineNanos);
             boolean sharesObject = gatherer.hasSingleKey()
                     && command instanceof Command.Change change
                     && change.request() instanceof ReplicaRequest.KeyChange;
-            return (sharesObject || !now.hasReached(deadlineNanos)) && !gatherer.isFull();
+            return (sharesObject || !now.hasReached(deadlineNanos)) && !gatherer.isFull() && unfinishedRun == null;
         });
         surveys.takeTurn(dependencies.clock()::now, asked -> tables.answer(state, asked.survey(), asked.answer()));
         // Evictions are decided last, so that a write in the same batch saves its key.
@@ -291,7 +323,10 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
     /// Handles one command from the inbox. No batch is being written at this point, so the whole state is durable
     /// and the table matches it.
     private void gather(Command command, LaneState state, Now now) {
-        if (command instanceof Command.Survey survey) {
+        if (command instanceof Command.Run run) {
+            unfinishedRun = run;
+            nextOfRun = 0;
+        } else if (command instanceof Command.Survey survey) {
             surveys.add(survey);
         } else if (command instanceof Command.VictimChecked(var from, var reply)) {
             ReplicaRequest.Merge missed = capacity.onReply(from, reply);
@@ -308,6 +343,28 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                 gatherer.add(from, request);
             }
         }
+    }
+
+    /// Adds requests of the unfinished run until the batch is full or its time is over.
+    private void gatherRun(Now now, long deadlineNanos) {
+        Command.Run run = unfinishedRun;
+        if (run == null) {
+            return;
+        }
+        if (run.deadline().hasPassed(now)) {
+            for (; nextOfRun < run.count(); nextOfRun++) {
+                dependencies.statistics().expired();
+            }
+        } else {
+            collections.onServing(now);
+            outputs.asked(run);
+            do {
+                gatherer.add(run.from(), run.changes(), nextOfRun++);
+            } while (nextOfRun < run.count()
+                    && !gatherer.isFull()
+                    && dependencies.clock().nanos() - deadlineNanos < 0);
+        }
+        unfinishedRun = nextOfRun < run.count() ? run : null;
     }
 
     /// Starts the lane after recovery, before it creates any event. After a crash, other nodes may have received
@@ -376,12 +433,15 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
             return Effect().none().thenRun(_ -> finish(decision));
         }
         LaneBatch batch = new LaneBatch(decision.events(), capacity.storesValueBytes());
+        batch.encode();
+        // The objects are still in the CPU's cache. If the write fails, the lane restarts and counts again.
+        capacity.onBatchDecided(batch);
         long handedOverNanos = dependencies.clock().nanos();
         trim.addEvents(decision.events().size());
         return Effect().persist(batch).thenRun((LaneState state) -> {
             outputs.waitedForDisk(batch.writeBeganNanos() - handedOverNanos);
             outputs.onBatchDurable(batch, state);
-            capacity.onBatchDurable(batch);
+
             collections.onBatchDurable(batch);
             finish(decision);
         });

@@ -13,16 +13,22 @@ import io.murmur.storage.StorableEvent;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
-/// All changes that a lane has decided in one batch. They form one event in its journal. Immutable, except for the
-/// time of the write.
+/// All changes that a lane has decided in one batch. They form one event in its journal. The lane fills in
+/// its encoding, and the journal the time of the write.
 public final class LaneBatch implements StorableEvent {
 
     /// Record tag of lane batches in the journal.
     public static final int TAG = 1;
 
+    /// The usual size of the rows of one change.
+    private static final int ROW_BYTES = 400;
+
     private final List<Recorded> recorded;
     private final boolean storesValueBytes;
+    private byte @Nullable [] record;
+    private @Nullable RowWriter encodedRows;
     private volatile long writeBeganNanos;
 
     /// Creates a batch.
@@ -63,11 +69,23 @@ public final class LaneBatch implements StorableEvent {
 
     @Override
     public byte[] record() {
-        return JournalRecord.encode(recorded);
+        return record == null ? JournalRecord.encode(recorded) : record;
+    }
+
+    /// Encodes the batch now. Otherwise the journal does that, for one lane after the other.
+    void encode() {
+        record = JournalRecord.encode(recorded);
+        RowWriter rows = RowWriter.detached(ROW_BYTES * recorded.size());
+        writeRows(rows);
+        encodedRows = rows;
     }
 
     @Override
     public void writeRows(RowWriter rows) {
+        if (encodedRows != null) {
+            rows.append(encodedRows);
+            return;
+        }
         // Each key is written once, however often the batch has changed it.
         Map<Key, RowChange> changes = LinkedHashMap.newLinkedHashMap(recorded.size());
         for (Recorded entry : recorded) {

@@ -117,7 +117,7 @@ final class LaneCapacity {
         return !now.hasReached(servingUntilNanos);
     }
 
-    void onBatchDurable(LaneBatch batch) {
+    void onBatchDecided(LaneBatch batch) {
         Now now = dependencies.clock().now();
         servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
         if (sizes.onStored(batch.recorded(), now)) {

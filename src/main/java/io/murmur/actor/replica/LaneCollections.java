@@ -96,8 +96,13 @@ final class LaneCollections {
                     && !now.hasReached(servingUntilNanos)
                     && fetched.add(page);
         }
-        servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
+        onServing(now);
         return false;
+    }
+
+    /// Notes that the lane has requests of clients.
+    void onServing(Now now) {
+        servingUntilNanos = now.nanosAfterMillis(SERVING_MILLIS);
     }
 
     /// Leaves clients at least two thirds of the lane's time.

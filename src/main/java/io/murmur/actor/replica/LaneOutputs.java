@@ -9,7 +9,7 @@ import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
 import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaReply;
-import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.replica.message.RunReplies;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -41,6 +41,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     private final Map<String, Integer> warnedAtTens = new HashMap<>();
     private final Outbox outbox;
     private final RequestTimes asked = new RequestTimes();
+    private final RunReplies runReplies;
     /// The partitions that the current batch has changed. Used only by [#publishApplied].
     private final BitSet changedPartitions = new BitSet();
 
@@ -49,16 +50,23 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
         this.onEvicted = onEvicted;
         this.dependencies = dependencies;
         this.outbox = dependencies.newOutbox();
+        this.runReplies = new RunReplies(dependencies.self().node());
     }
 
     /// Starts a batch. The queueing time of its requests ends at `nanos`.
     void beginBatch(long nanos) {
         asked.begin(nanos);
+        runReplies.clear();
     }
 
     /// Records the arrival of a request in the batch.
     void asked(NodeId from, long correlation, long arrivedNanos) {
         asked.add(from, correlation, arrivedNanos);
+    }
+
+    /// Records that requests of a run are in the batch.
+    void asked(LaneActor.Command.Run run) {
+        runReplies.expect(run.from(), run.changes(), run.arrivedNanos());
     }
 
     /// Records how long the batch waited before its disk write began.
@@ -70,6 +78,7 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
     void runAndFlush(List<Output<ReplicaReply>> outputs) {
         Inbox.wakeAfter(() -> {
             runAll(outputs);
+            runReplies.flush((to, replies, arrivedNanos) -> outbox.answer(to, replies, asked.timingOf(arrivedNanos)));
             outbox.flush();
         });
     }
@@ -87,8 +96,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     private void reportStored(Recorded recorded) {
         if (recorded.event() instanceof ReplicaEvent.ObjectChanged changed) {
-            for (Dot dot : changed.applied()) {
-                if (dot.actor().hasSameIncarnationAs(dependencies.self())) {
+            for (int i = 0; i < changed.applied().size(); i++) {
+                if (changed.applied().get(i).actor().hasSameIncarnationAs(dependencies.self())) {
                     dependencies.statistics().eventCreated();
                 }
             }
@@ -175,6 +184,9 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
 
     @Override
     public void send(NodeId to, Message message, int timeoutMillis) {
+        if (message instanceof ReplicaReply reply && runReplies.add(to, reply)) {
+            return;
+        }
         Outbox.RequestTiming timing =
                 message instanceof ReplicaReply reply ? asked.find(to, reply.correlation()) : null;
         if (timing != null) {

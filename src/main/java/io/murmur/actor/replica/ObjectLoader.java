@@ -70,10 +70,19 @@ final class ObjectLoader {
     @Nullable
     StoredObject loadCached(int partition, Key key) {
         try {
-            byte[] row = table.cachedObject(partition, key);
+            byte[] row = cachedRow(partition, key);
             return row == null ? null : decoder.decode(row);
-        } catch (IOException | MalformedBytes _) {
+        } catch (MalformedBytes _) {
             // `load` reports the damage.
+            return null;
+        }
+    }
+
+    /// Like [#loadCached], but does not decode the object or check it.
+    byte @Nullable [] cachedRow(int partition, Key key) {
+        try {
+            return table.cachedObject(partition, key);
+        } catch (IOException _) {
             return null;
         }
     }

@@ -10,6 +10,7 @@ import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
@@ -18,6 +19,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
@@ -35,7 +37,7 @@ import org.slf4j.Logger;
 /// that are in memory, and passes all other requests on. It can therefore run on the thread of the connections.
 public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Command> {
 
-    private static final int BATCH_MAX = 128;
+    private static final int BATCH_MAX = 512;
     /// The maximum total size of the objects that are read in one batch. The coordinators then get a chance to
     /// process the objects, and to pause further reads.
     private static final int BATCH_BYTES_MAX = 4 << 20;
@@ -50,6 +52,16 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         record ReadRequest(NodeId from, ReplicaRequest.Query request, Deadline deadline, long arrivedNanos)
                 implements Command {}
 
+        /// The reads of a run.
+        record Run(NodeId from, RunRequest.Queries run, Deadline deadline, long arrivedNanos)
+                implements Command, Inbox.Counted {
+
+            @Override
+            public int count() {
+                return run.size();
+            }
+        }
+
         /// Requests are waiting in the inbox.
         record Drain() implements Command {}
     }
@@ -60,6 +72,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     private final List<Inbox<Command>> diskReaders;
     private final ObjectTable table;
     private final ObjectLoader objects;
+    private final ElementReader elements;
     private final Outbox outbox;
     private final Logger log;
     private long loadedBytes;
@@ -104,13 +117,16 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
                 table,
                 dependencies.statistics(),
                 damaged -> outbox.send(dependencies.self().node(), damaged));
+        this.elements = new ElementReader(dependencies, objects, diskReaders.isEmpty());
         this.log = context.getLog();
     }
 
     @Override
     public Behavior<Command> onMessage(Command command) {
+        elements.beginMessage();
         switch (command) {
             case Command.ReadRequest query -> answer(query);
+            case Command.Run run -> answer(run);
             case Command.Drain _ -> {
                 awaitCoordinators();
                 loadedBytes = 0;
@@ -158,14 +174,59 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         outbox.answer(query.from(), reply, timing);
     }
 
+    /// Replies together for the objects that are in memory. Another node gets all other replies one by one.
+    private void answer(Command.Run command) {
+        Now now = dependencies.clock().now();
+        List<ReplicaReply> replies = new ArrayList<>(command.count());
+        boolean isLocal = command.run() instanceof RunRequest.CachedReads;
+        for (ReplicaRequest.Query query : command.run().queries()) {
+            ReplicaReply reply = command.deadline().hasPassed(now) ? null : readForRun(query, now);
+            // Check again: a new epoch may have dropped the rows while they were being read.
+            if (reply != null && (isLocal || reply.isPlainAcknowledgement()) && refusalOf(query) == null) {
+                dependencies.statistics().recordRead();
+                replies.add(reply);
+            } else if (isLocal && query instanceof ReplicaRequest.Read) {
+                replies.add(new ReplicaReply.Postponed(query.routing().correlation()));
+            } else {
+                answer(new Command.ReadRequest(command.from(), query, command.deadline(), command.arrivedNanos()));
+            }
+        }
+        if (!replies.isEmpty()) {
+            var timing = new Outbox.RequestTiming(command.arrivedNanos(), now.nanos() - command.arrivedNanos());
+            outbox.answer(command.from(), new ReplicaReply.OfRun(replies), timing);
+        }
+    }
+
+    private @Nullable ReplicaReply readForRun(ReplicaRequest.Query query, Now now) {
+        Routing routing = query.routing();
+        if (refusalOf(query) != null) {
+            return null;
+        } else if (query instanceof ReplicaRequest.ReadElement element) {
+            return elements.read(element, now);
+        } else if (query instanceof ReplicaRequest.Compare(_, var key, _, var digest)) {
+            byte[] row = objects.cachedRow(routing.partition(), key);
+            return row != null && ObjectDigest.contentOf(row) == digest
+                    ? new ReplicaReply.Stored(routing.correlation())
+                    : null;
+        }
+        StoredObject object =
+                query instanceof ReplicaRequest.Read read ? objects.loadCached(routing.partition(), read.key()) : null;
+        return object == null || object.encoded().length > RunRequest.OBJECT_BYTES_MAX
+                ? null
+                : new ReplicaReply.Held(routing.correlation(), object);
+    }
+
     /// Returns the reply, or null if a disk reader will send it.
     private @Nullable ReplicaReply readCacheOrPassOn(Command.ReadRequest query) {
         Routing routing = query.request().routing();
-        if (query.request() instanceof ReplicaRequest.Read read) {
-            StoredObject object = objects.loadCached(routing.partition(), read.key());
-            if (object != null) {
-                return replyWith(routing, object, read.fullBytesMax());
-            }
+        Key key = query.request() instanceof ReplicaRequest.Read read
+                ? read.key()
+                : query.request() instanceof ReplicaRequest.Compare compare ? compare.key() : null;
+        StoredObject object = key == null ? null : objects.loadCached(routing.partition(), key);
+        if (object != null) {
+            return query.request() instanceof ReplicaRequest.Read read
+                    ? replyWith(routing, object, read.fullBytesMax())
+                    : compare((ReplicaRequest.Compare) query.request(), object);
         }
         return diskReaders.get(routing.partition() % diskReaders.size()).offer(query)
                 ? null
@@ -187,12 +248,18 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         return switch (query.request()) {
             case ReplicaRequest.Read read ->
                 replyWith(routing, loadOrShare(read, query.arrivedNanos(), now), read.fullBytesMax());
+            case ReplicaRequest.Compare compare -> compare(compare, objects.load(routing.partition(), compare.key()));
+            case ReplicaRequest.ReadElement element -> Objects.requireNonNull(elements.read(element, now));
             case ReplicaRequest.ReadAfter after -> readAfter(after, routing);
             case ReplicaRequest.ListRows list -> listRows(list);
             case ReplicaRequest.Count _ ->
                 new ReplicaReply.Counted(
                         routing.correlation(), dependencies.statistics().livingKeys(routing.partition()));
         };
+    }
+
+    private ReplicaReply compare(ReplicaRequest.Compare request, @Nullable StoredObject object) {
+        return request.shorten(replyWith(request.routing(), object, request.fullBytesMax()));
     }
 
     private @Nullable StoredObject loadOrShare(ReplicaRequest.Read read, long arrivedNanos, Now now) {

@@ -51,10 +51,13 @@ final class RequestTimes {
             int index = searchStart + i < count ? searchStart + i : searchStart + i - count;
             if (correlations[index] == correlation && from.equals(senders[index])) {
                 searchStart = index + 1;
-                return new Outbox.RequestTiming(
-                        arrivalNanos[index], Math.max(0, beganNanos - arrivalNanos[index]) + batchWaitNanos);
+                return timingOf(arrivalNanos[index]);
             }
         }
         return null;
+    }
+
+    Outbox.RequestTiming timingOf(long arrivedNanos) {
+        return new Outbox.RequestTiming(arrivedNanos, Math.max(0, beganNanos - arrivedNanos) + batchWaitNanos);
     }
 }

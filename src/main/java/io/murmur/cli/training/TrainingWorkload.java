@@ -1,7 +1,7 @@
 package io.murmur.cli.training;
 
+import java.io.EOFException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.Socket;
@@ -24,6 +24,8 @@ final class TrainingWorkload {
     private static final int COLLECTION_ROUNDS = 12;
 
     private static final int ELEMENTS_PER_ROUND = 40;
+    private static final int PIPELINE_ROUNDS = 80;
+    private static final int KEYS_PER_PIPELINE = 16;
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final long READY_TIMEOUT_NANOS = TimeUnit.SECONDS.toNanos(60);
     private static final long POLL_INTERVAL_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
@@ -44,6 +46,9 @@ final class TrainingWorkload {
                 for (String prefix : PREFIXES) {
                     useCollections(redis, prefix, round * ELEMENTS_PER_ROUND);
                 }
+            }
+            for (int round = 0; round < PIPELINE_ROUNDS; round++) {
+                pipeline(redis, round % 4 == 0 ? "raft:" : "", round);
             }
             for (String prefix : PREFIXES) {
                 send(redis, "DEL " + prefix + "zset");
@@ -84,6 +89,21 @@ final class TrainingWorkload {
         }
     }
 
+    /// Sends what caches and rate limiters send, for many keys at once, so that leaderless commands form runs.
+    private static void pipeline(Socket redis, String prefix, int round) throws IOException {
+        for (String command : List.of(
+                "SET %sa%d value",
+                "SET %sb%d value EX 100", "GET %sa%d", "INCR %sc%d", "HSET %slarge %d value", "HGET %slarge %d")) {
+            String requests = IntStream.range(0, KEYS_PER_PIPELINE)
+                    .mapToObj(key -> command.formatted(prefix, round % 8 * KEYS_PER_PIPELINE + key) + "\r\n")
+                    .collect(Collectors.joining());
+            String replies = send(redis, requests + "ECHO end");
+            while (!replies.endsWith("end\r\n")) {
+                replies += read(redis);
+            }
+        }
+    }
+
     private static void awaitService(int port) throws IOException {
         long deadlineNanos = System.nanoTime() + READY_TIMEOUT_NANOS;
         while (!isServing(port)) {
@@ -119,9 +139,15 @@ final class TrainingWorkload {
         OutputStream out = socket.getOutputStream();
         out.write((line + "\r\n").getBytes(StandardCharsets.UTF_8));
         out.flush();
-        InputStream in = socket.getInputStream();
+        return read(socket);
+    }
+
+    private static String read(Socket socket) throws IOException {
         byte[] response = new byte[8 * 1024];
-        int length = in.read(response);
-        return length < 0 ? "" : new String(response, 0, length, StandardCharsets.UTF_8);
+        int length = socket.getInputStream().read(response);
+        if (length < 0) {
+            throw new EOFException("the node has closed the connection");
+        }
+        return new String(response, 0, length, StandardCharsets.UTF_8);
     }
 }

@@ -148,6 +148,9 @@ public enum Feature {
 
     /// A move or a rebuild can fetch the objects of many keys by name.
     KEY_SWEEPS(19),
+    /// The small leaderless reads and writes of a batch share their messages.
+    RUNS(19),
+
     /// A data directory can hold leaderless writes that are only in the log of its database.
     BATCH_LOG(19);
 

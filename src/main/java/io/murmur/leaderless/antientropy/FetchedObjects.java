@@ -196,7 +196,11 @@ final class FetchedObjects {
             case ReplicaReply.StaleEpoch _ when skipsMoved -> incompletePartitions.add(partition);
             case ReplicaReply.Refused(_, Refusal reason) -> refusal = reason;
             case ReplicaReply.StaleEpoch _ -> refusal = Refusal.NOT_AN_OWNER;
-            case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
+            case ReplicaReply.OfRun _,
+                    ReplicaReply.OfPurge _,
+                    ReplicaReply.OfWrite _,
+                    ReplicaReply.OfRead _,
+                    ReplicaReply.OfScan _ -> {}
         }
     }
 

@@ -3,7 +3,9 @@ package io.murmur.leaderless.execution;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.leaderless.value.Element;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Request;
@@ -11,6 +13,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// A command, script or transaction for the first replica of its keys, with all that it needs from the client's node.
 ///
@@ -38,6 +41,17 @@ public record Program(
     static Program ofInternal(List<Value> words) {
         Request command = Request.ofBytes(words.stream().map(Value::bytes).toArray(byte[][]::new));
         return new Program(List.of(command), false, Client.unrestricted(0, false, 0), List.of(), Origin.PLAIN);
+    }
+
+    /// Returns the element that a command reads if it reads nothing else, and otherwise null.
+    public static @Nullable Element onlyElementOf(Request command) {
+        if (command.size() != 3) {
+            return null;
+        }
+        KeyType type = command.is(0, "HGET") || command.is(0, "HEXISTS")
+                ? KeyType.HASH
+                : command.is(0, "SISMEMBER") ? KeyType.SET : command.is(0, "ZSCORE") ? KeyType.SORTED_SET : null;
+        return type == null ? null : new Element(type, Value.ofOwned(command.bytesAt(2)));
     }
 
     public Value encode() {

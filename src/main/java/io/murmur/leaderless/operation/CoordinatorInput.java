@@ -31,6 +31,9 @@ public sealed interface CoordinatorInput {
     /// The local replica has skipped event counters, for instance after a crash. The other replicas must be notified.
     record VoidFound(ReplicaEvent.GapVoided gap) implements CoordinatorInput {}
 
+    /// The inputs since [CoordinatorMachine#beginBatch] are complete.
+    record BatchEnded() implements CoordinatorInput {}
+
     /// The timer has ticked. Ticks arrive about every [ReplicationLimits#tickMillis] milliseconds.
     record Ticked() implements CoordinatorInput {}
 }

@@ -22,6 +22,8 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.operation.quorum.Targets;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.message.ReplicaReply;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.ElementChange;
@@ -50,6 +52,8 @@ import org.jspecify.annotations.Nullable;
 /// coordinator then passes replies and timer ticks to that machine until the request is done. A reply finds its
 /// request by the correlation id ([RequestTable]). Even the replica on this node is reached by messages.
 ///
+/// Within a [batch][#beginBatch], the plain reads and writes of small keys share their messages instead ([Runs]).
+///
 /// This class is not thread-safe. A node may run several coordinators, each with its own tables of requests.
 public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput, Outcome> {
 
@@ -72,6 +76,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private final RequestTable requests;
 
     private final WaitingOperations waiting;
+    private final Runs runs;
+    private boolean isInBatch;
     /// The [GapMachine]s in flight. They have their own table, because each may wait a minute for a replica and must
     /// not take up the capacity that clients need.
     private final RequestTable gapNotices;
@@ -112,6 +118,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         this.resendTimeout = ackTimes::resendTimeoutMillis;
         this.requests = new RequestTable(Math.min(2 * limits.inFlightMax(), RequestTable.CAPACITY_MAX), bootId);
         this.waiting = new WaitingOperations(requests);
+        this.runs = new Runs(requests, settings, new RunResults(), out);
         // Each table flips a different random bit, so that the tables have different correlation ids. The low bits
         // stay the same, because they identify the coordinator.
         this.gapNotices = new RequestTable(GAP_NOTICES_MAX, bootId ^ 1 << (DialogueTable.REQUESTER_BITS - 1));
@@ -150,12 +157,97 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                 onForwardedResult(from, result, serviceTime, now);
             case CoordinatorInput.VoidFound(var gap) -> announceGap(gap, now);
             case CoordinatorInput.Ticked _ -> tick(now);
+            case CoordinatorInput.BatchEnded _ -> {}
         }
         continueRowSyncs(now);
         for (Ticket next = waiting.next(); next != null; next = waiting.next()) {
-            submit(next, next.operation(), now);
-            continueRowSyncs(now);
+            if (!isInBatch || !joinsRun(next, now)) {
+                submit(next, next.operation(), now);
+                continueRowSyncs(now);
+            }
         }
+        isInBatch &= !(input instanceof CoordinatorInput.BatchEnded);
+        if (!isInBatch) {
+            runs.flush(turn, now);
+        }
+    }
+
+    /// Lets the operations up to the input [CoordinatorInput.BatchEnded] form runs. All members must support them.
+    public void beginBatch() {
+        isInBatch = true;
+    }
+
+    private boolean joinsRun(Ticket ticket, Now now) {
+        if (!(ticket.operation() instanceof ClientOperation.OfKey operation)) {
+            return false;
+        }
+        Element element = operation instanceof ClientOperation.Query query
+                        && keyRequests.rows().wasLarge(query.key())
+                ? query.element()
+                : null;
+        boolean isPlain = switch (operation) {
+            case ClientOperation.Put put -> put.tries() != AttemptCount.AGAIN && mayTakeFastRoute(put);
+            case ClientOperation.Get _ -> !staleReplicas.hasStaleReplica(now);
+            case ClientOperation.Query query ->
+                (element == null ? mayTakeFastRoute(query) : keyRequests.rows().triesLookup(query.key()))
+                        && !staleReplicas.hasStaleReplica(now);
+            case ClientOperation.Execute _, ClientOperation.InSession _ -> false;
+        };
+        return isPlain
+                && (ticket.isForwarded()
+                        || ownWrites.awaitedHere(operation.key(), targets, now).isEmpty())
+                && runs.add(ticket, operation, element, targets, turn, now);
+    }
+
+    private final class RunResults implements Runs.Coordinator {
+
+        @Override
+        public void onWritten(RunKey key, ReplicaReply.EventCreated event, Now now) {
+            onFastWriteEnded(key.operation().key(), event.object(), key.ticket(), now);
+            recordOwnWrite(key.operation().key(), event.applied().getFirst(), key.ticket(), now);
+        }
+
+        @Override
+        public void onRead(RunKey key, StoredObject object, Now now) {
+            staleReplicas.observeAgreement(key.plan().asked(), now);
+            conversions.considerRead(key.operation().key(), object, now);
+        }
+
+        @Override
+        public void onLeft(RunKey key, Now now) {
+            leaveRun(key, now);
+        }
+    }
+
+    /// Replaces a key of a run by the machine that it would have had without the run.
+    private RequestMachine leaveRun(RunKey key, Now now) {
+        Ticket ticket = key.ticket();
+        Target target = key.plan().target().withCorrelation(key.correlation());
+        ticket.setTarget(target);
+        ticket.trace().branchFrom(key.trace(), key.correlation());
+        if (key.element() != null) {
+            keyRequests.rows().onLookupFailed(key.operation().key());
+            key.passToGeneralRoute();
+            return key;
+        }
+        ReadRequest read = key.plan().read();
+        RequestMachine machine = read == null
+                ? newWriteMachine(
+                        new Submission(target, ticket, VersionVector.EMPTY),
+                        (ClientOperation.Put) key.operation(),
+                        key.plan().level())
+                : new ReadMachine(target, ticket, read.with(key.operation().key(), read.preferred()), settings);
+        if (machine instanceof ReadMachine reader && key.operation() instanceof ClientOperation.Query query) {
+            reader.serve(query);
+        }
+        requests.replace(key.correlation(), machine);
+        if (key.local() == null && (read != null || !settings.safeguards().has(Safeguard.ADOPT_EVENT_OF_RUN))) {
+            out.setTrace(ticket.trace());
+            machine.begin(now, out);
+        } else {
+            key.replayTo(machine);
+        }
+        return machine;
     }
 
     private void accept(Ticket ticket, ClientOperation operation, Now now) {
@@ -190,8 +282,17 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         programKeys.sweep(request -> tick(request, now));
         List<RequestMachine> outdated = new ArrayList<>(0);
         List<RequestMachine> ended = new ArrayList<>(0);
-        requests.sweep(request -> {
-            if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
+        runs.flush(turn, now);
+        long resendMillis = ackTimes.resendTimeoutMillis();
+        requests.sweep(entry -> {
+            RequestMachine request = entry instanceof RunKey key && runs.isOverdue(key, targets, resendMillis, now)
+                    ? leaveRun(key, now)
+                    : entry;
+            if (request instanceof RunKey) {
+                if (request.isDone()) {
+                    ended.add(request);
+                }
+            } else if (givesUpOwnWrite(request, now) || isOutdated(request, now)) {
                 outdated.add(request);
             } else {
                 tick(request, now);
@@ -221,7 +322,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             ClientOperation.Put put = keyRequests.cleanups().next(now);
             Target target = targets.of(put, cleanups.nextCorrelation());
             startInternal(
-                    put, target, ExecutionQuorums.ofCleanup(target, levelOf(put, target), settings.safeguards()), now);
+                    put,
+                    target,
+                    ExecutionQuorums.ofCleanup(target, targets.writeLevel(put, target), settings.safeguards()),
+                    now);
         }
     }
 
@@ -309,7 +413,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             ClientOperation.OfKey put = write.operation();
             Target target = targets.of(put, requests.nextCorrelation());
             ticket.setTarget(target);
-            EventCreator resumed = write.inEpoch(target, levelOf(put, target));
+            EventCreator resumed = write.inEpoch(target, targets.writeLevel(put, target));
             requests.add(resumed);
             resumed.resume(now, out);
             removeIfDone(requests, target.correlation(), resumed);
@@ -410,14 +514,16 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void execute(ClientOperation.OfKey operation, Submission submission, List<NodeId> preferred, Now now) {
         switch (operation) {
             case ClientOperation.Get get -> read(submission, get, preferred, now);
-            case ClientOperation.Query query
-            when query.keys().size() == 1 && !keyRequests.rows().wasLarge(query.key()) ->
-                read(submission, query, preferred, now);
+            case ClientOperation.Query query when mayTakeFastRoute(query) -> read(submission, query, preferred, now);
             case ClientOperation.Put put when mayTakeFastRoute(put) -> write(submission, put, now);
             case ClientOperation.Query _, ClientOperation.Put _, ClientOperation.Execute _ ->
                 executeInLane(submission, new LaneWork(operation, null), now);
             case ClientOperation.InSession(var inner, _) -> execute(inner, submission, preferred, now);
         }
+    }
+
+    private boolean mayTakeFastRoute(ClientOperation.Query query) {
+        return query.keys().size() == 1 && !keyRequests.rows().wasLarge(query.key());
     }
 
     /// Two writes of a whole key need the general route too. A value that keeps the key's expiry time copies it, so its
@@ -450,19 +556,16 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private ReadMachine newReadMachine(
             Submission submission, Key key, int readQuorum, List<NodeId> preferred, Now now) {
         Namespace namespace = namespaces.of(key);
-        int writeQuorum =
-                Math.min(namespace.writeQuorum(), submission.target().voters().size());
-        var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
-        boolean allReachable = targets.cluster().countReachable(preferred) == preferred.size();
+        ReadRequest request = targets.readRequest(key, readQuorum, submission.target(), preferred, submission.seen());
         // A `passive` read of one replica stays on this node, which alone may have its clients' last writes.
         boolean staysHere = readQuorum == 1 && !namespace.replicatesBeforeReply(1);
-        List<NodeId> order = allReachable && !staysHere ? staleReplicas.withStaleLast(preferred, now) : preferred;
+        List<NodeId> order =
+                request.allReachable() && !staysHere ? staleReplicas.withStaleLast(preferred, now) : preferred;
         // Repairing a near replica is no reason to make every read wait for a far one.
         if (submission.target().distances().isFarther(order, readQuorum, preferred, readQuorum)) {
             order = preferred;
         }
-        var request = new ReadRequest(key, level, namespace.repair(), order, allReachable, submission.seen());
-        return new ReadMachine(submission.target(), submission.ticket(), request, settings);
+        return new ReadMachine(submission.target(), submission.ticket(), request.with(key, order), settings);
     }
 
     /// Returns how many replicas must reply for one page of a scan. A page may contain keys of all namespaces. So
@@ -503,15 +606,19 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// Starts a write on this node, or fails it at once if fewer than W replicas are reachable.
     private void write(Submission submission, ClientOperation.Put put, Now now) {
         Target target = submission.target();
-        Level level = levelOf(put, target);
+        Level level = targets.writeLevel(put, target);
         if (!targets.canReach(level.writeQuorum(), target)) {
             submission.ticket().fail(Failure.TOO_FEW_OWNERS, out);
             return;
         }
 
-        var machine = new WriteMachine(target, submission.ticket(), put, level, settings);
+        start(target, newWriteMachine(submission, put, level), now);
+    }
+
+    private WriteMachine newWriteMachine(Submission submission, ClientOperation.Put put, Level level) {
+        var machine = new WriteMachine(submission.target(), submission.ticket(), put, level, settings);
         machine.configure(submission.seen(), resendTimeout);
-        start(target, machine, now);
+        return machine;
     }
 
     /// Continues an operation whose request has ended without an outcome, if this is one.
@@ -539,7 +646,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         Target target = submission.target();
         Ticket ticket = submission.ticket();
 
-        Level level = levelOf(program, target);
+        Level level = targets.writeLevel(program, target);
         boolean hasSession = !submission.seen().isEmpty();
         if (program instanceof ClientOperation.Put) {
             // A plain write needs no more replicas than it does for a small collection.
@@ -555,15 +662,6 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         } else {
             ticket.fail(work.hasBegun() ? Failure.UNKNOWN : Failure.TOO_FEW_OWNERS, out);
         }
-    }
-
-    /// Returns the consistency level of a write. A replica that is leaving the partition is not a quorum by itself.
-    /// So it sends the write to the other replicas even in a namespace in which they normally fetch writes.
-    private Level levelOf(ClientOperation.OfKey put, Target target) {
-        Namespace namespace = namespaces.of(put.key());
-        int writeQuorum = targets.writeQuorum(put, target);
-        boolean pushes = namespace.replicatesBeforeReply(writeQuorum) || target.isLeaving();
-        return new Level(targets.readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
     }
 
     private static Failure failureIfNotForwarded(Ticket ticket) {
@@ -679,15 +777,60 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         removeIfDone(table, target.correlation(), machine);
     }
 
-    private void replied(CoordinatorInput.Replied replied, Now now) {
+    private void replied(CoordinatorInput.Replied message, Now now) {
+        runs.beginMessage();
+        if (message.reply() instanceof ReplicaReply.OfRun(var replies)) {
+            for (int i = 0; i < replies.size(); i++) {
+                ReplicaReply reply = replies.get(i);
+                if (requests.find(reply.correlation()) != null) {
+                    replied(reply, message, now);
+                }
+            }
+        } else {
+            replied(message.reply(), message, now);
+        }
+    }
+
+    private void replied(ReplicaReply reply, CoordinatorInput.Replied message, Now now) {
+        boolean hasLeftRun = false;
+        if (requests.find(reply.correlation()) instanceof RunKey key) {
+            if (runs.onReply(key, reply, message, turn, now)) {
+                return;
+            } else if (key.isDone()) {
+                requests.remove(key.correlation());
+                startSuccessor(key, now);
+                return;
+            }
+            hasLeftRun = true;
+        }
         for (RequestTable table : tables) {
-            RequestMachine machine = table.find(replied.reply().correlation());
+            RequestMachine machine = table.find(reply.correlation());
             if (machine != null && !machine.isDone()) {
-                dispatchReply(table, machine, replied, now);
+                // The trace of a run already has its reply.
+                if (!hasLeftRun) {
+                    traceReply(machine, reply.correlation(), message);
+                }
+                dispatchReply(
+                        table,
+                        machine,
+                        new CoordinatorInput.Replied(message.from(), reply, message.serviceTime()),
+                        now);
                 return;
             }
         }
-        conversions.onReply(replied.from(), replied.reply());
+        conversions.onReply(message.from(), reply);
+    }
+
+    private void traceReply(RequestMachine machine, long correlation, CoordinatorInput.Replied message) {
+        Ticket ticket = machine.ticket();
+        if (ticket != null && !(machine instanceof ForwardMachine)) {
+            ticket.trace().step(turn, message.from(), correlation, message.serviceTime());
+        } else if (machine instanceof RowSync sync) {
+            sync.waiting().removeIf(ExecuteMachine::isDone);
+            sync.waiting()
+                    .forEach(command ->
+                            command.ticket().trace().step(turn, message.from(), correlation, message.serviceTime()));
+        }
     }
 
     /// Passes a reply to its request, and then starts any follow-up work: reads for a scan, forwarding a refused
@@ -695,14 +838,6 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void dispatchReply(RequestTable table, RequestMachine machine, CoordinatorInput.Replied replied, Now now) {
         Ticket ticket = machine.ticket();
         long correlation = replied.reply().correlation();
-        if (ticket != null && !(machine instanceof ForwardMachine)) {
-            ticket.trace().step(turn, replied.from(), correlation, replied.serviceTime());
-        } else if (machine instanceof RowSync sync) {
-            sync.waiting().removeIf(ExecuteMachine::isDone);
-            sync.waiting()
-                    .forEach(command ->
-                            command.ticket().trace().step(turn, replied.from(), correlation, replied.serviceTime()));
-        }
         out.setTrace(ticket == null ? null : ticket.trace());
         table.deliverReply(machine, replied, limits, now, out);
         if (machine instanceof ScanMachine scanMachine) {
@@ -711,11 +846,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             staleReplicas.observe(read.replies(), now);
             conversions.considerRead(read.key(), read.replies().merged(), now);
         } else if (machine instanceof WriteMachine write && ticket != null && machine.isDone()) {
-            ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
-            recordOwnWrite(write, now);
-            keyRequests.cleanups().consider(write.operation().key(), write.object(), ticket, now);
+            onFastWriteEnded(write.operation().key(), write.object(), ticket, now);
+            recordOwnWrite(write.operation().key(), write.storedEvent(), ticket, now);
         } else if (machine instanceof ExecuteMachine program) {
-            recordOwnWrite(program, now);
+            recordOwnWrite(program.operation().key(), program.storedEvent(), program.ticket(), now);
         }
         removeIfDone(table, correlation, machine);
         if (machine.successor() != null) {
@@ -727,10 +861,14 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    private void recordOwnWrite(EventCreator write, Now now) {
-        Dot event = write.storedEvent();
-        if (event != null && !write.ticket().isForwarded() && !write.ticket().isInternal()) {
-            ownWrites.recordLocal(write.operation().key(), event, targets, now);
+    private void onFastWriteEnded(Key key, StoredObject object, Ticket ticket, Now now) {
+        ackTimes.addSample(now.nanos() - ticket.trace().arrivedNanos());
+        keyRequests.cleanups().consider(key, object, ticket, now);
+    }
+
+    private void recordOwnWrite(Key key, @Nullable Dot event, Ticket ticket, Now now) {
+        if (event != null && !ticket.isForwarded() && !ticket.isInternal()) {
+            ownWrites.recordLocal(key, event, targets, now);
         }
     }
 

@@ -167,6 +167,7 @@ final class ReadMachine implements RequestMachine {
             }
             // This node or the replica is about to learn the next epoch, so retry at the next tick.
             case ReplicaReply.StaleEpoch _ -> retryNanos = now.nanos();
+            case ReplicaReply.OfRun _, ReplicaReply.ElementHeld _ -> {}
             case ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ -> {}
         }
     }

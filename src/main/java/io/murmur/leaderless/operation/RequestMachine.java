@@ -15,6 +15,7 @@ sealed interface RequestMachine
         permits EventCreator,
                 ParentRequest,
                 ReadMachine,
+                RunKey,
                 PushMachine,
                 RowSync,
                 GapMachine,

@@ -7,6 +7,7 @@ import io.murmur.machine.Invariant;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.DialogueTable;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -98,6 +99,11 @@ final class RequestTable {
         usedEnd = Math.max(usedEnd, index + 1);
     }
 
+    /// Gives the place of a request to another one with the same ticket.
+    void replace(long correlation, RequestMachine machine) {
+        machines[(int) (correlation >>> INDEX_SHIFT) & (CAPACITY_MAX - 1)] = machine;
+    }
+
     /// Returns the request to which a reply belongs, or null if that request has ended.
     @Nullable
     RequestMachine find(long correlation) {
@@ -159,7 +165,8 @@ final class RequestTable {
             RequestMachine machine = machines[index];
             if (machine != null) {
                 visitor.accept(machine);
-                if (machine.isDone()) {
+                // The visitor may have replaced the request.
+                if (Objects.requireNonNullElse(machines[index], machine).isDone()) {
                     free(index);
                 }
             }

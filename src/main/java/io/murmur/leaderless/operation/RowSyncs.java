@@ -27,6 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// share its push.
 final class RowSyncs {
     private static final int HINTS = 4096;
+    private static final int SKIPS_PER_FAILED_LOOKUP = 4;
 
     /// The end of a wait, which the coordinator passes to its command.
     ///
@@ -52,6 +53,9 @@ final class RowSyncs {
     /// The hashes of keys that were recently large. A wrong hint only costs time.
     private final long[] hints = new long[HINTS];
 
+    /// For each hint, the number of reads that do not try to look up their element.
+    private final byte[] skippedLookups = new byte[HINTS];
+
     RowSyncs(RequestTable table, ReplicationLimits limits, Supplier<Targets> targets, LongSupplier resendTimeout) {
         this.table = table;
         this.limits = limits;
@@ -67,6 +71,19 @@ final class RowSyncs {
         if (isLarge || wasLarge(key)) {
             hints[(int) key.hash() & (HINTS - 1)] = isLarge ? key.hash() : 0;
         }
+    }
+
+    /// Returns whether a read should try to look up its element. Where that mostly fails, few reads lose time with it.
+    boolean triesLookup(Key key) {
+        int hint = (int) key.hash() & (HINTS - 1);
+        boolean skips = skippedLookups[hint] > 0;
+        skippedLookups[hint] = (byte) Math.max(0, skippedLookups[hint] - 1);
+        return !skips;
+    }
+
+    void onLookupFailed(Key key) {
+        int hint = (int) key.hash() & (HINTS - 1);
+        skippedLookups[hint] = (byte) Math.min(Byte.MAX_VALUE, skippedLookups[hint] + SKIPS_PER_FAILED_LOOKUP);
     }
 
     /// Makes a command wait for a goal. [#startDue] sends the messages.

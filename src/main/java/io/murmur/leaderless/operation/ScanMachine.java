@@ -124,7 +124,11 @@ final class ScanMachine implements ParentRequest {
                     askNext(now, out);
                 }
             }
-            case ReplicaReply.OfPurge _, ReplicaReply.Stored _, ReplicaReply.OfWrite _, ReplicaReply.OfRead _ -> {}
+            case ReplicaReply.OfPurge _,
+                    ReplicaReply.OfRun _,
+                    ReplicaReply.Stored _,
+                    ReplicaReply.OfWrite _,
+                    ReplicaReply.OfRead _ -> {}
         }
     }
 

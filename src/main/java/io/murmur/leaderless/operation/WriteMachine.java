@@ -13,6 +13,7 @@ import io.murmur.leaderless.operation.write.Replication;
 import io.murmur.leaderless.operation.write.WritePhase;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.ObjectMerge;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
@@ -31,8 +32,8 @@ import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The fast route of a plain write, such as a `SET`. [CoordinatorMachine] creates one instance per write, on a node
-/// that is a replica of the key.
+/// The fast route of one plain write, such as a `SET`, on a node that is a replica of the key. Most writes take it
+/// together, as [Runs]. This machine serves a write that cannot be in a run, or has left it.
 ///
 /// 1. The local replica decides alone. It creates an *event*, which is the record of the write, and makes it durable.
 /// 2. [Replication] sends the event to the other replicas.
@@ -112,10 +113,25 @@ final class WriteMachine implements EventCreator {
         this.put = put;
         this.objectMerge = new ObjectMerge(safeguards);
 
-        this.firstAttempt =
-                ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
-        this.replication = new Replication(Replication.FIRST, target, requiredAcks());
+        this.firstAttempt = firstAttemptOf(put, ticket);
+        this.replication = new Replication(Replication.FIRST, target, requiredAcks(level, safeguards));
         this.phase = replication;
+    }
+
+    static Attempt firstAttemptOf(ClientOperation.Put put, Ticket ticket) {
+        return ticket.isForwarded() && put.tries() == AttemptCount.FIRST ? Attempt.FORWARDED : Attempt.FIRST;
+    }
+
+    static ReplicaRequest.CreateEvent createRequest(Routing routing, ClientOperation.Put put, Attempt attempt) {
+        return new ReplicaRequest.CreateEvent(routing, put.key(), put.mutation(), put.past(), put.operation(), attempt);
+    }
+
+    /// Returns the outcome of a write whose quorum knew no more than the local replica.
+    static Outcome outcomeOf(ClientOperation.Put put, ReplicaReply.EventCreated event) {
+        return new Outcome.Written(
+                LaneWork.pastForClient(put, event.object()),
+                event.result().existed(),
+                event.result().number());
     }
 
     @Override
@@ -161,19 +177,13 @@ final class WriteMachine implements EventCreator {
         isCreating = true;
         out.send(
                 target.self(),
-                new ReplicaRequest.CreateEvent(
-                        target.routing(replication.number()),
-                        put.key(),
-                        put.mutation(),
-                        put.past(),
-                        put.operation(),
-                        firstAttempt),
+                createRequest(target.routing(replication.number()), put, firstAttempt),
                 ticket.remainingMillis(now));
     }
 
     /// Returns the number of replicas that must make an event durable. This is W, unless a test has switched the
     /// safeguard off.
-    private int requiredAcks() {
+    static int requiredAcks(Level level, Safeguards safeguards) {
         return safeguards.has(Safeguard.ANSWER_AFTER_W) ? level.writeQuorum() : Math.max(1, level.writeQuorum() - 1);
     }
 
@@ -203,7 +213,7 @@ final class WriteMachine implements EventCreator {
     public EventCreator inEpoch(Target next, Level nextLevel) {
         target = next;
         level = nextLevel;
-        replication = replication.inNewEpoch(next, requiredAcks());
+        replication = replication.inNewEpoch(next, requiredAcks(level, safeguards));
         return this;
     }
 
@@ -281,7 +291,7 @@ final class WriteMachine implements EventCreator {
         switch (lookup.memory()) {
             case SEEN -> {
                 existed = lookup.object().isAliveAt(now.wallMillis());
-                replication = new Replication(Replication.REMEMBERED, target, requiredAcks());
+                replication = new Replication(Replication.REMEMBERED, target, requiredAcks(level, safeguards));
                 replication.markRepeated();
                 ReplicaRequest.Merge wholeObjectMerge = wholeObjectMerge(lookup.object(), List.of());
                 replicate(wholeObjectMerge, VersionVector.EMPTY, now, out);
@@ -291,7 +301,7 @@ final class WriteMachine implements EventCreator {
             }
             case FORGOTTEN -> ticket.fail(Failure.UNKNOWN, out);
             case NEVER -> {
-                replication = new Replication(Replication.FIRST, target, requiredAcks());
+                replication = new Replication(Replication.FIRST, target, requiredAcks(level, safeguards));
                 createEvent(now, out);
             }
         }
@@ -394,12 +404,7 @@ final class WriteMachine implements EventCreator {
                         reported, object, event.applied().getFirst().actor())) {
             passOn(new FirstRound(event.applied(), event.before(), object, reported, event.wallMillis()));
         } else {
-            ticket.answer(
-                    new Outcome.Written(
-                            LaneWork.pastForClient(put, object),
-                            event.result().existed(),
-                            event.result().number()),
-                    out);
+            ticket.answer(outcomeOf(put, event), out);
         }
     }
 

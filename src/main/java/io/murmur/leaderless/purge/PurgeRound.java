@@ -123,7 +123,7 @@ final class PurgeRound {
             }
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ -> failWithDissenter(from);
             case ReplicaReply.OfPurge _, ReplicaReply.Stored _ -> {}
-            case ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _ -> {}
+            case ReplicaReply.OfWrite _, ReplicaReply.OfRead _, ReplicaReply.OfScan _, ReplicaReply.OfRun _ -> {}
         }
     }
 

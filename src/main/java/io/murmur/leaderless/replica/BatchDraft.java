@@ -46,6 +46,8 @@ final class BatchDraft {
     /// event adds it to the Merkle tree, and the next event of its key takes it out again.
     private static final long INTERIM_DIGEST = 1;
 
+    private static final int SMALL_BYTES_MAX = 1024;
+
     private final LaneState state;
     private final ReplicaLimits limits;
     private final Safeguards safeguards;
@@ -169,13 +171,17 @@ final class BatchDraft {
     /// @param operations the operation ids that are new to this replica
     void recordChange(RowChange row, List<Dot> applied, long hybridTime, List<OperationId> operations, boolean synced) {
         long before = interimEvents.remove(row.key()) == null ? DigestChange.digestOf(row.before()) : INTERIM_DIGEST;
-        var digest = new DigestChange(true, before, INTERIM_DIGEST);
+        // Most keys change once. Their objects are hashed now, while the CPU has them in its cache.
+        boolean isInterim = hasChanged(row.key()) || row.after().encodedBytesMin() > SMALL_BYTES_MAX;
+        var digest = new DigestChange(true, before, isInterim ? INTERIM_DIGEST : DigestChange.digestOf(row.after()));
         record(new Recorded(
                 new ReplicaEvent.ObjectChanged(
                         row.partition(), row.key().hash(), applied, hybridTime, operations, row.count(), digest),
                 row,
                 synced));
-        interimEvents.put(row.key(), events.size() - 1);
+        if (isInterim) {
+            interimEvents.put(row.key(), events.size() - 1);
+        }
     }
 
     private void computeDigest(int position) {

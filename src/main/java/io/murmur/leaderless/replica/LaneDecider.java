@@ -79,9 +79,10 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                 || cluster.isJoining(partition)
                 || switch (request) {
                     case ReplicaRequest.Read(_, var key, _) -> mayBeFallback(key, partition, cluster);
+                    case ReplicaRequest.Compare(_, var key, _, _) -> mayBeFallback(key, partition, cluster);
                     case ReplicaRequest.ReadAfter(_, var key, _, _) ->
                         mayBeFallback(key, partition, cluster);
-                    case ReplicaRequest.ListRows _, ReplicaRequest.Count _ -> false;
+                    case ReplicaRequest.ReadElement _, ReplicaRequest.ListRows _, ReplicaRequest.Count _ -> false;
                 };
         return mayServe ? null : new ReplicaReply.Refused(routing.correlation(), Refusal.NOT_AN_OWNER);
     }

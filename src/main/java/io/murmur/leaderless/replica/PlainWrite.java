@@ -13,6 +13,7 @@ import io.murmur.leaderless.value.change.Terms;
 import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.value.type.collection.AddToElement;
 import io.murmur.leaderless.value.type.collection.ElementChange;
+import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Value;
@@ -106,7 +107,7 @@ final class PlainWrite {
         Refusal refusal = draft.apply(key, change, null);
         long number = change instanceof AddToElement increment
                 ? rows.numberAfter(increment)
-                : change.isRemoval() ? existing.size() : change.names().size() - existing.size();
+                : change instanceof PutElements put ? put.replyNumber(existing) : existing.size();
         result = new WriteResult(result.existed(), number);
         return refusal;
     }

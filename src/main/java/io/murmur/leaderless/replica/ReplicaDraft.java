@@ -30,6 +30,9 @@ final class ReplicaDraft {
     private final boolean detectsOldCopy;
     private final boolean refusesHandedOffKeys;
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
+    /// The latest operation, which is not in that table. Most partitions have only one in a batch.
+    private @Nullable OperationId lastOperation;
+
     private ActorId self;
     private long lastCounter;
     private long hybridTime;
@@ -152,7 +155,9 @@ final class ReplicaDraft {
     }
 
     boolean hasSeen(OperationId operation) {
-        return operations.contains(operation) || state.operations().contains(operation);
+        return operation.equals(lastOperation)
+                || operations.contains(operation)
+                || state.operations().contains(operation);
     }
 
     /// Returns whether the operation is in the window, or may have been evicted from it.
@@ -171,7 +176,10 @@ final class ReplicaDraft {
     }
 
     void markSeen(OperationId operation) {
-        operations.put(operation, Boolean.TRUE);
+        if (lastOperation != null) {
+            operations.put(lastOperation, Boolean.TRUE);
+        }
+        lastOperation = operation;
     }
 
     /// Returns whether `dot`, which another node holds, is an event of this replica that this replica does not know.

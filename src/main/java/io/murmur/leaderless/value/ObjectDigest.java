@@ -22,7 +22,7 @@ public record ObjectDigest(long version, long content) {
 
     static ObjectDigest compute(StoredObject object) {
         BytesWriter versionBytes = new BytesWriter(
-                32 * (1 + object.context().size() + object.siblings().size()));
+                2 + 20 * (object.context().size() + object.siblings().size()));
         object.context().writeTo(versionBytes);
         versionBytes.varint(object.siblings().size());
         for (Sibling sibling : object.siblings()) {
@@ -34,7 +34,11 @@ public record ObjectDigest(long version, long content) {
 
     /// Returns only the content hash of the object.
     public static long contentOf(StoredObject object) {
-        byte[] encoded = object.encoded();
+        return object.contentDigest();
+    }
+
+    /// Returns the digest of the whole object with this encoding.
+    public static long contentOf(byte[] encoded) {
         return XxHash64.hash(encoded, 0, encoded.length, 0);
     }
 }

@@ -48,7 +48,9 @@ public final class StoredObject {
     private final @Nullable KeyType onlyType;
 
     private volatile byte @Nullable [] encoded;
-    private volatile @Nullable ObjectDigest digest;
+    private @Nullable ObjectDigest digest;
+    /// The result of [#contentDigest], or 0.
+    private volatile long contentDigest;
 
     private StoredObject(VersionVector context, List<Sibling> siblings, Totals superseded) {
         this.superseded = superseded;
@@ -414,6 +416,15 @@ public final class StoredObject {
         if (known == null) {
             known = ObjectDigest.compute(this);
             digest = known;
+        }
+        return known;
+    }
+
+    long contentDigest() {
+        long known = contentDigest;
+        if (known == 0) {
+            known = ObjectDigest.contentOf(encoded());
+            contentDigest = known;
         }
         return known;
     }

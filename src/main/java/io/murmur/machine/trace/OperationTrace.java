@@ -17,6 +17,9 @@ import org.jspecify.annotations.Nullable;
 /// thread may read it.
 public final class OperationTrace {
 
+    /// The correlation id under which the requests of a run are recorded. Each of its keys has an id of its own.
+    public static final long RUN = -2;
+
     private final NodeId self;
     private final long arrivedNanos;
     private final boolean isDetailed;
@@ -99,6 +102,37 @@ public final class OperationTrace {
             pendingCall.recordRetry();
         } else {
             hops.add(new RemoteCall(to, correlation, currentStep(), isForwarded));
+        }
+    }
+
+    /// Records a request that serves several operations, unless one of them has done so.
+    public void recordRequestOnce(NodeId to, long correlation) {
+        if (findUnanswered(to, correlation) == null) {
+            recordRequest(to, correlation, false);
+        }
+    }
+
+    /// Returns a copy that can record other replies, and leaves this trace as it is.
+    public OperationTrace branch() {
+        OperationTrace copy = new OperationTrace(self, arrivedNanos, isDetailed);
+        copy.branchFrom(this, RUN);
+        return copy;
+    }
+
+    /// Like [#continueFrom], but the replies that the run awaits will come here, with this correlation id.
+    public void branchFrom(OperationTrace run, long correlation) {
+        continueFrom(run);
+        hops.replaceAll(call -> call.copyIfUnanswered(correlation));
+    }
+
+    /// Takes over the history of a run, which began after this operation had arrived. That trace must not record
+    /// further replies.
+    public void continueFrom(OperationTrace run) {
+        current = run.currentStep();
+        latestStep = current;
+        turn = run.turn;
+        for (int i = 0; i < run.hops.size(); i++) {
+            hops.add(run.hops.get(i));
         }
     }
 

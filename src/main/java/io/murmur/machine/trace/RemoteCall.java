@@ -30,6 +30,10 @@ final class RemoteCall {
         this.isForwarded = isForwarded;
     }
 
+    RemoteCall copyIfUnanswered(long replyCorrelation) {
+        return isAnswered ? this : new RemoteCall(node, replyCorrelation, sendingStep, isForwarded);
+    }
+
     boolean matches(NodeId to, long requestCorrelation) {
         return correlation == requestCorrelation && node.equals(to);
     }

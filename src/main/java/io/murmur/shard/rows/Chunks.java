@@ -1,6 +1,6 @@
 package io.murmur.shard.rows;
 
-import io.murmur.bytes.Slabs;
+import io.murmur.storage.memory.Slabs;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashSet;
 import java.util.SequencedSet;

@@ -4,6 +4,7 @@ import io.murmur.bytes.ByteSlice;
 import io.murmur.storage.rocks.Family;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /// A piece of native memory to which [Entry]s are appended. One thread writes, and readers need a lock that excludes
@@ -29,6 +30,9 @@ final class Chunk {
     private final int number;
     private int end;
     private boolean isCacheable;
+    private int entries;
+    /// The number of entries to which the [ObjectCache] refers.
+    private final AtomicInteger liveEntries = new AtomicInteger();
 
     /// @param number the number of the chunk in the [ChunkPool], or 0 if it is not from there
     Chunk(ByteBuffer memory, int number) {
@@ -65,7 +69,17 @@ final class Chunk {
     /// Removes all entries.
     void reset(boolean willBeCacheable) {
         end = 0;
+        entries = 0;
         isCacheable = willBeCacheable && number > 0;
+    }
+
+    void countLive(int change) {
+        liveEntries.addAndGet(change);
+    }
+
+    /// Returns the approximate share of the memory that cached objects take.
+    double liveShare() {
+        return entries == 0 ? 0 : (double) liveEntries.get() * end / entries / BYTES;
     }
 
     /// Returns the offset after the last entry.
@@ -80,6 +94,7 @@ final class Chunk {
     /// Returns the offset of the new entry.
     int append(Entry entry) {
         int offset = end;
+        entries++;
         end += sizeOf(entry);
         memory.putInt(offset + HASH, entry.hash())
                 .putInt(offset + SIZE, sizeOf(entry))

@@ -1,20 +1,27 @@
 package io.murmur.storage.tables;
 
-import io.murmur.bytes.Slabs;
+import io.murmur.storage.memory.Slabs;
 import java.util.ArrayDeque;
-import java.util.function.Consumer;
+import java.util.Comparator;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The memory of the generations and of the [ObjectCache]. Thread-safe.
 ///
 /// A chunk of small objects keeps its content after its checkpoint, and is then part of the cache. When no chunk is
-/// free, the one that has been cached for the longest time is evicted.
+/// free, a sparse one is reused, or else the one that has been cached for the longest time.
 final class ChunkPool implements AutoCloseable {
 
     private static final int SLAB_BYTES = 8 << 20;
 
+    /// The greatest [Chunk#liveShare] of a sparse chunk.
+    static final double SPARSE_SHARE = 0.75;
+
+    /// How many of the oldest chunks are searched for a sparse one.
+    private static final int SEARCHED_MAX = 512;
+
     private final Slabs slabs;
-    private final Consumer<Chunk> onEvict;
+    private final Predicate<Chunk> onEvict;
     /// The chunks by their numbers, which start at 1.
     private final Chunk[] all;
 
@@ -22,8 +29,8 @@ final class ChunkPool implements AutoCloseable {
     private final ArrayDeque<Chunk> cached = new ArrayDeque<>();
     private int allocatedCount;
 
-    /// @param onEvict must remove all references to the entries of a cached chunk
-    ChunkPool(long bytes, Consumer<Chunk> onEvict) {
+    /// @param onEvict removes all references to the entries of a cached chunk, or returns false and keeps the chunk
+    ChunkPool(long bytes, Predicate<Chunk> onEvict) {
         this.all = new Chunk[Math.toIntExact(bytes / Chunk.BYTES) + 1];
         this.slabs = new Slabs(all.length - 1, Chunk.BYTES, SLAB_BYTES, true);
         this.onEvict = onEvict;
@@ -42,10 +49,10 @@ final class ChunkPool implements AutoCloseable {
     @Nullable
     Chunk take(boolean isCacheable) {
         Chunk chunk = removeNext();
+        while (chunk != null && chunk.isCacheable() && !onEvict.test(chunk)) {
+            chunk = removeNext();
+        }
         if (chunk != null) {
-            if (chunk.isCacheable()) {
-                onEvict.accept(chunk);
-            }
             chunk.reset(isCacheable);
         }
         return chunk;
@@ -55,11 +62,21 @@ final class ChunkPool implements AutoCloseable {
         if (!free.isEmpty()) {
             return free.removeLast();
         } else if (!slabs.hasNext()) {
-            return cached.pollFirst();
+            return removeCached();
         }
         allocatedCount++;
         all[allocatedCount] = new Chunk(slabs.next(), allocatedCount);
         return all[allocatedCount];
+    }
+
+    private @Nullable Chunk removeCached() {
+        Chunk sparsest = cached.stream()
+                .limit(SEARCHED_MAX)
+                .min(Comparator.comparingDouble(Chunk::liveShare))
+                .orElse(null);
+        return sparsest != null && sparsest.liveShare() <= SPARSE_SHARE && cached.remove(sparsest)
+                ? sparsest
+                : cached.pollFirst();
     }
 
     synchronized void giveBack(Chunk chunk) {

@@ -148,13 +148,13 @@ final class DirtyDots {
             int deletion = firstFrom(writer, writer.deleted, deletedCount, from);
             int deletionsEnd = firstFrom(writer, writer.deleted, deletedCount, end);
             while (put < putsEnd || deletion < deletionsEnd) {
-                if (deletion >= deletionsEnd || (put < putsEnd && writer.counters[put] <= writer.deleted[deletion])) {
-                    if (writer.entries[put] != DirtyRows.NONE) {
-                        cursor.add(writer, writer.counters[put], writer.entries[put]);
-                    }
+                if (deletion < deletionsEnd && (put >= putsEnd || writer.counters[put] > writer.deleted[deletion])) {
+                    cursor.add(writer, writer.deleted[deletion++], DirtyRows.NONE);
+                } else if (writer.entries[put] == DirtyRows.NONE) {
                     put++;
                 } else {
-                    cursor.add(writer, writer.deleted[deletion++], DirtyRows.NONE);
+                    cursor.add(writer, writer.counters[put], writer.entries[put]);
+                    put++;
                 }
             }
         }

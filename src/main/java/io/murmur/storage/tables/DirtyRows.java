@@ -115,12 +115,24 @@ final class DirtyRows {
     }
 
     /// Passes the objects to the cache, because RocksDB has them.
-    void linkAll(ObjectCache cache) {
+    ///
+    /// @param later the changes of the next generation, which make some of them obsolete
+    void linkAll(ObjectCache cache, @Nullable DirtyRows later) {
         for (long slot : slots) {
-            if (slot != NONE) {
+            if (slot != NONE && later != null && later.mayHave(hashIn(slot))) {
+                cache.remove(hashIn(slot));
+            } else if (slot != NONE) {
                 cache.link(hashIn(slot), memory.chunkOf((int) slot), Chunk.offsetIn((int) slot));
             }
         }
+    }
+
+    private boolean mayHave(int hash) {
+        int position = hash & (slots.length - 1);
+        while (slots[position] != NONE && hashIn(slots[position]) != hash) {
+            position = (position + 1) & (slots.length - 1);
+        }
+        return slots[position] != NONE;
     }
 
     /// Returns the changes of a table from the key `from` to before the key `end`.

@@ -8,8 +8,8 @@ import io.murmur.bytes.ByteSlice;
 /// @param index the change of [Family#INDEX]
 record Entry(ByteSlice key, int hash, Cell value, Cell index) {
 
-    /// The largest key and value that stay in the [ObjectCache] after their checkpoint.
-    static final int CACHED_BYTES_MAX = 2048;
+    /// The largest key and value that stay in the [ObjectCache]. The head of a large collection fits.
+    static final int CACHED_BYTES_MAX = 10 << 10;
 
     Entry(ByteSlice key, Cell value, Cell index) {
         this(key, hashOf(key), value, index);

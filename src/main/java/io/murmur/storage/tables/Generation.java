@@ -7,10 +7,12 @@ import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.OperationReader;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.IntConsumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -24,8 +26,11 @@ final class Generation {
     /// The families whose rows are cached. Their keys begin with a partition.
     static final List<Family> TABLES = List.of(Family.OBJECTS, Family.INDEX, Family.DOTS);
 
-    /// The memory of a dot row, and its approximate size in a table file.
-    private static final int DOT_BYTES = 16;
+    /// The approximate size of a dot row in a table file.
+    private static final long DOT_BYTES = 16;
+
+    /// The number of latest deletions with which each row of a journal or a snapshot is compared.
+    private static final int DELETIONS_MAX = 32;
 
     private static final int PAGE_ENTRIES = 256;
 
@@ -43,6 +48,7 @@ final class Generation {
 
     private final RowMemory memory;
     private final boolean cancelsDots;
+    private final IntConsumer onObjectChanged;
     /// The changes by the upper byte of the partition, and then by its lower byte.
     private final AtomicReferenceArray<@Nullable AtomicReferenceArray<@Nullable DirtyPartition>> pages =
             new AtomicReferenceArray<>(PAGE_ENTRIES);
@@ -62,7 +68,9 @@ final class Generation {
 
     /// @param cancelsDots whether a dot row that is put and then deleted needs no write. That is false after a crash,
     ///     because an unfinished checkpoint may have written the row
-    Generation(ChunkPool pool, boolean cancelsDots) {
+    /// @param onObjectChanged gets the hash of each object that needs a new entry
+    Generation(ChunkPool pool, boolean cancelsDots, IntConsumer onObjectChanged) {
+        this.onObjectChanged = onObjectChanged;
         this.memory = new RowMemory(pool);
         this.cancelsDots = cancelsDots;
     }
@@ -122,6 +130,9 @@ final class Generation {
         int address = Objects.requireNonNull(partition.rowsOf(table))
                 .add(entry, partition.scans().get() == 0);
         if (memory.bytes() > bytesBefore) {
+            if (table == Family.OBJECTS) {
+                onObjectChanged.accept(entry.hash());
+            }
             tableBytes[numberOf(table)] +=
                     entry.key().length() + entry.value().bytes().length();
             tableBytes[numberOf(Family.INDEX)] += entry.index().isUnchanged()
@@ -165,7 +176,7 @@ final class Generation {
         return page == null ? null : page.get(number % PAGE_ENTRIES);
     }
 
-    private List<DirtyPartition> partitions() {
+    List<DirtyPartition> partitions() {
         return IntStream.range(0, PAGE_ENTRIES)
                 .filter(page -> pages.get(page) != null)
                 .flatMap(page -> IntStream.range(page * PAGE_ENTRIES, (page + 1) * PAGE_ENTRIES))
@@ -196,9 +207,22 @@ final class Generation {
         }
     }
 
-    /// Visits the changes of the families that are not [#TABLES], oldest first. The generation must be sealed.
+    /// Visits the changes of the families that are not [#TABLES], oldest first, but no row that a later one deletes.
+    /// Most journal records and snapshots are deleted soon. The generation must be sealed.
     void visitOthers(Visitor visitor) throws StorageFailure {
-        for (OtherChange change : otherChanges) {
+        List<OtherChange> deletions = new ArrayList<>();
+        List<OtherChange> kept = new ArrayList<>();
+        for (OtherChange change : otherChanges.reversed()) {
+            if (change.kind() != OperationReader.Kind.PUT) {
+                kept.add(change);
+                if (deletions.size() < DELETIONS_MAX) {
+                    deletions.add(change);
+                }
+            } else if (deletions.stream().noneMatch(deletion -> deletes(deletion, change))) {
+                kept.add(change);
+            }
+        }
+        for (OtherChange change : kept.reversed()) {
             visitor.visit(
                     change.family(),
                     change.kind(),
@@ -207,9 +231,13 @@ final class Generation {
         }
     }
 
-    /// Passes the objects to the cache, because RocksDB has them.
-    void linkAll(ObjectCache cache) {
-        partitions().forEach(partition -> partition.objects().linkAll(cache));
+    private boolean deletes(OtherChange deletion, OtherChange put) {
+        if (deletion.family() != put.family()) {
+            return false;
+        }
+        int order = memory.compareKeys(deletion.address(), put.address(), 0);
+        byte[] end = memory.copyValue(deletion.address(), deletion.family());
+        return end == null ? order == 0 : order <= 0 && Arrays.compareUnsigned(memory.copyKey(put.address()), end) < 0;
     }
 
     RowMemory memory() {
@@ -220,9 +248,9 @@ final class Generation {
         return isEmpty;
     }
 
-    /// Returns the memory that the changes take.
+    /// Returns the memory of the pool that the changes take.
     long bytes() {
-        return memory.bytes() + dotBytes;
+        return memory.bytes();
     }
 
     /// Returns the approximate size of a table's changes.

@@ -1,7 +1,7 @@
 package io.murmur.storage.tables;
 
 import io.murmur.bytes.ByteSlice;
-import io.murmur.bytes.Slabs;
+import io.murmur.storage.memory.Slabs;
 import io.murmur.storage.rocks.Family;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -18,6 +18,9 @@ import org.jspecify.annotations.Nullable;
 /// The objects are in chunks of the [ChunkPool], so a written object stays where its generation has put it. The hash of
 /// a key selects a set of slots, each with a hash and an address. The cache may forget any object, and two keys with
 /// the same hash evict each other.
+///
+/// A write leaves a dead entry behind. A sparse chunk is therefore compacted instead of evicted, so that they do
+/// not displace objects.
 final class ObjectCache implements AutoCloseable {
 
     /// A set is one line of the CPU's cache.
@@ -38,7 +41,7 @@ final class ObjectCache implements AutoCloseable {
     /// They are allocated for the first object, because many nodes have no leaderless keys.
     private volatile @Nullable ByteBuffer slots;
 
-    /// The chunk to which objects that were read are appended.
+    /// The chunk to which objects are appended that were read or moved.
     private @Nullable Chunk open;
 
     ObjectCache(long bytes) {
@@ -69,18 +72,32 @@ final class ObjectCache implements AutoCloseable {
     /// Copies an object into the cache. If that is not possible, it removes the earlier object of its key.
     synchronized void put(Entry object) {
         boolean isWanted = object.isSmall() && object.value().length() >= 0;
-        if (isWanted && open != null && !open.hasSpaceFor(object)) {
-            pool.giveBack(open);
-            open = null;
+        if (isWanted && !hasSpaceFor(object)) {
+            Chunk empty = pool.take(true);
+            // A compaction may have made space meanwhile.
+            if (empty != null && hasSpaceFor(object)) {
+                empty.reset(false);
+                pool.giveBack(empty);
+            } else if (empty != null) {
+                continueIn(empty);
+            }
         }
-        if (isWanted && open == null) {
-            open = pool.take(true);
-        }
-        if (isWanted && open != null) {
+        if (isWanted && open != null && hasSpaceFor(object)) {
             link(object.hash(), open, open.append(object));
         } else {
             remove(object.hash());
         }
+    }
+
+    private boolean hasSpaceFor(Entry object) {
+        return open != null && open.hasSpaceFor(object);
+    }
+
+    private void continueIn(Chunk empty) {
+        if (open != null) {
+            pool.giveBack(open);
+        }
+        open = empty;
     }
 
     /// Makes an entry the object of its key. The chunk must not return to the pool meanwhile.
@@ -92,8 +109,19 @@ final class ObjectCache implements AutoCloseable {
         ByteBuffer allocated = slots;
         ByteBuffer table = allocated == null ? allocateSlots() : allocated;
         synchronized (lockOf(hash)) {
-            table.putLong(positionOf(table, hash), DirtyRows.slotOf(hash, Chunk.addressOf(chunk.number(), offset)));
+            setSlot(table, positionOf(table, hash), DirtyRows.slotOf(hash, Chunk.addressOf(chunk.number(), offset)));
         }
+    }
+
+    private void setSlot(ByteBuffer table, int position, long slot) {
+        long old = table.getLong(position);
+        if (old != EMPTY) {
+            pool.of((int) old).countLive(-1);
+        }
+        if (slot != EMPTY) {
+            pool.of((int) slot).countLive(1);
+        }
+        table.putLong(position, slot);
     }
 
     private synchronized ByteBuffer allocateSlots() {
@@ -114,15 +142,50 @@ final class ObjectCache implements AutoCloseable {
                 int position = positionOf(table, hash);
                 int address = addressIn(table.getLong(position), hash);
                 if (address != 0 && (onlyAddress == 0 || address == onlyAddress)) {
-                    table.putLong(position, EMPTY);
+                    setSlot(table, position, EMPTY);
                 }
             }
         }
     }
 
-    private void evict(Chunk chunk) {
-        for (int offset = 0; offset < chunk.end(); offset += chunk.sizeAt(offset)) {
-            remove(chunk.hashAt(offset), Chunk.addressOf(chunk.number(), offset));
+    /// Empties a chunk. Returns false if it has become the open one instead.
+    private synchronized boolean evict(Chunk chunk) {
+        int end = chunk.end();
+        boolean isSparse = chunk.liveShare() <= ChunkPool.SPARSE_SHARE;
+        for (int offset = 0, next; offset < end; offset = next) {
+            next = offset + chunk.sizeAt(offset);
+            if (isSparse) {
+                move(chunk, offset);
+            } else {
+                remove(chunk.hashAt(offset), Chunk.addressOf(chunk.number(), offset));
+            }
+        }
+        return !chunk.equals(open);
+    }
+
+    private boolean isLive(Chunk chunk, int offset) {
+        ByteBuffer table = slots;
+        int hash = chunk.hashAt(offset);
+        synchronized (lockOf(hash)) {
+            return table != null
+                    && addressIn(table.getLong(positionOf(table, hash)), hash)
+                            == Chunk.addressOf(chunk.number(), offset);
+        }
+    }
+
+    /// Moves a live entry to the open chunk. When that is full, the beginning of the entry's own chunk takes its place.
+    private void move(Chunk chunk, int offset) {
+        int hash = chunk.hashAt(offset);
+        synchronized (lockOf(hash)) {
+            if (isLive(chunk, offset)) {
+                var key = ByteSlice.ofOwned(chunk.copyKey(offset, 0));
+                var object = new Entry(key, hash, chunk.copyCell(offset, Family.OBJECTS), Cell.UNCHANGED);
+                if (!hasSpaceFor(object)) {
+                    chunk.reset(true);
+                    continueIn(chunk);
+                }
+                link(hash, Objects.requireNonNull(open), open.append(object));
+            }
         }
     }
 

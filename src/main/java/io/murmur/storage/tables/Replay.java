@@ -28,7 +28,7 @@ public final class Replay implements AutoCloseable {
     }
 
     private final Database database;
-    private final ChunkPool pool = new ChunkPool(0, _ -> {});
+    private final ChunkPool pool = new ChunkPool(0, _ -> true);
     private final Generation changes;
     private final LogMark mark;
     private final BatchLog.Reader batches;
@@ -36,7 +36,7 @@ public final class Replay implements AutoCloseable {
 
     private Replay(Database database, Safeguards safeguards) throws StorageFailure {
         this.database = database;
-        this.changes = new Generation(pool, !safeguards.has(Safeguard.REPLAY_EVERY_DELETE));
+        this.changes = new Generation(pool, !safeguards.has(Safeguard.REPLAY_EVERY_DELETE), _ -> {});
         this.mark = LogMark.of(database);
         this.batches = new BatchLog.Reader(database.chain(), this::add);
     }

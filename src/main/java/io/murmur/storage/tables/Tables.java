@@ -38,6 +38,9 @@ public final class Tables implements BatchWriter, Reclaimable {
 
     private record Sealed(Generation generation, LogMark mark) {}
 
+    /// The most inspections for which a busy database keeps changes from RocksDB.
+    private static final int INSPECTIONS_MAX = 8;
+
     private final Database database;
     private final StorageSettings settings;
     private final Disk disk;
@@ -59,6 +62,9 @@ public final class Tables implements BatchWriter, Reclaimable {
 
     /// The active generation at the previous inspection. Only the thread that inspects uses it.
     private @Nullable Generation inspected;
+
+    private long writtenBytesAtInspection;
+    private volatile long writtenBytes;
 
     private volatile boolean isCheckpointDue;
     private volatile boolean isCacheFull;
@@ -137,6 +143,7 @@ public final class Tables implements BatchWriter, Reclaimable {
         }
         chain = batchChain;
         cache.apply(batch);
+        writtenBytes = current.bytes();
         isCacheFull = cache.isFull();
         isCheckpointDue = cache.active().bytes() >= settings.checkpointBytes()
                 || current.bytes() - logBytesAtSeal >= settings.checkpointLogBytes();
@@ -253,10 +260,12 @@ public final class Tables implements BatchWriter, Reclaimable {
     }
 
     /// RocksDB can free a deleted object only after it has the delete. So changes that no checkpoint has followed since
-    /// the previous inspection are written now.
+    /// the previous inspection are written now, unless so much is written that one is due within a few more.
     @Override
     public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
-        if (isShortOfSpace || cache.active().equals(inspected)) {
+        boolean isBusy = writtenBytes - writtenBytesAtInspection > settings.checkpointLogBytes() / INSPECTIONS_MAX;
+        writtenBytesAtInspection = writtenBytes;
+        if (isShortOfSpace || (cache.active().equals(inspected) && !isBusy)) {
             freeLog();
         }
         inspected = cache.active();

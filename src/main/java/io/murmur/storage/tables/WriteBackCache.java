@@ -84,7 +84,7 @@ public final class WriteBackCache implements AutoCloseable {
         this.database = database;
         this.objects = new ObjectCache(settings.rowCacheBytes());
         this.pool = objects.pool();
-        this.generations = new Generations(new Generation(pool, true), null);
+        this.generations = new Generations(new Generation(pool, true, objects::remove), null);
     }
 
     /// Makes the changes of a batch visible.
@@ -135,7 +135,7 @@ public final class WriteBackCache implements AutoCloseable {
         Generations old = generations;
         Invariant.check(old.sealed() == null, "a checkpoint must end before the next one begins");
         handovers.incrementAndGet();
-        generations = new Generations(new Generation(pool, true), old.active());
+        generations = new Generations(new Generation(pool, true, objects::remove), old.active());
         return old.active();
     }
 
@@ -149,10 +149,21 @@ public final class WriteBackCache implements AutoCloseable {
     /// Passes the objects of the sealed generation to the cache, because RocksDB has them. Batches may be applied
     /// meanwhile.
     void cacheSealed() {
-        Objects.requireNonNull(generations.sealed()).linkAll(objects);
+        Generations current = generations;
+        for (DirtyPartition partition : Objects.requireNonNull(current.sealed()).partitions()) {
+            ReentrantLock lock = locks.get(partition.number() % LOCKS);
+            lock.lock();
+            try {
+                DirtyPartition later = current.active().partition(partition.number());
+                partition.objects().linkAll(objects, later == null ? null : later.objects());
+            } finally {
+                lock.unlock();
+            }
+        }
     }
 
     /// Forgets the sealed generation. [#cacheSealed] must come first.
+    @SuppressWarnings("LockNotBeforeTry") // Nothing runs while a lock is held.
     void dropSealed() {
         Generations old = generations;
         generations = new Generations(old.active(), null);
@@ -327,7 +338,7 @@ public final class WriteBackCache implements AutoCloseable {
             isClosed = true;
             Generations last = generations;
             // Readers that come later must still be able to retain something.
-            generations = new Generations(new Generation(pool, true), null);
+            generations = new Generations(new Generation(pool, true, objects::remove), null);
             last.release();
             objects.close();
         } finally {

@@ -3,7 +3,8 @@
 ///
 /// [Tables] is the entry point. It appends each batch to the [BatchLog], and then applies it to the [WriteBackCache].
 /// The changes since the last checkpoint are a [Generation]. A [Checkpoint] writes one generation to RocksDB, after
-/// which its records are released. After a crash, [Replay] restores the changes from the log.
+/// which its records are released, and its objects stay in memory as the [ObjectCache].
+/// After a crash, [Replay] restores the changes from the log.
 ///
 /// Invariants:
 ///

@@ -16,11 +16,14 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.AddToElement;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.leaderless.value.type.collection.ElementSum;
 import io.murmur.leaderless.value.type.collection.PutElements;
 import io.murmur.leaderless.value.type.collection.RemoveElements;
@@ -29,6 +32,7 @@ import io.murmur.leaderless.value.type.hyperloglog.HyperLogLogAdd;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.FailureReplies;
@@ -180,6 +184,24 @@ final class Connection {
         return outcome instanceof Outcome.Executed executed
                         && QueryResult.decode(executed.result()).reply() instanceof Reply.Array(var replies)
                 ? OneRedis.viewOf(replies)
+                : null;
+    }
+
+    /// Sends `HGET` or `HMGET` for a large hash, as the server does. Returns null if the read has failed.
+    @Nullable
+    Reply readFields(int node, Key key, Request command) {
+        Element field = Program.onlyElementOf(command);
+        var query = new ClientOperation.Query(List.of(key), programOf(List.of(command), false), 0, field);
+        Outcome outcome = await(whenDone -> submit(node, query, whenDone));
+        StoredObject object = outcome.object();
+        if (object != null && field != null && !object.hasRows()) {
+            Sibling found = CollectionView.find(object, field, world.wallMillis());
+            return found == null
+                    ? Replies.NULL
+                    : Reply.bulk(Objects.requireNonNull(found.value()).bytes());
+        }
+        return outcome instanceof Outcome.Executed executed
+                ? QueryResult.decode(executed.result()).reply()
                 : null;
     }
 

@@ -58,6 +58,7 @@ final class Findings {
     void addFactsOf(ScriptedCluster cluster) {
         checked.add("moves", cluster.moves());
         checked.add("conversions", cluster.conversions());
+        checked.add("lookups", cluster.lookups());
         cluster.violations().forEach(violation -> violate("a node has noticed a fault", List.of(violation)));
     }
 

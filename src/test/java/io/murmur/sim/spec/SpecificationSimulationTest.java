@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.SeedPool;
+import io.murmur.sim.World;
 import io.murmur.testing.Seeds;
 import java.util.ArrayList;
 import java.util.List;
@@ -70,7 +71,18 @@ class SpecificationSimulationTest {
 
     @Test
     void noReadShowsAPartOfAWrite() {
-        check(Seeds.of(6, FULL_SEEDS), WholeWriteRun::run, Map.of("wholeWrites.reads", 6_000L), List.of("moves"));
+        check(
+                Seeds.of(6, FULL_SEEDS),
+                WholeWriteRun::run,
+                Map.of("wholeWrites.reads", 6_000L),
+                List.of("moves", "lookups"));
+    }
+
+    @Test
+    void findsPartsOfWritesIfLookupsDoNotWaitForThem() {
+        var off = Safeguards.without(Safeguard.LOOK_UP_WHOLE_WRITES);
+        assertTrue(LongStream.range(World.RUN_SEEDS, World.RUN_SEEDS + 40)
+                .anyMatch(seed -> WholeWriteRun.run(seed, off).kinds().contains("a read of one field differs")));
     }
 
     @Test
@@ -104,7 +116,7 @@ class SpecificationSimulationTest {
             Map<String, Long> fullMinimums,
             List<String> rare) {
         var all = new Findings("all seeds");
-        seeds.stream()
+        World.halfWithRuns(seeds)
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> SeedPool.get(() -> batch.parallelStream()

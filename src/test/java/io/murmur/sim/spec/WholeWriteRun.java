@@ -57,6 +57,7 @@ final class WholeWriteRun {
             IntStream.range(0, 2 * GROUPS).forEach(_ -> write(anyNode()));
             interruptRepair(lagging);
             for (int node = 0; node < cluster.size(); node++) {
+                lookUp(node);
                 read(node);
                 write(node);
                 read(node);
@@ -103,6 +104,35 @@ final class WholeWriteRun {
                 .toList();
         lines.add("n" + node + " " + command.replace("#", fields.toString()) + " -> "
                 + client.transact(node, KEY, requests));
+    }
+
+    /// Checks that reads of single fields show what the reads of all fields before and after them show.
+    private void lookUp(int node) {
+        if (!cluster.world().usesRuns()) {
+            return;
+        }
+        List<String> fields = IntStream.range(0, GROUPS)
+                .boxed()
+                .flatMap(WholeWriteRun::fieldsOf)
+                .toList();
+        Request all = Request.of(
+                Stream.concat(Stream.of("HMGET", "groups"), fields.stream()).toArray(String[]::new));
+        Reply before = client.readFields(node, KEY, all);
+        if (!(before instanceof Reply.Array(var values))) {
+            return;
+        }
+        List<String> wrong = new ArrayList<>();
+        for (int i = 0; i < fields.size(); i++) {
+            Reply single = client.readFields(node, KEY, Request.of("HGET", "groups", fields.get(i)));
+            if (single != null && !single.equals(values.get(i))) {
+                wrong.add("n" + node + " reads " + single + " instead of " + values.get(i) + " in " + fields.get(i));
+            }
+        }
+        if (!wrong.isEmpty() && before.equals(client.readFields(node, KEY, all))) {
+            findings.violate(
+                    "a read of one field differs",
+                    Stream.concat(lines.stream(), wrong.stream()).toList());
+        }
     }
 
     private boolean readSoon(int node) {

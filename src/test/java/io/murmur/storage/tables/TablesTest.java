@@ -20,6 +20,7 @@ import io.murmur.storage.rocks.Database;
 import io.murmur.storage.rocks.Database.ReadMode;
 import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
+import io.murmur.storage.rocks.OperationReader;
 import io.murmur.storage.rocks.StorageSettings;
 import io.murmur.storage.rocks.WriteOperations;
 import java.io.IOException;
@@ -156,6 +157,48 @@ final class TablesTest {
             List<Long> written = new ArrayList<>();
             tables.cache().active().visitRows(Family.DOTS, (_, _, key, _) -> written.add(Keys.counterOf(key)));
             assertEquals(List.of(2L), written);
+        }
+    }
+
+    @Test
+    void deletedRecordsOfAJournalAreNotWritten() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            tables.write(operations -> {
+                for (int sequence = 1; sequence <= 4; sequence++) {
+                    operations.put(Family.JOURNAL, Keys.event("lane", sequence), new byte[1]);
+                    operations.put(Family.SNAPSHOTS, Keys.snapshot("lane", sequence), new byte[1]);
+                }
+                operations.deleteRange(Family.JOURNAL, Keys.event("lane", 2), Keys.afterEvent("lane", 3));
+                operations.delete(Family.SNAPSHOTS, Keys.snapshot("lane", 1));
+                operations.put(Family.JOURNAL, Keys.event("lane", 2), new byte[1]);
+            });
+
+            List<String> written = new ArrayList<>();
+            tables.cache().active().visitOthers((family, kind, key, _) -> {
+                if (family != Family.META && kind == OperationReader.Kind.PUT) {
+                    written.add(family.name().charAt(0) + "" + Keys.sequenceOf(key));
+                }
+            });
+
+            assertEquals(List.of("J1", "S2", "S3", "J4", "S4", "J2"), written);
+        }
+    }
+
+    /// A few keys are written all the time. Their dead entries would displace all other objects.
+    @Test
+    void deadEntriesDoNotEvictObjects() throws IOException {
+        try (OpenTables tables = open(Safeguards.ALL)) {
+            for (int round = 0; round < 40; round++) {
+                put(tables, key(2, round), 100);
+                for (int i = 0; i < 50; i++) {
+                    put(tables, key(1, i), 1_000);
+                }
+                tables.tables().checkpoint();
+            }
+
+            for (int round = 0; round < 40; round++) {
+                assertArrayEquals(new byte[100], tables.cache().cachedObject(key(2, round)), "round " + round);
+            }
         }
     }
 

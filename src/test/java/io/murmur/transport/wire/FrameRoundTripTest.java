@@ -21,6 +21,7 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Message;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.transport.wire.message.MessageKind;
@@ -76,6 +77,7 @@ class FrameRoundTripTest {
                     covered.add(forward.operation().getClass());
                 case PeerMessage.Forwarded forwarded ->
                     covered.add(forwarded.outcome().getClass());
+                case RunRequest.Comparisons(var queries) -> queries.forEach(query -> covered.add(query.getClass()));
                 case BootstrapMessage.Answer answer ->
                     covered.add(answer.phase().getClass());
                 case SyncRequest.DescribeHoldings describe ->
@@ -87,6 +89,7 @@ class FrameRoundTripTest {
         List<Class<?>> roots = List.of(
                 ReplicaRequest.class,
                 ReplicaReply.class,
+                RunRequest.class,
                 PeerMessage.class,
                 ChunkMessage.class,
                 SyncMessage.class,
@@ -105,6 +108,10 @@ class FrameRoundTripTest {
         // These messages never leave their node.
         all.removeAll(List.of(
                 Outcome.Described.class,
+                Outcome.LookedUp.class,
+                ReplicaReply.ElementHeld.class,
+                RunRequest.CreateEvents.class,
+                RunRequest.CachedReads.class,
                 ReplicaRequest.CreateEvent.class,
                 ReplicaReply.EventCreated.class,
                 ReplicaRequest.Execute.class,

@@ -14,12 +14,14 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.message.DeletedKey;
+import io.murmur.leaderless.replica.message.EncodedMerge;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ListedRow.Visibility;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
@@ -185,6 +187,18 @@ final class GoldenSamples {
         named.put("read-after", new ReplicaRequest.ReadAfter(ROUTING, KEY, 1_024, CONTEXT));
         named.put("list-rows", new ReplicaRequest.ListRows(ROUTING, -5, 100, 1_700_000_000_000L, 0));
         named.put("count", new ReplicaRequest.Count(ROUTING));
+        named.put(
+                "run-merges",
+                new RunRequest.Merges(List.of(EncodedMerge.of(ROUTING, KEY, WRITTEN, List.of(FIRST, SECOND)))));
+        var field = new Element(KeyType.HASH, Value.of("field"));
+        named.put(
+                "run-comparisons",
+                new RunRequest.Comparisons(List.of(
+                        new ReplicaRequest.Compare(ROUTING, KEY, 1_024, -77),
+                        new ReplicaRequest.ReadElement(ROUTING, KEY, field, 5))));
+        named.put(
+                "run-acknowledged",
+                new ReplicaReply.OfRun(List.of(new ReplicaReply.Stored(CORRELATION), new ReplicaReply.Stored(16))));
         named.put("read-clock", new ReplicaRequest.ReadClock(ROUTING));
         var held = new PartitionClock();
         held.addRange(CONTEXT.actorAt(0), 3, 9);
@@ -376,6 +390,11 @@ final class GoldenSamples {
         named.put(
                 "forward-execute",
                 forward(new ClientOperation.Execute(List.of(KEY, Key.of("{42}")), Value.of("program"), OPERATION)));
+        var marked = new PutElements(
+                KeyType.SET, List.of(new PutElements.Entry(Value.of("member"), null)), Lifetime.KEPT, true);
+        named.put(
+                "forward-combined",
+                forward(new ClientOperation.Put(KEY, marked, null, new OperationId(1, 2), AttemptCount.ONLY, 0)));
         named.put("forward-query", forward(new ClientOperation.Query(List.of(KEY), Value.of("program"), 2)));
         named.putAll(RowSamples.of(ROUTING, KEY));
         named.put("forwarded-executed", forwarded(new Outcome.Executed(Value.of("result"), CONTEXT, true)));

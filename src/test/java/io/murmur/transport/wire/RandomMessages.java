@@ -12,11 +12,13 @@ import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.replica.message.DeletedKey;
+import io.murmur.leaderless.replica.message.EncodedMerge;
 import io.murmur.leaderless.replica.message.KeyCounts;
 import io.murmur.leaderless.replica.message.ListedRow;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
@@ -86,6 +88,13 @@ final class RandomMessages {
                 () -> new ReplicaRequest.Count(routing()),
                 () -> new ReplicaRequest.ReadClock(routing()),
                 () -> new ReplicaReply.NeedsTime(number()),
+                () -> new RunRequest.Merges(List.of(EncodedMerge.of(routing(), key(), object(), dots()))),
+                () -> new RunRequest.Comparisons(List.of(
+                        new ReplicaRequest.Compare(routing(), key(), amount(), number()),
+                        new ReplicaRequest.ReadElement(
+                                routing(), key(), new Element(collection(), value()), number()))),
+                () -> new ReplicaReply.OfRun(
+                        List.of(new ReplicaReply.Stored(number()), new ReplicaReply.Stored(number()))),
                 () -> new ReplicaReply.ClockHeld(number(), new PartitionClock()),
                 () -> new ReplicaReply.Recalled(number(), one(ReplicaReply.Memory.values()), object()),
                 () -> new ReplicaReply.Stored(

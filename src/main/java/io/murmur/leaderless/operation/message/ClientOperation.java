@@ -1,6 +1,7 @@
 package io.murmur.leaderless.operation.message;
 
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
@@ -127,7 +128,18 @@ public sealed interface ClientOperation extends Message {
     ///
     /// @param keys as in [Execute]
     /// @param readQuorum the read quorum R, or 0 to use the namespace's R
-    record Query(java.util.List<Key> keys, Value program, int readQuorum) implements OfKey {
+    /// @param element if not null, the program reads only this element. The outcome may then be
+    ///     [Outcome.LookedUp]. This field is not sent to other nodes
+    record Query(
+            java.util.List<Key> keys,
+            Value program,
+            int readQuorum,
+            @Nullable Element element) implements OfKey {
+
+        public Query(java.util.List<Key> keys, Value program, int readQuorum) {
+            this(keys, program, readQuorum, null);
+        }
+
         public Query {
             keys = java.util.List.copyOf(keys);
             Invariant.check(!keys.isEmpty(), "a program needs a key");

@@ -20,8 +20,19 @@ public sealed interface Outcome extends Message {
                 : this instanceof Executed executed && executed.hasWritten() ? executed.context() : null;
     }
 
+    /// Returns the object of a [Read] or [LookedUp], and otherwise null.
+    default @Nullable StoredObject object() {
+        return this instanceof LookedUp lookedUp ? lookedUp.element() : null;
+    }
+
     /// The result of a read: the merged object of R replicas, or [StoredObject#ABSENT] if the key does not exist.
     record Read(StoredObject object) implements Outcome {}
+
+    /// The result of looking up one element of a large collection. It is never sent to another node.
+    ///
+    /// @param element an object that has only this element. It must not be merged with other objects of the key
+    /// @param context the writes of the collection that the lookup has seen
+    record LookedUp(StoredObject element, VersionVector context) implements Outcome {}
 
     /// The result of a write that is durable on W replicas.
     ///

@@ -13,4 +13,10 @@ import java.util.List;
 /// @param allReachable whether all replicas are reachable
 /// @param seen the events of the partition that the session has seen, or empty without a session
 public record ReadRequest(
-        Key key, Level level, ReadRepair repair, List<NodeId> preferred, boolean allReachable, VersionVector seen) {}
+        Key key, Level level, ReadRepair repair, List<NodeId> preferred, boolean allReachable, VersionVector seen) {
+
+    /// Returns the same settings for a key and an order of the replicas.
+    public ReadRequest with(Key otherKey, List<NodeId> order) {
+        return new ReadRequest(otherKey, level, repair, order, allReachable, seen);
+    }
+}

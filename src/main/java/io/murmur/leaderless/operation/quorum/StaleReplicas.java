@@ -38,6 +38,18 @@ public final class StaleReplicas {
         }
     }
 
+    /// Updates the averages of replicas that had the same object.
+    public void observeAgreement(List<NodeId> replicas, Now now) {
+        if (!stalenessByReplica.isEmpty()) {
+            replicas.forEach(replica -> observe(replica, false, now));
+        }
+    }
+
+    public boolean hasStaleReplica(Now now) {
+        return !stalenessByReplica.isEmpty()
+                && stalenessByReplica.values().stream().anyMatch(staleness -> staleness.isStale(now));
+    }
+
     private void observe(NodeId replica, boolean isBehind, Now now) {
         Staleness previous = stalenessByReplica.getOrDefault(replica, new Staleness(0, 0));
         // Once the penalty has expired, the average is capped at the threshold. A single reply then decides whether

@@ -1,9 +1,12 @@
 package io.murmur.leaderless.operation.quorum;
 
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.Move;
 import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.version.VersionVector;
+import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -78,6 +81,24 @@ public record Targets(ClusterState cluster, NamespaceSource namespaces, Safeguar
     /// Returns the read quorum R of an operation. For a write, this is the R of its namespace.
     public int readQuorum(ClientOperation.OfKey operation, Target target) {
         return quorumOf(operation.readQuorum(), namespaces.of(operation.key()).readQuorum(), target);
+    }
+
+    /// Returns the consistency level of a write. A replica that is leaving the partition is not a quorum by itself.
+    /// So it sends the write to the other replicas even in a namespace in which they normally fetch writes.
+    public Level writeLevel(ClientOperation.OfKey put, Target target) {
+        Namespace namespace = namespaces.of(put.key());
+        int writeQuorum = writeQuorum(put, target);
+        boolean pushes = namespace.replicatesBeforeReply(writeQuorum) || target.isLeaving();
+        return new Level(readQuorum(put, target), writeQuorum, namespace.conflict(), pushes);
+    }
+
+    /// Returns the settings of a read that asks the replicas in the order `preferred`.
+    public ReadRequest readRequest(Key key, int readQuorum, Target target, List<NodeId> preferred, VersionVector seen) {
+        Namespace namespace = namespaces.of(key);
+        int writeQuorum = Math.min(namespace.writeQuorum(), target.voters().size());
+        var level = new Level(readQuorum, writeQuorum, namespace.conflict(), true);
+        boolean allReachable = cluster.countReachable(preferred) == preferred.size();
+        return new ReadRequest(key, level, namespace.repair(), preferred, allReachable, seen);
     }
 
     /// Returns the greatest read quorum of any namespace.

@@ -113,8 +113,12 @@ public final class CatchUp implements WritePhase {
             }
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _ when isLocal -> Progress.REFUSED;
             case ReplicaReply.Refused _, ReplicaReply.StaleEpoch _, ReplicaReply.HeldDigest _ -> Progress.WAITING;
-            case ReplicaReply.Stored _, ReplicaReply.OfPurge _, ReplicaReply.OfWrite _, ReplicaReply.OfScan _ ->
-                Progress.WAITING;
+            case ReplicaReply.Stored _,
+                    ReplicaReply.ElementHeld _,
+                    ReplicaReply.OfPurge _,
+                    ReplicaReply.OfWrite _,
+                    ReplicaReply.OfScan _,
+                    ReplicaReply.OfRun _ -> Progress.WAITING;
         };
     }
 

@@ -8,6 +8,7 @@ import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.value.change.WriteResult;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
@@ -25,6 +26,11 @@ public sealed interface ReplicaReply extends Message {
         return this instanceof Held held
                 ? held.object().memoryBytes()
                 : this instanceof HeldBehind behind ? behind.object().memoryBytes() : 0;
+    }
+
+    /// Returns whether this reply says only that the replica has the object of the request.
+    default boolean isPlainAcknowledgement() {
+        return this instanceof Stored stored && !stored.beyond().isKnown();
     }
 
     /// A reply to a request that writes a key, or that asks whether a write was executed.
@@ -121,7 +127,7 @@ public sealed interface ReplicaReply extends Message {
             @Nullable RowDelta page) implements OfWrite {}
 
     /// The replica has not started a [ReplicaRequest.Execute], because earlier ones have kept other requests waiting.
-    /// The coordinator sends it again.
+    /// The coordinator sends it again. See also [RunRequest.CachedReads].
     record Postponed(long correlation) implements OfWrite {}
 
     /// The reply to a [ReplicaRequest.Recall]: whether the replica remembers the operation, and the key's object.
@@ -187,6 +193,11 @@ public sealed interface ReplicaReply extends Message {
     /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
     record Held(long correlation, StoredObject object) implements OfRead {}
 
+    /// The reply to the first [ReplicaRequest.ReadElement] of a lookup, which stays on its node.
+    ///
+    /// @param context the context of the collection's head
+    record ElementHeld(long correlation, StoredObject element, VersionVector context) implements OfRead {}
+
     /// The digest of the key's object, which is larger than the size limit in the request.
     record HeldDigest(long correlation, ObjectDigest digest) implements OfRead {}
 
@@ -206,6 +217,19 @@ public sealed interface ReplicaReply extends Message {
 
     /// The number of keys with a visible value in the partition, for each database.
     record Counted(long correlation, KeyCounts keys) implements OfScan {}
+
+    /// One or more replies to the requests of one [RunRequest].
+    record OfRun(List<ReplicaReply> replies) implements ReplicaReply {
+        public OfRun {
+            replies = List.copyOf(replies);
+        }
+
+        /// Returns the id of the first request, which identifies the coordinator of all.
+        @Override
+        public long correlation() {
+            return replies.getFirst().correlation();
+        }
+    }
 
     /// The sender and the replica are in different epochs of the partition. Either of them may be behind.
     record StaleEpoch(long correlation, int partition, long epoch) implements ReplicaReply {}

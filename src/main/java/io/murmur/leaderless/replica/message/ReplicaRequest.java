@@ -1,13 +1,17 @@
 package io.murmur.leaderless.replica.message;
 
+import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Attempt;
 import io.murmur.leaderless.value.change.FirstRound;
 import io.murmur.leaderless.value.change.Mutation;
+import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
@@ -16,6 +20,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.Value;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// A request to a replica, which responds with a [ReplicaReply]. A write uses [CreateEvent] on the coordinator's own
@@ -257,6 +262,51 @@ public sealed interface ReplicaRequest extends Message {
 
     /// Asks for the object of a key, or for only its digest if the object is larger than `fullBytesMax`.
     record Read(Routing routing, Key key, int fullBytesMax) implements Query {}
+
+    /// Asks whether the replica has the object with this digest. If so, the reply is [ReplicaReply.Stored]. Otherwise
+    /// it is that of a [Read].
+    record Compare(Routing routing, Key key, int fullBytesMax, long digest) implements Query {
+
+        public Read asRead() {
+            return new Read(routing, key, fullBytesMax);
+        }
+
+        /// Turns the reply to [#asRead] into that of this request.
+        public ReplicaReply shorten(ReplicaReply reply) {
+            boolean isSame = reply instanceof ReplicaReply.Held held
+                    ? ObjectDigest.contentOf(held.object()) == digest
+                    : reply instanceof ReplicaReply.HeldDigest other
+                            && other.digest().content() == digest;
+            return isSame ? new ReplicaReply.Stored(reply.correlation()) : reply;
+        }
+    }
+
+    /// Asks for one element of a large collection, as an object of its own (`ElementLookup`). A replica that would need
+    /// a program for it refuses.
+    ///
+    /// @param digest if not 0, the reply is [ReplicaReply.Stored] for an object with this digest, and a refusal for
+    ///     any other
+    record ReadElement(Routing routing, Key key, Element element, long digest) implements Query {
+
+        /// Returns the key of the element's row.
+        public Key row() {
+            return ElementRows.keyOf(key, Objects.requireNonNull(element.name()));
+        }
+
+        public ReplicaReply refusal() {
+            return new ReplicaReply.Refused(routing.correlation(), Refusal.BEHIND);
+        }
+
+        /// Returns the reply for the result of a lookup under `head`.
+        public ReplicaReply replyWith(@Nullable StoredObject found, StoredObject head) {
+            if (found == null || (digest != 0 && digest != ObjectDigest.contentOf(found))) {
+                return refusal();
+            }
+            return digest == 0
+                    ? new ReplicaReply.ElementHeld(routing.correlation(), found, head.context())
+                    : new ReplicaReply.Stored(routing.correlation());
+        }
+    }
 
     /// Asks for the object of a key, or its digest, on behalf of a causal session. The replica also checks whether
     /// it has applied all events that the session has seen.

@@ -56,6 +56,7 @@ public final class CausalSession {
             // A context is the version vector of a key: the writes of it that the outcome reflects.
             VersionVector observed = switch (outcome) {
                 case Outcome.Read(var object) -> object.context();
+                case Outcome.LookedUp(_, var context) -> context;
                 case Outcome.Written written -> written.past().context();
                 case Outcome.Executed executed -> executed.context();
                 case Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> VersionVector.EMPTY;

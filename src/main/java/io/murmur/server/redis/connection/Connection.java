@@ -5,6 +5,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ExtendedTime;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.trace.Span;
@@ -266,7 +267,9 @@ final class Connection implements Subscriber.Outlet {
         if (causal != null) {
             causal.observe(operation.operation(), outcome);
         }
-        if (operation.operation() instanceof ClientOperation.OfKey get && outcome instanceof Outcome.Read(var object)) {
+        StoredObject object = outcome.object();
+        if (operation.operation() instanceof ClientOperation.OfKey get && object != null) {
+
             dependencies.lookups().recordRead(operation.command().request(), get.key(), object);
             LeaderlessChanges.onObjectRead(get.key(), object, dependencies.tracking());
         } else if (operation.operation() instanceof ClientOperation.Query query

@@ -14,6 +14,7 @@ final class OutcomeWeight {
         return switch (outcome) {
             case Outcome.Read(var object) ->
                 (long) OVERHEAD_BYTES * object.siblings().size() + object.valueBytes();
+            case Outcome.LookedUp(var element, _) -> OVERHEAD_BYTES + (long) element.valueBytes();
             case Outcome.Listed(var keys, _, _) -> {
                 long weight = 0;
                 for (Key key : keys) {

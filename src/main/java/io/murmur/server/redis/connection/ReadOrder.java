@@ -87,10 +87,13 @@ final class ReadOrder {
         Outcome outcome = finished.outcome();
         StoredObject seen = read.seen;
         VersionVector seenOfRows = read.seenOfRows;
-        VersionVector context = outcome instanceof Outcome.Read(var object)
-                ? object.context()
-                : outcome instanceof Outcome.Executed executed ? executed.context() : null;
-        if (context != null && (outcome instanceof Outcome.Executed || seen.hasRows() || !seenOfRows.isEmpty())) {
+        VersionVector context = switch (outcome) {
+            case Outcome.Read(var object) -> object.context();
+            case Outcome.Executed executed -> executed.context();
+            case Outcome.LookedUp lookedUp -> lookedUp.context();
+            default -> null;
+        };
+        if (context != null && (!(outcome instanceof Outcome.Read) || seen.hasRows() || !seenOfRows.isEmpty())) {
             Runnable retry = read.retry;
             if (retry != null && !context.dominates(seenOfRows.merge(seen.context()))) {
                 read.retry = null;

@@ -32,6 +32,7 @@ import io.murmur.leaderless.operation.message.PeerMessage;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.InvariantViolation;
 import io.murmur.machine.Message;
@@ -114,6 +115,10 @@ public enum MessageKind {
     SHOW_KEYS(93, MEMBER, SyncRequest.ShowKeys.class, InspectionBodies::writeShowKeys, InspectionBodies::readShowKeys),
     KEYS_SHOWN(
             94, MEMBER, SyncReply.KeysShown.class, InspectionBodies::writeKeysShown, InspectionBodies::readKeysShown),
+    RUN_MERGES(95, MEMBER, RunRequest.Merges.class, RunBodies::writeMerges, RunBodies::readMerges),
+    RUN_COMPARISONS(96, MEMBER, RunRequest.Comparisons.class, RunBodies::writeComparisons, RunBodies::readComparisons),
+    RUN_ACKNOWLEDGED(
+            97, MEMBER, ReplicaReply.OfRun.class, RunBodies::writeAcknowledgements, RunBodies::readAcknowledgements),
 
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),

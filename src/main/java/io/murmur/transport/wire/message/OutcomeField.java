@@ -43,7 +43,7 @@ final class OutcomeField {
                 Fields.writeFlag(isLastPage, out.i64(nextHash));
             }
             case Outcome.Counted(var keyCounts) -> keyCounts.writeTo(out.u8(COUNTED));
-            case Outcome.Described _ -> throw new InvariantViolation("descriptions of keys are not sent");
+            case Outcome.Described _, Outcome.LookedUp _ -> throw new InvariantViolation("this outcome is not sent");
             case Outcome.Failed(var failure) -> Codes.FAILURE.write(failure, out.u8(FAILED));
         }
     }

@@ -117,7 +117,7 @@ final class TranscriptText {
             case CounterAdd(var amount) -> signed(amount);
             case HyperLogLogAdd(var seen) -> " unite about " + seen.estimate();
             case AddToElement add -> " " + add.name() + " +" + add.amount();
-            case PutElements(_, var entries, _) ->
+            case PutElements(_, var entries, _, _) ->
                 " put " + entries.stream().map(TranscriptText::entry).collect(Collectors.joining(" "));
             case RemoveElements(_, var names) ->
                 " remove " + names.stream().map(name -> "." + name).collect(Collectors.joining(" "));
@@ -145,6 +145,8 @@ final class TranscriptText {
 
     private static String request(ReplicaRequest request) {
         return switch (request) {
+            case ReplicaRequest.Compare _, ReplicaRequest.ReadElement _ ->
+                throw new AssertionError("transcripts have no runs");
             case ReplicaRequest.Execute execute -> "execute on " + execute.keys();
             case ReplicaRequest.CreateEvent create ->
                 "mint "
@@ -189,6 +191,7 @@ final class TranscriptText {
 
     private static String reply(ReplicaReply reply) {
         return switch (reply) {
+            case ReplicaReply.OfRun _ -> throw new AssertionError("transcripts have no runs");
             case ReplicaReply.Executed _ -> "executed";
             case ReplicaReply.NeedsRows _ -> "needs rows";
             case ReplicaReply.NeedsQuorum _ -> "needs a quorum";
@@ -208,6 +211,7 @@ final class TranscriptText {
             case ReplicaReply.PurgeVoted(_, var holds, _) -> holds ? "vouched" : "does not vouch";
             case ReplicaReply.Held(_, var object) -> "held " + object(object);
             case ReplicaReply.HeldDigest _ -> "held a digest";
+            case ReplicaReply.ElementHeld(_, var element, _) -> "held element " + object(element);
             case ReplicaReply.HeldBehind(_, var object) -> "is behind, held " + object(object);
             case ReplicaReply.RowsListed listed -> "rows " + listed.rows();
             case ReplicaReply.Counted(_, var living) -> "counted " + living;
@@ -251,6 +255,7 @@ final class TranscriptText {
     static String outcome(Outcome outcome) {
         return switch (outcome) {
             case Outcome.Executed _ -> "executed";
+            case Outcome.LookedUp(var element, _) -> "looked up " + object(element);
             case Outcome.Described described -> described.toString();
             case Outcome.Read(var object) -> "read " + object(object);
             case Outcome.Written(var past, _, var number) ->

@@ -22,7 +22,7 @@ final class ReadOrderTest {
     private static final Key KEY = Key.of("k");
     private static final Outcome FAILED = new Outcome.Failed(Failure.TRY_AGAIN);
 
-    private static Outcome version(long counter) {
+    private static Outcome.Read version(long counter) {
         Dot dot = new Dot(new ActorId(new NodeId(1), 1), counter);
         return new Outcome.Read(StoredObject.of(VersionVector.EMPTY.with(dot), List.of()));
     }
@@ -62,6 +62,16 @@ final class ReadOrderTest {
         order.finish(order.begin(KEY), version(2), delivered::add);
         order.finish(order.begin(KEY), version(1), delivered::add);
         assertEquals(List.of(version(2), version(1)), delivered);
+    }
+
+    /// A merge would take each element for a deleted one, because the other object lacks it.
+    @Test
+    void doesNotMergeElements() {
+        Outcome first =
+                new Outcome.LookedUp(version(1).object(), version(2).object().context());
+        Outcome second =
+                new Outcome.LookedUp(version(2).object(), version(2).object().context());
+        assertEquals(List.of(second, first), finishBackwards(Safeguards.ALL, second, first));
     }
 
     /// Replies from rows cannot be merged, so the later read is repeated.

@@ -238,7 +238,7 @@ public final class ElementsMatchWrites implements Checker {
 
         private boolean wasReplaced(History.Change put, Value name) {
             return put.isAcknowledged()
-                    && put.mutation() instanceof PutElements(var type, _, _)
+                    && put.mutation() instanceof PutElements(var type, _, _, _)
                     && type != KeyType.SET
                     && changes.stream()
                             .anyMatch(later -> later.mutation() instanceof PutElements elements

@@ -16,6 +16,7 @@ import io.murmur.leaderless.value.change.Terms;
 import io.murmur.machine.Invariant;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -24,10 +25,13 @@ import org.jspecify.annotations.Nullable;
 /// @param entries one or more elements, without duplicate names
 /// @param expiresAt the expiry time for the elements of a new key, in wall-clock milliseconds. With [Lifetime#KEPT],
 ///     the elements share the expiry of the existing elements
-public record PutElements(KeyType type, List<Entry> entries, long expiresAt) implements ElementChange {
+/// @param marksNew whether the number in the reply is a bit set of the new entries, instead of their count
+public record PutElements(KeyType type, List<Entry> entries, long expiresAt, boolean marksNew)
+        implements ElementChange {
 
     /// A flag in the kind byte of an encoded change. It means that an expiry time follows the elements.
     static final int FLAG_EXPIRING = 32;
+    private static final int FLAG_MARKS_NEW = 64;
 
     /// An element and its value.
     ///
@@ -47,6 +51,10 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
 
     public PutElements {
         entries = List.copyOf(entries);
+    }
+
+    public PutElements(KeyType type, List<Entry> entries, long expiresAt) {
+        this(type, entries, expiresAt, false);
     }
 
     public PutElements(KeyType type, List<Entry> entries) {
@@ -96,12 +104,26 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     /// Returns the number of elements that did not exist before.
     @Override
     public long replyNumber(StoredObject before, Terms terms) {
-        return (long) entries.size() - existingIn(before, terms.wallMillis()).size();
+        return replyNumber(existingIn(before, terms.wallMillis()));
+    }
+
+    /// Returns the number in the reply if these of the elements exist already.
+    public long replyNumber(Collection<Value> existing) {
+        if (!marksNew) {
+            return (long) entries.size() - existing.size();
+        }
+        long marks = 0;
+        for (int i = 0; i < entries.size(); i++) {
+            marks |= existing.contains(entries.get(i).name()) ? 0 : 1L << i;
+        }
+        return marks;
     }
 
     @Override
     public void writeTo(BytesWriter out) {
-        out.u8(Element.codeOf(type) | (expiresAt == Lifetime.KEPT ? 0 : FLAG_EXPIRING))
+        out.u8(Element.codeOf(type)
+                        | (expiresAt == Lifetime.KEPT ? 0 : FLAG_EXPIRING)
+                        | (marksNew ? FLAG_MARKS_NEW : 0))
                 .varint(entries.size());
         for (Entry entry : entries) {
             Invariant.check(entry.condition() == null, "a message cannot hold the condition of a score");
@@ -117,20 +139,21 @@ public record PutElements(KeyType type, List<Entry> entries, long expiresAt) imp
     }
 
     static PutElements read(int kind, BytesReader in) {
-        KeyType type = Element.typeOf(kind & ~FLAG_EXPIRING);
+        KeyType type = Element.typeOf(kind & ~(FLAG_EXPIRING | FLAG_MARKS_NEW));
         int count = in.count(in.remaining());
         List<Entry> entries = new ArrayList<>(count);
         for (int i = 0; i < count; i++) {
             Value name = Value.ofOwned(in.bytes());
             entries.add(new Entry(name, type == KeyType.SET ? null : Value.ofOwned(in.bytes())));
         }
+        boolean marksNew = (kind & FLAG_MARKS_NEW) != 0;
         if ((kind & FLAG_EXPIRING) == 0) {
-            return new PutElements(type, entries);
+            return new PutElements(type, entries, Lifetime.KEPT, marksNew);
         }
         long expiresAt = in.i64();
         if (expiresAt <= 0) {
             throw new MalformedBytes("the expiry time of elements must be positive");
         }
-        return new PutElements(type, entries, expiresAt);
+        return new PutElements(type, entries, expiresAt, marksNew);
     }
 }

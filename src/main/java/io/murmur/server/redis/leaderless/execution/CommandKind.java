@@ -37,10 +37,7 @@ enum CommandKind {
             "LREM");
 
     static CommandKind of(CommandFacts facts, Request request, int keyCount, ClusterView cluster) {
-        if (isScript(facts)
-                ? facts.flags().contains("readonly")
-                : IntStream.range(0, keyCount)
-                        .noneMatch(index -> facts.useOfKey(index, request).writes())) {
+        if (isScript(facts) ? facts.flags().contains("readonly") : !writesKey(facts, request, keyCount)) {
             return READ;
         }
         return switch (facts.name()) {
@@ -55,6 +52,15 @@ enum CommandKind {
             case "HSETEX" -> hasBesideFields(request, 2, FIELD_CONDITIONS) ? DECISION : MERGEABLE;
             default -> facts.state() == CommandState.CONDITIONAL ? DECISION : MERGEABLE;
         };
+    }
+
+    private static boolean writesKey(CommandFacts facts, Request request, int keyCount) {
+        for (int index = 0; index < keyCount; index++) {
+            if (facts.useOfKey(index, request).writes()) {
+                return true;
+            }
+        }
+        return false;
     }
 
     static boolean isScript(CommandFacts facts) {

@@ -4,6 +4,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.command.CommandKeys;
+import java.util.ArrayList;
 import java.util.List;
 
 /// A command with its keys and its kind.
@@ -13,9 +14,10 @@ record KeyedCommand(CommandFacts facts, Request request, List<Key> keys, Command
 
     /// @throws CommandError if a key is invalid
     static KeyedCommand of(CommandFacts facts, Request request, int database, ExecutionDependencies dependencies) {
-        List<Key> keys = CommandKeys.positionsOf(facts, request).stream()
-                .map(index -> dependencies.data().arguments().key(request, index, database))
-                .toList();
+        List<Key> keys = new ArrayList<>(1);
+        for (int index : CommandKeys.positionsOf(facts, request)) {
+            keys.add(dependencies.data().arguments().key(request, index, database));
+        }
         return new KeyedCommand(
                 facts, request, keys, CommandKind.of(facts, request, keys.size(), dependencies.cluster()));
     }

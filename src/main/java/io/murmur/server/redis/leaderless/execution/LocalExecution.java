@@ -1,6 +1,7 @@
 package io.murmur.server.redis.leaderless.execution;
 
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.encoding.KeyType;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Aborted;
@@ -16,9 +17,12 @@ import io.murmur.leaderless.execution.VisibleKeys;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.Element;
+import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
+import io.murmur.leaderless.value.type.collection.CollectionView;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
@@ -31,6 +35,7 @@ import io.murmur.server.redis.leaderless.data.ContentReader;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -111,7 +116,7 @@ final class LocalExecution implements VisibleKeys.Source {
         } else {
             List<Key> keys = takeMissing();
             keys.forEach(key -> call.submit(
-                    keys.size() == 1 ? queryOf(keys) : new ClientOperation.Get(key, 0),
+                    keys.size() == 1 ? queryOf(keys, onlyElement()) : new ClientOperation.Get(key, 0),
                     outcome -> onRead(key, outcome)));
         }
     }
@@ -126,9 +131,28 @@ final class LocalExecution implements VisibleKeys.Source {
                 && (missing.size() == 1 || dependencies.areTogether(missing));
     }
 
-    private ClientOperation queryOf(List<Key> keys) {
+    private ClientOperation queryOf(List<Key> keys, @Nullable Element element) {
         return new ClientOperation.Query(
-                keys, new Program(requests(), isTransaction, client, List.of(), Program.Origin.PLAIN).encode(), 0);
+                keys,
+                new Program(requests(), isTransaction, client, List.of(), Program.Origin.PLAIN).encode(),
+                0,
+                element);
+    }
+
+    private @Nullable Element onlyElement() {
+        return isTransaction ? null : Program.onlyElementOf(commands.getFirst().request());
+    }
+
+    /// Returns the reply to an `HGET` that finds its field, which needs no engine. Returns null in all other cases.
+    private @Nullable Reply fieldIn(Key key, StoredObject object) {
+        Element field = object.hasRows() || !commands.getFirst().request().is(0, "HGET") ? null : onlyElement();
+        long wallMillis = dependencies.cluster().wallMillis();
+        Sibling found = field != null && object.typeAt(namespaceOf(key).conflict(), wallMillis) == KeyType.HASH
+                ? CollectionView.find(object, field, wallMillis)
+                : null;
+        return found == null
+                ? null
+                : Reply.bulk(Objects.requireNonNull(found.value()).bytes());
     }
 
     private List<Key> takeMissing() {
@@ -153,11 +177,12 @@ final class LocalExecution implements VisibleKeys.Source {
     }
 
     private void onRead(Key key, Outcome outcome) {
-        if (outcome instanceof Outcome.Read(var object)) {
+        StoredObject object = outcome.object();
+        if (object != null) {
             objects.put(key, object);
             showsRows |= dependencies.data().showsRows(key, object);
         }
-        onReadEnded(outcome instanceof Outcome.Read ? null : ContentReader.replyOf(outcome));
+        onReadEnded(object != null ? fieldIn(key, object) : ContentReader.replyOf(outcome));
     }
 
     private void onReadEnded(@Nullable Reply reply) {
@@ -169,7 +194,8 @@ final class LocalExecution implements VisibleKeys.Source {
             onDone.accept(answer);
         } else if (showsRows) {
             call.submit(
-                    queryOf(List.copyOf(objects.keySet())), outcome -> onDone.accept(ContentReader.replyOf(outcome)));
+                    queryOf(List.copyOf(objects.keySet()), null),
+                    outcome -> onDone.accept(ContentReader.replyOf(outcome)));
         } else {
             execute();
         }

@@ -1,4 +1,4 @@
-package io.murmur.bytes;
+package io.murmur.storage.memory;
 
 import java.lang.foreign.Arena;
 import java.nio.ByteBuffer;
