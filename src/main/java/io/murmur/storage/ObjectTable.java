@@ -49,13 +49,19 @@ public final class ObjectTable {
         byte[] rowKey = Keys.object(partition, key);
         byte[] object = tables.get(Family.OBJECTS, rowKey, readMode);
         // Both rows may have been written between the two reads, so read the object again.
-        if (object == null && tables.get(Family.INDEX, rowKey, readMode) != null) {
+        if (object == null && hasStoredIndexRow(rowKey)) {
             object = tables.get(Family.OBJECTS, rowKey, readMode);
             if (object == null) {
                 throw new StorageFailure("the index has the key, but its object is missing");
             }
         }
         return object;
+    }
+
+    /// A dirty index row always has its object, so only one that RocksDB has can show damage.
+    private boolean hasStoredIndexRow(byte[] rowKey) throws StorageFailure {
+        return database.get(Family.INDEX, rowKey, readMode) != null
+                && tables.get(Family.INDEX, rowKey, readMode) != null;
     }
 
     /// Returns the encoded object of a key if it is small and in memory, and otherwise null.

@@ -105,7 +105,7 @@ public final class Committer implements AutoCloseable {
                 return submit(request);
             }
             commit(List.of(request));
-        } catch (RuntimeException cause) {
+        } catch (RuntimeException | Error cause) {
             fail(new StorageFailure("the committer failed", cause), List.of(request));
         } finally {
             turn.unlock();
@@ -299,11 +299,14 @@ public final class Committer implements AutoCloseable {
             while (stopReason.get() == null && !queue.offer(close, 100, TimeUnit.MILLISECONDS)) {
                 // The queue is full. Retry until the committer has taken a request or has ended.
             }
-            if (stopReason.get() != null) {
-                // A write on another thread has failed, and this one may be waiting for requests.
-                boolean _ = queue.offer(close);
-            }
-            thread.join();
+            do {
+                if (stopReason.get() != null) {
+                    // A write on another thread may have failed and emptied the queue, for which this one waits.
+                    boolean _ = queue.offer(close);
+                }
+                thread.join(100);
+            } while (thread.isAlive());
+
         } catch (InterruptedException stopped) {
             Thread.currentThread().interrupt();
         }

@@ -7,6 +7,7 @@ import io.murmur.storage.log.LogFull;
 import io.murmur.storage.rocks.BatchWriter;
 import io.murmur.storage.rocks.Committer;
 import io.murmur.storage.rocks.Database;
+import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Reclaimable;
 import io.murmur.storage.rocks.StorageSettings;
 import java.io.IOException;
@@ -119,6 +120,11 @@ public final class Tables implements BatchWriter, Reclaimable {
             throw full;
         } catch (IOException cause) {
             throw fail("a write failed", cause);
+        } catch (RuntimeException | Error cause) {
+            // The cache may hold half of the batch, which no checkpoint may write.
+            failure = new StorageFailure("a write did not complete", cause);
+            throw cause;
+
         } finally {
             writeLock.unlock();
         }
@@ -200,7 +206,8 @@ public final class Tables implements BatchWriter, Reclaimable {
     }
 
     private Sealed seal(BatchLog current) throws StorageFailure, LogFull {
-        if (!disk.canFit().test(2 * cache.active().bytes())) {
+        // Dot rows are not in the pool's memory, and take twice their size in RocksDB's log.
+        if (!disk.canFit().test(2 * (cache.active().bytes() + 2 * cache.active().bytesOf(Family.DOTS)))) {
             throw new LogFull();
         }
         try {
