@@ -167,7 +167,8 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMemtableWholeKeyFiltering(hasPointLookups)
                 .setMemtablePrefixBloomSizeRatio(hasPointLookups ? MEMTABLE_FILTER_SHARE : 0)
                 .setWriteBufferSize(memtableBytes)
-                .setMaxBytesForLevelBase(LEVEL_BASE_MEMTABLES * memtableBytes)
+                .setMaxBytesForLevelBase(Math.max(
+                        LEVEL_BASE_MEMTABLES * memtableBytes, family == Family.OBJECTS ? settings.baseLevelBytes() : 0))
                 .setLevelCompactionDynamicLevelBytes(true)
                 .setCompressionType(CompressionType.LZ4_COMPRESSION);
         return family.id() < Family.OBJECTS.id() ? forJournal(options) : options;

@@ -33,6 +33,13 @@ public record StorageSettings(
         return Math.min(Math.min(memtableBytes, rowCacheBytes() / 8 * 5), CHECKPOINT_BYTES_MAX);
     }
 
+    /// Returns the size of the base level of objects. Four checkpoints start a compaction, which merges them with
+    /// that level. A level of their size saves a quarter of all compaction, but both together must fit into the
+    /// reserve.
+    long baseLevelBytes() {
+        return Math.min(4 * checkpointBytes(), reserveBytes - 4 * checkpointBytes());
+    }
+
     /// Returns the growth of the log at which a checkpoint begins. Each record takes at least a page.
     public long checkpointLogBytes() {
         return Math.min(logBytesMax / 2, 3 * checkpointBytes());
