@@ -36,6 +36,7 @@ final class Workloads {
     private static final int WARM_UP_PASSES = 3;
 
     private static final double PEER_WARM_UP_SECONDS = 0.3;
+    private static final double FIRST_LOAD_SECONDS_MAX = 10;
     private static final double QUIET_SECONDS_MAX = 2;
     private static final double QUIET_AFTER_LARGE_LOAD_SECONDS_MAX = 60;
     private static final int MEMBERS_PER_KEY = 3;
@@ -68,6 +69,9 @@ final class Workloads {
 
     /// Gives each turn of new keys other keys.
     private final SplittableRandom seeds = new SplittableRandom(1);
+
+    /// The rates of clusters that have just started, one per line.
+    private final List<String> firstLoads = new ArrayList<>();
 
     private final CheckedKeys largeKeys;
     private final Map<String, RedisBenchmark> benchmarks = new HashMap<>();
@@ -120,6 +124,7 @@ final class Workloads {
         for (Group group : rows.stream().map(Workload::group).distinct().toList()) {
             lines.add(describe(group));
         }
+        lines.addAll(firstLoads);
         for (Target target : targets) {
             lines.add(target.name() + ": a server's resident memory peaked at " + peakMib(target) + " MiB");
         }
@@ -150,6 +155,11 @@ final class Workloads {
 
     Results<Workload> measure() throws IOException, InterruptedException {
         for (Target target : targets) {
+            if (has(Group.LEADERLESS) && !target.name().equals(Workload.ACTIVE_SET.peer())) {
+                measureFirstLoad(target);
+            }
+        }
+        for (Target target : targets) {
             fill(target);
         }
         double warmUpSeconds = (double) settings.warmUpSeconds() / rows.size() / WARM_UP_PASSES;
@@ -167,6 +177,18 @@ final class Workloads {
             results.add(row, target.name(), turn.measured().apply(meter));
         });
         return results;
+    }
+
+    /// Measures nodes whose JIT compiler has not seen any client yet.
+    private void measureFirstLoad(Target target) throws IOException, InterruptedException {
+        double seconds = Math.min(FIRST_LOAD_SECONDS_MAX, settings.warmUpSeconds());
+        Turn turn = run(Workload.ACTIVE_SET, target, seconds, RoundListener.NONE, "first load");
+        firstLoads.add(String.format(
+                Locale.ROOT,
+                "%s: %,.0f SET/s in the first %.0f s of load after the start",
+                target.name(),
+                turn.perSecond(),
+                seconds));
     }
 
     private void fill(Target target) throws IOException, InterruptedException {
@@ -205,7 +227,6 @@ final class Workloads {
     }
 
     private Turns turnsInNamespace(Workload row, Target target, double seconds) {
-
         var keys = new KeySpace(prefixOf(target), row.names(space.keys()), space.valueBytes());
         Generator generator = row == Workload.ACTIVE_NEW_KEYS ? new Generator(seeds.nextLong()) : new Generator();
         return new Turns(keys, Math.max(0.001, seconds), settings.threads(), progress, generator);
