@@ -4,6 +4,9 @@
 /// prepares in advance and reuses. [Recovery] reads them at startup, and distinguishes an unsynced end from damage.
 /// The file format is in [Sector], [Segment] and [SegmentList] (`src/main/java/io/murmur/storage/FORMATS.md`, "Log").
 ///
+/// The kernel writes whole pages, so small records cost log space but no disk time. The last page of a record is padded
+/// with zeros, because Linux would read an uncached page before changing part of it.
+///
 /// Invariants:
 ///
 /// - A record is reported as durable only after all files that hold it or earlier records have been synced.

@@ -8,7 +8,7 @@ import io.murmur.bytes.BytesWriter;
 /// one native call.
 ///
 /// Source: RocksDB `db/write_batch.cc`, comment "WriteBatch::rep_": tag, column family (varint32), length-prefixed
-/// key, length-prefixed value. A test compares the bytes with those of RocksDB.
+/// key, length-prefixed value. Check it when you upgrade RocksDB. A test compares the bytes.
 public final class WriteOperations {
 
     /// Length of the header: sequence number (8 bytes) and number of operations (4), both little-endian.
