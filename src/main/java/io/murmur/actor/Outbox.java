@@ -103,10 +103,7 @@ public final class Outbox {
     private void deliverLocally(NodeId self, Message message, Timing timing) {
         if (!routes.local().deliver(self, message, timing)) {
             // The receiver's inbox is full. If the message is a request, its sender gets a refusal.
-            Message refusal = Overload.refusalOf(message);
-            if (refusal != null) {
-                routes.local().deliver(self, refusal);
-            }
+            Overload.refusalsOf(message).forEach(refusal -> routes.local().deliver(self, refusal));
         }
     }
 

@@ -151,7 +151,7 @@ record MessageDispatcher(
         if (part.size() > 0 && !from.equals(self)) {
             boolean _ = lanes.get(lane).offer(command);
         } else if (part.size() > 0 && !lanes.get(lane).offerWithReserve(command)) {
-            deliver(self, Overload.refusalOfAll(part));
+            Overload.refusalsOf(part).forEach(refusal -> deliver(self, refusal));
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.TreeMap;
 import java.util.function.LongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Gatherers;
+import java.util.stream.LongStream;
 
 /// Runs a range of seeds of the leaderless [Simulation]. The test fails if a run breaks a guarantee, or if a checker
 /// evaluated too few cases in all runs together.
@@ -121,7 +122,8 @@ enum LeaderlessSeeds {
 
     private static Verdicts runAll(Seeds seeds, LongFunction<Simulation.Result> simulation) {
         var judged = new Verdicts();
-        World.halfWithRuns(seeds)
+        LongStream.concat(seeds.stream(), World.halfWithRuns(seeds))
+                .distinct()
                 .boxed()
                 .gather(Gatherers.windowFixed(BATCH_SEEDS))
                 .forEach(batch -> {

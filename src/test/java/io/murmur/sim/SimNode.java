@@ -546,7 +546,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         if (client != null) {
             cluster.ended(1, outcome);
             LatencyChecks.check(client.trace(), cluster.history());
-            cluster.world().result(SimWire.bytesOf(outcome));
+            // The outcome of a lookup has no encoding.
+            Outcome sent =
+                    outcome instanceof Outcome.LookedUp lookedUp ? new Outcome.Read(lookedUp.element()) : outcome;
+            cluster.world().result(SimWire.bytesOf(sent));
             client.whenDone().accept(outcome);
         }
     }

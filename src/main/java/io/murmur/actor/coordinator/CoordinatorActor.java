@@ -17,6 +17,7 @@ import io.murmur.machine.Now;
 import io.murmur.machine.dialogue.DialogueTable;
 import io.murmur.machine.trace.OperationTrace;
 import java.time.Duration;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -167,9 +168,19 @@ public final class CoordinatorActor extends AbstractMatchingBehavior<Coordinator
     private void handle(Command command) {
         switch (command) {
             case Command.Submit submit -> submit(submit);
-            case Command.Retry(var submit) -> submit(submit);
+            case Command.Retry(var submit) -> submitAgain(submit);
             case Command.Input(var input) -> runMachine(input);
             case Command.Drain _, TickDue _ -> {}
+        }
+    }
+
+    private void submitAgain(Command.Submit first) {
+        long remainingMillis =
+                first.timeoutMillis() - TimeUnit.NANOSECONDS.toMillis(now.nanos() - first.arrivedNanos());
+        if (remainingMillis > 0) {
+            submit(new Command.Submit(first.operation(), remainingMillis, first.receiver(), first.arrivedNanos()));
+        } else {
+            first.receiver().onOutcome(new Outcome.Failed(Failure.TRY_AGAIN), null);
         }
     }
 

@@ -107,8 +107,12 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
         /// Requests are waiting in the inbox.
         record Drain() implements Command {}
 
-        /// Returns the size of the object to merge, or 0 if the command has none.
+        /// Returns the size of the objects to merge.
         default long objectBytes() {
+            if (this instanceof Run run && run.changes() instanceof RunRequest.Merges merges) {
+                return merges.bytes();
+            }
+
             ReplicaRequest request = this instanceof Change change ? change.request() : null;
             return request instanceof ReplicaRequest.Merge merge
                     ? merge.object().memoryBytes()

@@ -116,10 +116,7 @@ public final class FrameIntake {
 
     private void deliver(NodeId sender, FramedMessage framed) {
         if (!routes.local().deliver(sender, framed.message(), framed.timing())) {
-            Message refusal = Overload.refusalOf(framed.message());
-            if (refusal != null) {
-                outbox.send(sender, refusal);
-            }
+            Overload.refusalsOf(framed.message()).forEach(refusal -> outbox.send(sender, refusal));
         }
     }
 }

@@ -57,10 +57,7 @@ final class TransferOutputs implements Outputs<TransferResult> {
             return;
         }
         if (!local.deliver(arrived.from(), framed.message(), framed.timing())) {
-            Message refusal = Overload.refusalOf(framed.message());
-            if (refusal != null) {
-                outbox.send(arrived.from(), refusal);
-            }
+            Overload.refusalsOf(framed.message()).forEach(refusal -> outbox.send(arrived.from(), refusal));
         }
     }
 

@@ -182,6 +182,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             return false;
         }
         Element element = operation instanceof ClientOperation.Query query
+                        && !ticket.isForwarded()
                         && keyRequests.rows().wasLarge(query.key())
                 ? query.element()
                 : null;

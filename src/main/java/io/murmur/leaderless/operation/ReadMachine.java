@@ -83,7 +83,11 @@ final class ReadMachine implements RequestMachine {
     /// The query that this read serves unless its key turns out to be large, or null for a plain read.
     private ClientOperation.@Nullable Query query;
 
+    /// The object whose digest a run has sent to the replicas of the first round, or null.
+    private @Nullable StoredObject compared;
+
     private @Nullable Successor successor;
+
     private long heldBytes;
     private long retryNanos;
 
@@ -147,6 +151,8 @@ final class ReadMachine implements RequestMachine {
                     evaluateReplies(now, out);
                 }
             }
+            case ReplicaReply.Stored _
+            when compared != null && phase() == 0 -> onObject(from, compared, false, now, out);
             case ReplicaReply.Stored(_, var extraState) -> onRepairStored(from, extraState, now, out);
             case ReplicaReply.Refused(_, var reason)
             when reason == Refusal.SEEN_BEFORE && repairRound != null && repairRound.recordPurged(from) -> {
@@ -344,6 +350,11 @@ final class ReadMachine implements RequestMachine {
         if (!stopAskingExtraReplicas(now, out)) {
             replies.askUnanswered(ticket.remainingMillis(now), out);
         }
+    }
+
+    /// Continues a read of a run, whose replicas confirm that they hold this object instead of sending it.
+    void adoptComparison(StoredObject local) {
+        compared = local;
     }
 
     void serve(ClientOperation.Query served) {

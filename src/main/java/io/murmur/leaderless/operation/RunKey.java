@@ -107,11 +107,13 @@ final class RunKey implements RequestMachine {
         machine.begin(since, nowhere);
         if (local instanceof ReplicaReply.EventCreated) {
             machine.onReply(plan.target().self(), local, since, nowhere);
+        } else if (local instanceof ReplicaReply.Held held && machine instanceof ReadMachine reader) {
+            reader.adoptComparison(held.object());
         }
+
         for (int index = 0; index < plan.asked().size(); index++) {
             if ((confirmed & 1 << index) != 0) {
-                ReplicaReply reply = local instanceof ReplicaReply.Held ? local : new ReplicaReply.Stored(correlation);
-                machine.onReply(plan.asked().get(index), reply, since, nowhere);
+                machine.onReply(plan.asked().get(index), new ReplicaReply.Stored(correlation), since, nowhere);
             }
         }
     }

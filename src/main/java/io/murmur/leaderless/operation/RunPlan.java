@@ -69,6 +69,11 @@ record RunPlan(
         return current == targets || (!current.isOutdated(target) && current.canReach(quorum, target));
     }
 
+    /// Returns the time that the links add to a timeout.
+    long allowanceMillis() {
+        return target.distances().allowanceMillis(asked, asked.size());
+    }
+
     Routing routing(long correlation) {
         return new Routing(correlation, target.partition(), target.epoch());
     }

@@ -328,7 +328,10 @@ final class Runs {
     ///
     /// @param resendMillis how long a write waits for a replica
     boolean isOverdue(RunKey key, Targets targets, long resendMillis, Now now) {
-        long millis = key.plan().read() == null ? Math.max(resendMillis, limits.resendMillis()) : limits.hedgeMillis();
-        return key.hasWaited(millis, now) || !key.plan().holdsIn(targets);
+        RunPlan plan = key.plan();
+        long millis = plan.read() == null
+                ? Math.max(resendMillis, limits.resendMillis() + plan.allowanceMillis())
+                : limits.hedgeMillis() + plan.allowanceMillis();
+        return key.hasWaited(millis, now) || !plan.holdsIn(targets);
     }
 }

@@ -18,6 +18,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
@@ -94,6 +95,27 @@ class FarReplicasTest {
     private static long correlationOf(List<Output<Outcome>> sent) {
         var send = assertInstanceOf(Output.Send.class, sent.getFirst());
         return assertInstanceOf(ReplicaRequest.class, send.message()).routing().correlation();
+    }
+
+    /// Starts a run with one operation, and returns its correlation id.
+    private long startRun(ClientOperation operation) {
+        coordinator.beginBatch();
+        assertEquals(List.of(), submit(operation));
+        var send = assertInstanceOf(
+                Output.Send.class, tell(new CoordinatorInput.BatchEnded()).getFirst());
+        return assertInstanceOf(RunRequest.class, send.message()).routingAt(0).correlation();
+    }
+
+    @Test
+    void readOfRunWaitsForFarReplicaAndAcceptsLateConfirmation() {
+        setLinkMillis(80, 300);
+        long correlation = startRun(new ClientOperation.Get(KEY, 0));
+        assertEquals(List.of(B), receivers(reply(A, new ReplicaReply.Held(correlation, VALUE))));
+        assertEquals(List.of(), askedAt(179));
+        assertEquals(List.of(B, C), askedAt(180));
+        assertEquals(
+                List.of(new Output.Answer<Outcome>(tickets, new Outcome.Read(VALUE))),
+                reply(B, new ReplicaReply.Stored(correlation)));
     }
 
     @Test

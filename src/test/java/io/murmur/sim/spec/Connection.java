@@ -11,6 +11,7 @@ import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.execution.Program;
 import io.murmur.leaderless.execution.ProgramResult;
 import io.murmur.leaderless.execution.QueryResult;
+import io.murmur.leaderless.operation.CombinedWrite;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
@@ -122,11 +123,30 @@ final class Connection {
         } else if (first.verb() == Verb.PERSIST) {
             persist(node, key.key(), whenDone);
         } else {
-            submit(
-                    node,
-                    put(key.key(), Objects.requireNonNull(mutationOf(first)), null),
-                    outcome -> whenDone.accept(answerOf(first.verb(), outcome)));
+            Mutation mutation = Objects.requireNonNull(mutationOf(first));
+            if (mutation instanceof PutElements elements && world.usesRuns() && !hasSession && sequence % 2 == 0) {
+                putCombined(node, key.key(), elements, whenDone);
+            } else {
+                submit(node, put(key.key(), mutation, null), done -> whenDone.accept(answerOf(first.verb(), done)));
+            }
         }
+    }
+
+    /// Writes each element as a client of its own would, in one [CombinedWrite].
+    private void putCombined(int node, Key key, PutElements elements, Consumer<Answer> whenDone) {
+        CombinedWrite combined = new CombinedWrite();
+        for (PutElements.Entry entry : elements.entries()) {
+            if (!combined.add(put(key, new PutElements(elements.type(), List.of(entry)), null))) {
+                submit(node, put(key, elements, null), outcome -> whenDone.accept(answerOf(Verb.SADD, outcome)));
+                return;
+            }
+        }
+        submit(node, combined.operation(), outcome -> {
+            long added = combined.split(outcome).stream()
+                    .mapToLong(part -> part instanceof Outcome.Written written ? written.number() : 0)
+                    .sum();
+            whenDone.accept(outcome instanceof Outcome.Written ? Answer.of(Reply.number(added)) : failureOf(outcome));
+        });
     }
 
     /// Executes a transaction, and waits for its replies.
@@ -332,7 +352,7 @@ final class Connection {
         return new Program(requests, isTransaction, Client.forDatabase(0), List.of(), Program.Origin.PLAIN).encode();
     }
 
-    private ClientOperation.OfKey put(Key key, Mutation mutation, @Nullable CausalPast past) {
+    private ClientOperation.Put put(Key key, Mutation mutation, @Nullable CausalPast past) {
         return new ClientOperation.Put(key, mutation, past, nextId(), AttemptCount.ONLY, 0);
     }
 

@@ -78,6 +78,14 @@ public sealed interface RunRequest extends Message {
     /// The second step of writes.
     record Merges(List<EncodedMerge> merges) implements Changes {
 
+        public long bytes() {
+            long bytes = 0;
+            for (EncodedMerge merge : merges) {
+                bytes += merge.body().length();
+            }
+            return bytes;
+        }
+
         @Override
         public int size() {
             return merges.size();

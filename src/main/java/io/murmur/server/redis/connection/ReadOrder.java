@@ -91,7 +91,7 @@ final class ReadOrder {
             case Outcome.Read(var object) -> object.context();
             case Outcome.Executed executed -> executed.context();
             case Outcome.LookedUp lookedUp -> lookedUp.context();
-            default -> null;
+            case Outcome.Written _, Outcome.Described _, Outcome.Listed _, Outcome.Counted _, Outcome.Failed _ -> null;
         };
         if (context != null && (!(outcome instanceof Outcome.Read) || seen.hasRows() || !seenOfRows.isEmpty())) {
             Runnable retry = read.retry;

@@ -1,5 +1,6 @@
 package io.murmur.transport.wire.message;
 
+import io.murmur.bytes.ByteSlice;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
@@ -37,8 +38,9 @@ final class RunBodies {
         return new RunRequest.Merges(readAll(in, merge -> merge.routing().correlation(), RunBodies::readMerge));
     }
 
+    /// Copies the body. A slice would keep its whole frame in memory while it waits for the lane.
     private static EncodedMerge readMerge(BytesReader in) {
-        return new EncodedMerge(Fields.readRouting(in), in.slice(in.count(in.remaining())));
+        return new EncodedMerge(Fields.readRouting(in), ByteSlice.ofOwned(in.bytes()));
     }
 
     static void writeComparisons(RunRequest.Comparisons run, BytesWriter out) {
