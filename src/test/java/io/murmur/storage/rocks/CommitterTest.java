@@ -77,6 +77,38 @@ class CommitterTest {
         assertFalse(isAnsweredBeforeSyncEnds());
     }
 
+    @Test
+    void writesOnTheCallersThreadOnlyWhileIdle() throws Exception {
+        committer.start();
+        writer.release(1);
+        assertTrue(committer.writeIfIdle(request()).isDone());
+        writer.awaitEntered();
+
+        CompletableFuture<Void> first = committer.submit(request());
+        writer.awaitEntered();
+        CompletableFuture<Void> second = committer.writeIfIdle(request());
+        assertFalse(first.isDone() || second.isDone());
+        writer.release(2);
+
+        second.get(PATIENCE_SECONDS, TimeUnit.SECONDS);
+        assertEquals(13, committer.chain());
+    }
+
+    /// The batch may be in the log, and half of it in the cache.
+    @Test
+    void stopsAfterAnErrorOnTheCallersThread() {
+        BatchWriter broken = (_, _) -> {
+            throw new OutOfMemoryError("native");
+        };
+        committer = new Committer(broken, 10, counters, new CommitterRules(64, _ -> true, Safeguards.ALL, fatal::add));
+        committer.start();
+
+        assertTrue(committer.writeIfIdle(request()).isCompletedExceptionally());
+
+        assertEquals(1, fatal.size());
+        assertTrue(committer.submit(request()).isCompletedExceptionally());
+    }
+
     /// The same check without the safeguard must see the difference.
     @Test
     void answersBeforeSyncWithoutSafeguard() throws Exception {
