@@ -4,6 +4,7 @@ import com.typesafe.config.Config;
 import com.typesafe.config.ConfigException;
 import com.typesafe.config.ConfigObject;
 import com.typesafe.config.ConfigValue;
+import io.murmur.storage.rocks.StorageSettings;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -193,7 +194,9 @@ final class MemoryDefaults {
         raise(MEMTABLES, Math.min(values.size(STORAGE_CACHE) / 4, MEMTABLE_BYTES_MAX));
         raise("storage.log-max", 3 * values.size(MEMTABLES));
         // The reserve holds the writes in progress, and the compaction of the newest table files.
-        raise("storage.reserve", Math.max(4 * values.size(MEMTABLES), 8 * values.size(WRITE_BUFFER)));
+        long newestFileBytes = Math.max(
+                values.size(WRITE_BUFFER), Math.min(values.size(MEMTABLES), StorageSettings.CHECKPOINT_BYTES_MAX));
+        raise("storage.reserve", Math.max(4 * values.size(MEMTABLES), 8 * newestFileBytes));
     }
 
     private void fillLimits() {

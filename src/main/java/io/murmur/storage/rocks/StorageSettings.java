@@ -15,7 +15,7 @@ public record StorageSettings(
     private static final int TABLES_MAX = 512;
 
     /// Limits the time of a start after a crash.
-    private static final long CHECKPOINT_BYTES_MAX = 64 * MIB;
+    public static final long CHECKPOINT_BYTES_MAX = 64 * MIB;
 
     private static final long SMALL_OBJECT_CACHE_BYTES_MAX = 128 * MIB;
 
