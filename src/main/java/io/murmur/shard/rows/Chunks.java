@@ -32,7 +32,6 @@ final class Chunks {
 
     /// @param slotPages the number of pages that the [SlotTable] may allocate, in addition to the chunks
     Chunks(long bytes, int chunkBytes, int slotPages) {
-
         this.all = new Chunk[Math.toIntExact(bytes / chunkBytes) + 1];
         // Connections also need direct buffers, so a large cache must not use them up.
         this.slabs = new Slabs(
