@@ -32,6 +32,7 @@ final class SpaceSample {
 
     private static final int WINDOWS = 64;
     private static final long WINDOW_BYTES = 8 << 10;
+    private static final int WINDOW_LOOKUPS = 32;
 
     /// The number of leading key bytes that can tell windows apart.
     private static final int KEY_BYTES_MAX = 48;
@@ -188,7 +189,6 @@ final class SpaceSample {
     private double evaluate(ReadOptions read) throws RocksDBException {
         double dead = 0;
         int weights = 0;
-        byte[] noValue = {};
         for (Window window : windows) {
             // RocksDB locates a block at a key that may follow its last row. So the huge row that makes a window
             // large may lie just before that window.
@@ -197,16 +197,30 @@ final class SpaceSample {
                         .max(Map.Entry.comparingByValue())
                         .ifPresent(largest -> window.rows.putIfAbsent(largest.getKey(), largest.getValue()));
             }
-            long liveBytes = 0;
-            for (Map.Entry<byte[], Long> row : window.rows.entrySet()) {
-                int length = rocks.get(family, read, row.getKey(), noValue);
-                liveBytes += length == RocksDB.NOT_FOUND ? 0 : Math.min(row.getValue(), row.getKey().length + length);
-            }
             if (!window.rows.isEmpty()) {
-                dead += window.weight * (1 - (double) liveBytes / window.rowBytes());
+                dead += window.weight * deadShareOf(window, read);
                 weights += window.weight;
             }
         }
         return weights == 0 ? 0 : dead / weights;
+    }
+
+    /// Looks up the rows at equal distances in bytes. A window may have thousands, and each lookup reads whole blocks.
+    private double deadShareOf(Window window, ReadOptions read) throws RocksDBException {
+        double lookupsPerByte = (double) WINDOW_LOOKUPS / window.rowBytes();
+        byte[] noValue = {};
+        double dead = 0;
+        long offset = 0;
+        for (Map.Entry<byte[], Long> row : window.rows.entrySet()) {
+            long bytes = row.getValue();
+            long points = Math.round((offset + bytes) * lookupsPerByte) - Math.round(offset * lookupsPerByte);
+            offset += bytes;
+            if (points > 0) {
+                int length = rocks.get(family, read, row.getKey(), noValue);
+                long liveBytes = length == RocksDB.NOT_FOUND ? 0 : Math.min(bytes, row.getKey().length + length);
+                dead += points * (1 - (double) liveBytes / bytes);
+            }
+        }
+        return dead / WINDOW_LOOKUPS;
     }
 }
