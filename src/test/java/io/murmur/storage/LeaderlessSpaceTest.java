@@ -15,6 +15,7 @@ import io.murmur.storage.tables.Tables;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -47,6 +48,30 @@ final class LeaderlessSpaceTest {
                     () -> Directories.listEntries(folder.resolve("db/journal")).size() <= 4);
             space.inspectSpace(false, _ -> true);
             assertFalse(space.compactIfDue(_ -> true));
+        }
+    }
+
+    /// RocksDB sees no write between two checkpoints, although clients keep the node busy.
+    @Test
+    void postponesCompactionWhileWritesWaitForCheckpoint(@TempDir Path folder) throws Exception {
+        try (OpenTables tables = new OpenTables(folder.resolve("db"), StorageSettings.DEFAULT, Safeguards.ALL)) {
+            Tables space = tables.tables();
+            write(tables, 10, 1_000_000);
+            idle(space);
+            write(tables, 24_000, 400);
+            space.checkpoint();
+
+            for (int inspection = 0; inspection < 3; inspection++) {
+                for (int batch = 0; batch < 120; batch++) {
+                    write(tables, 1, 100_000);
+                }
+                space.inspectSpace(false, _ -> true);
+                assertFalse(space.compactIfDue(_ -> true));
+            }
+
+            idle(space);
+            long objects = tables.database().estimatedBytes(Family.OBJECTS);
+            assertTrue(objects < 14 * MIB, objects + " bytes of objects");
         }
     }
 

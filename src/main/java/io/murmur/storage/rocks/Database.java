@@ -116,9 +116,13 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMaxLogFileSize(1L << 20));
         List<ColumnFamilyDescriptor> descriptors = new ArrayList<>();
         for (Family family : Family.values()) {
-            ColumnFamilyOptions ofFamily = familyOptions(family, cache, settings);
+            BlockBasedTableConfig table = tableFormat(family, cache);
+            ColumnFamilyOptions ofFamily = familyOptions(family, settings).setTableFormatConfig(table);
             descriptors.add(new ColumnFamilyDescriptor(family.nameBytes(), ofFamily));
-            fileOptions.put(family, closeLater(new Options(options, ofFamily)));
+            // A checkpoint's file goes to level 0, whose filters stay in memory. Every lookup checks them all, which
+            // takes a fraction of the time if they are not split.
+            table.setPartitionFilters(false).setIndexType(IndexType.kBinarySearch);
+            fileOptions.put(family, closeLater(new Options(options, ofFamily).setTableFormatConfig(table)));
         }
         try {
             this.rocks = readOnly
@@ -139,10 +143,13 @@ public final class Database implements BatchWriter, AutoCloseable {
         return Objects.requireNonNull(DBOptions.getDBOptionsFromProps(properties), "RocksDB must support the option");
     }
 
-    private ColumnFamilyOptions familyOptions(Family family, Cache cache, StorageSettings settings) {
-        // Every write of a new key looks it up in these families, where it does not exist yet. Bloom filters answer
-        // such lookups without reading the disk.
-        boolean hasPointLookups = family == Family.OBJECTS || family == Family.INDEX;
+    /// Every write of a new key looks it up in these families, where it does not exist yet. Bloom filters answer
+    /// such lookups without reading the disk.
+    private static boolean hasPointLookups(Family family) {
+        return family == Family.OBJECTS || family == Family.INDEX;
+    }
+
+    private BlockBasedTableConfig tableFormat(Family family, Cache cache) {
         BlockBasedTableConfig table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(BLOCK_BYTES)
@@ -152,10 +159,15 @@ public final class Database implements BatchWriter, AutoCloseable {
                 .setMetadataBlockSize(METADATA_BLOCK_BYTES)
                 .setPinTopLevelIndexAndFilter(true)
                 .setFormatVersion(6);
-        if (hasPointLookups) {
+        if (hasPointLookups(family)) {
             table.setFilterPolicy(closeLater(new BloomFilter(FILTER_BITS_PER_KEY)))
                     .setPartitionFilters(true);
         }
+        return table;
+    }
+
+    private ColumnFamilyOptions familyOptions(Family family, StorageSettings settings) {
+        boolean hasPointLookups = hasPointLookups(family);
         ColumnFamilyOptions options = closeLater(optionsFor(family));
         if ((hasPointLookups || family == Family.DOTS) && settings.memtableBytes() >= 2 * MEMTABLE_BYTES_MIN) {
             options.setArenaBlockSize(ARENA_BLOCK_BYTES);
@@ -163,8 +175,7 @@ public final class Database implements BatchWriter, AutoCloseable {
         // Each family fills one memtable while another is flushed.
         long memtableBytes = Math.clamp(
                 settings.memtableBytes() / (2 * LEVEL_BASE_MEMTABLES), MEMTABLE_BYTES_MIN, MEMTABLE_BYTES_MAX);
-        options.setTableFormatConfig(table)
-                .setMemtableWholeKeyFiltering(hasPointLookups)
+        options.setMemtableWholeKeyFiltering(hasPointLookups)
                 .setMemtablePrefixBloomSizeRatio(hasPointLookups ? MEMTABLE_FILTER_SHARE : 0)
                 .setWriteBufferSize(memtableBytes)
                 .setMaxBytesForLevelBase(Math.max(
@@ -293,6 +304,12 @@ public final class Database implements BatchWriter, AutoCloseable {
         } finally {
             readLock.unlock();
         }
+    }
+
+    /// Records a write that a later checkpoint will bring. Otherwise the time between two checkpoints would look
+    /// idle, and [DeadSpace] would compact under load.
+    public void expectWrite(long bytes) {
+        deadSpace.addWritten(bytes);
     }
 
     private StorageFailure writeFailure(Exception cause) {

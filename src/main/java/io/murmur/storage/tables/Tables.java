@@ -149,6 +149,8 @@ public final class Tables implements BatchWriter, Reclaimable {
         }
         chain = batchChain;
         cache.apply(batch);
+        database.expectWrite(batch.length);
+
         writtenBytes = current.bytes();
         isCacheFull = cache.isFull();
         isCheckpointDue = cache.active().bytes() >= settings.checkpointBytes()
