@@ -63,7 +63,7 @@ public final class Turns {
         }
     }
 
-    /// Writes every key once.
+    /// Writes every key once, with the scenario's command if it has one.
     ///
     /// @param writes gives the number of connections, and the number of requests in flight on each
     public void fill(Target target, Scenario writes) throws IOException, InterruptedException {
@@ -133,7 +133,7 @@ public final class Turns {
         long leadMillis = scenario.flood() ? FLOOD_LEAD_MILLIS : LEAD_MILLIS;
         return new Round(
                 target.addresses(),
-                address -> aim == Round.Purpose.FILL
+                address -> aim == Round.Purpose.FILL && scenario.command().isEmpty()
                         ? target.fillingCodec(address, space)
                         : codecOf(scenario, target, address),
                 space,

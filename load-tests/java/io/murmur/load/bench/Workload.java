@@ -155,6 +155,24 @@ enum Workload {
         return new Scenario(this == ACTIVE_GET ? 100 : 0, false, connections, depth, 0, false, command);
     }
 
+    /// Returns the pipelines that write the keys of a row of the group `LEADERLESS`.
+    Scenario filling(String prefix) {
+        return new Scenario(
+                0,
+                false,
+                LEADERLESS_CONNECTIONS,
+                PIPELINE_DEPTH,
+                0,
+                false,
+                scenario(prefix).command());
+    }
+
+    /// Returns whether a row of the group `LEADERLESS` chooses among `--keys` keys.
+    boolean usesAllKeys() {
+        return !EnumSet.of(ACTIVE_HOT_KEY, ACTIVE_HGET, ACTIVE_HSET, ACTIVE_NEW_KEYS)
+                .contains(this);
+    }
+
     /// Returns among how many keys or fields a row of the group `LEADERLESS` chooses.
     ///
     /// @param keys the value of `--keys`

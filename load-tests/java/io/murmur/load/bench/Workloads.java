@@ -146,7 +146,7 @@ final class Workloads {
             case ACTIVE -> "active writes: 200 connections with one request each, to all three nodes of each store";
             case LEADERLESS ->
                 "active beside raft: two namespaces of one cluster, with 50 connections at each node; a pipeline has 16"
-                        + " requests in flight";
+                        + " requests in flight; the rows run one after another, and each first writes its keys once";
             case LARGE ->
                 "many keys: " + settings.largeKeys() + " keys with verified values, read by 200 connections to the"
                         + " leader or primary";
@@ -169,14 +169,29 @@ final class Workloads {
             run(row, target, seconds, RoundListener.NONE, "warm-up");
         });
         Results<Workload> results = new Results<>();
-        Turns.each(settings.rounds(), rows, targets, (row, target, round) -> {
+        if (has(Group.LEADERLESS)) {
+            // Together the rows exceed the cache, and one would pay for the compactions of another.
+            for (Workload row : rows) {
+                for (Target target : targets) {
+                    fillKeys(row, target);
+                }
+                measureRounds(List.of(row), results);
+            }
+        } else {
+            measureRounds(rows, results);
+        }
+        return results;
+    }
+
+    private void measureRounds(List<Workload> steps, Results<Workload> results)
+            throws IOException, InterruptedException {
+        Turns.each(settings.rounds(), steps, targets, (row, target, round) -> {
             // Work left over from the previous turn would slow down this store.
             Quiet.await(targets.stream().flatMap(any -> any.pids().stream()).toList(), QUIET_SECONDS_MAX);
             Meter meter = new Meter(target.pids(), () -> ClusterEffort.UNKNOWN);
             Turn turn = run(row, target, secondsOf(row), meter, "round " + round);
             results.add(row, target.name(), turn.measured().apply(meter));
         });
-        return results;
     }
 
     /// Measures nodes whose JIT compiler has not seen any client yet.
@@ -203,9 +218,14 @@ final class Workloads {
             PipelineData.fill(target, space);
         }
         if (has(Group.LEADERLESS)) {
-            turnsInNamespace(Workload.ACTIVE_SET, target, settings.seconds())
-                    .fill(target, Workload.ACTIVE_PIPELINE.scenario(prefixOf(target)));
+            fillKeys(Workload.ACTIVE_SET, target);
             fillHash(target);
+        }
+    }
+
+    private void fillKeys(Workload row, Target target) throws IOException, InterruptedException {
+        if (row.usesAllKeys()) {
+            turnsInNamespace(row, target, settings.seconds()).fill(target, row.filling(prefixOf(target)));
         }
     }
 

@@ -43,8 +43,13 @@ public final class BeyondMemory implements Callable<Integer> {
 
     private static final int VALUE_BYTES = 1_024;
     private static final int CONNECTIONS = 50;
-    private static final int QUIET_SECONDS = 4;
-    private static final int QUIET_SECONDS_MAX = 3_600;
+    private static final int POLL_SECONDS = 4;
+
+    /// An idle Murmur node starts its last checkpoint within 40 s, and that may cause further compactions.
+    private static final int QUIET_SECONDS = 44;
+
+    private static final int WAIT_SECONDS_MAX = 3_600;
+
     private static final long QUIET_BYTES_MAX = 1 << 20;
     private static final int EXPIRED_KEYS = 20_000;
     private static final int SCANNED_KEYS_MAX = 1_000_000;
@@ -140,7 +145,7 @@ public final class BeyondMemory implements Callable<Integer> {
         add("%n## %s with %,d keys%n", server.name(), until);
         CheckedKeys keys = new CheckedKeys(until, VALUE_BYTES, CONNECTIONS);
         add("- %s", keys.load(server, from, System.err::println));
-        time("compactions after the load", () -> awaitCompactions(server));
+        add("- compactions after the load: %d s", awaitCompactions(server));
         measure("GET of one key, whose read calls are those of the socket", server, keys, _ -> 0, 100);
         measure("GET, warming up", server, keys, key -> key, 100);
         measure("GET", server, keys, key -> key, 100);
@@ -149,16 +154,19 @@ public final class BeyondMemory implements Callable<Integer> {
     }
 
     /// Waits until the server hardly writes. Its CPU time would not do, because a compaction may wait for the disk.
-    private static void awaitCompactions(LimitedServer server) throws IOException {
-        long written = Long.MIN_VALUE;
-        for (int seconds = 0; seconds < QUIET_SECONDS_MAX; seconds += QUIET_SECONDS) {
-            long before = written;
-            written = Usage.diskBytes(server.pids(), "wchar");
-            if (written < before + QUIET_BYTES_MAX) {
-                return;
+    ///
+    /// @return the seconds until its last large write
+    private static int awaitCompactions(LimitedServer server) throws IOException {
+        int busySeconds = 0;
+        for (int seconds = 0; seconds < Math.min(busySeconds + QUIET_SECONDS, WAIT_SECONDS_MAX); ) {
+            long before = Usage.diskBytes(server.pids(), "wchar");
+            Pause.millis(POLL_SECONDS * 1_000L);
+            seconds += POLL_SECONDS;
+            if (Usage.diskBytes(server.pids(), "wchar") >= before + QUIET_BYTES_MAX) {
+                busySeconds = seconds;
             }
-            Pause.millis(QUIET_SECONDS * 1_000L);
         }
+        return busySeconds;
     }
 
     private void measure(String what, LimitedServer server, CheckedKeys keys, LongUnaryOperator choice, int readPercent)
