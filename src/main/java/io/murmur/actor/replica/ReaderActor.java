@@ -19,7 +19,6 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.storage.ObjectTable;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.locks.LockSupport;
@@ -73,6 +72,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
     private final ObjectTable table;
     private final ObjectLoader objects;
     private final ElementReader elements;
+    private final RunReader runs;
     private final Outbox outbox;
     private final Logger log;
     private long loadedBytes;
@@ -118,6 +118,7 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
                 dependencies.statistics(),
                 damaged -> outbox.send(dependencies.self().node(), damaged));
         this.elements = new ElementReader(dependencies, objects, diskReaders.isEmpty());
+        this.runs = new RunReader(objects, elements, dependencies.statistics(), query -> refusalOf(query) == null);
         this.log = context.getLog();
     }
 
@@ -174,46 +175,17 @@ public final class ReaderActor extends AbstractMatchingBehavior<ReaderActor.Comm
         outbox.answer(query.from(), reply, timing);
     }
 
-    /// Replies together for the objects that are in memory. Another node gets all other replies one by one.
     private void answer(Command.Run command) {
         Now now = dependencies.clock().now();
-        List<ReplicaReply> replies = new ArrayList<>(command.count());
-        boolean isLocal = command.run() instanceof RunRequest.CachedReads;
-        for (ReplicaRequest.Query query : command.run().queries()) {
-            ReplicaReply reply = command.deadline().hasPassed(now) ? null : readForRun(query, now);
-            // Check again: a new epoch may have dropped the rows while they were being read.
-            if (reply != null && (isLocal || reply.isPlainAcknowledgement()) && refusalOf(query) == null) {
-                dependencies.statistics().recordRead();
-                replies.add(reply);
-            } else if (isLocal && query instanceof ReplicaRequest.Read) {
-                replies.add(new ReplicaReply.Postponed(query.routing().correlation()));
-            } else {
-                answer(new Command.ReadRequest(command.from(), query, command.deadline(), command.arrivedNanos()));
-            }
-        }
+        List<ReplicaReply> replies = runs.read(
+                command,
+                now,
+                query -> answer(
+                        new Command.ReadRequest(command.from(), query, command.deadline(), command.arrivedNanos())));
         if (!replies.isEmpty()) {
             var timing = new Outbox.RequestTiming(command.arrivedNanos(), now.nanos() - command.arrivedNanos());
             outbox.answer(command.from(), new ReplicaReply.OfRun(replies), timing);
         }
-    }
-
-    private @Nullable ReplicaReply readForRun(ReplicaRequest.Query query, Now now) {
-        Routing routing = query.routing();
-        if (refusalOf(query) != null) {
-            return null;
-        } else if (query instanceof ReplicaRequest.ReadElement element) {
-            return elements.read(element, now);
-        } else if (query instanceof ReplicaRequest.Compare(_, var key, _, var digest)) {
-            byte[] row = objects.cachedRow(routing.partition(), key);
-            return row != null && ObjectDigest.contentOf(row) == digest
-                    ? new ReplicaReply.Stored(routing.correlation())
-                    : null;
-        }
-        StoredObject object =
-                query instanceof ReplicaRequest.Read read ? objects.loadCached(routing.partition(), read.key()) : null;
-        return object == null || object.encoded().length > RunRequest.OBJECT_BYTES_MAX
-                ? null
-                : new ReplicaReply.Held(routing.correlation(), object);
     }
 
     /// Returns the reply, or null if a disk reader will send it.
