@@ -3,10 +3,10 @@ package io.murmur.load.operator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
-/// Checks that [Bank], [Locks] and [Functions] detect wrong replies, and tolerate only those that an accepted data
-/// loss explains.
+/// Checks that the applications detect wrong replies, and tolerate only those that an accepted data loss explains.
 final class ApplicationsTest {
 
     private final Bank bank = new Bank("two-phase");
@@ -82,6 +82,23 @@ final class ApplicationsTest {
         assertEquals(1, caches.violations().size());
         caches.judgeKept("kept:key", false);
         assertEquals(2, caches.violations().size());
+    }
+
+    @Test
+    void pipelinesReportWrongValueAndMissingOneUnlessDeletedOrLost() {
+        Pipelines pipelines = new Pipelines();
+        pipelines.open();
+        pipelines.acknowledge(LongStream.rangeClosed(1, 301).boxed().toList());
+        assertEquals(List.of(1L), pipelines.takeSurplus());
+        pipelines.judge(1, null);
+        pipelines.judge(2, "2");
+        assertEquals(List.of(), pipelines.violations());
+
+        pipelines.judge(2, null);
+        pipelines.judge(1, "2");
+        pipelines.acceptLoss();
+        pipelines.judge(2, null);
+        assertEquals(2, pipelines.violations().size());
     }
 
     @Test

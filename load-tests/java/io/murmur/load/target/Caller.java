@@ -2,6 +2,7 @@ package io.murmur.load.target;
 
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -62,10 +63,7 @@ public final class Caller implements AutoCloseable {
     /// @throws RespClient.RefusedException if the reply is an error
     /// @throws IOException if no reply arrived, or if there is no connection ([#connect])
     public @Nullable String call(String... words) throws IOException {
-        RespClient connected = client;
-        if (connected == null) {
-            throw new IOException("not connected to " + addresses.get(current));
-        }
+        RespClient connected = connection();
         try {
             return connected.call(words);
         } catch (RespClient.RefusedException e) {
@@ -74,6 +72,29 @@ public final class Caller implements AutoCloseable {
             close();
             throw e;
         }
+    }
+
+    /// Sends a pipeline, and returns its replies. The first error closes the connection, and is thrown as by [#call].
+    public List<@Nullable String> callAll(List<List<String>> commands) throws IOException {
+        RespClient connected = connection();
+        try {
+            connected.sendAll(commands);
+            List<@Nullable String> replies = new ArrayList<>();
+            while (replies.size() < commands.size()) {
+                replies.add(connected.receive());
+            }
+            return replies;
+        } catch (IOException e) {
+            close();
+            throw e;
+        }
+    }
+
+    private RespClient connection() throws IOException {
+        if (client == null) {
+            throw new IOException("not connected to " + addresses.get(current));
+        }
+        return client;
     }
 
     @Override
