@@ -12,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
@@ -79,6 +80,7 @@ public final class KeyLoader implements AutoCloseable {
     private final Semaphore availableBytes = new Semaphore(BYTES_IN_FLIGHT_MAX);
     private final ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor();
     private final AtomicReference<@Nullable Exception> firstFailure = new AtomicReference<>();
+    private final AtomicInteger unfinishedBatches = new AtomicInteger();
     private int sessionCount;
     private long evictableCount;
 
@@ -143,11 +145,13 @@ public final class KeyLoader implements AutoCloseable {
         throwIfFailed();
         availableBytes.acquire(bytes);
         TargetSession session = nextSession();
+        unfinishedBatches.incrementAndGet();
         executor.execute(() -> {
             try {
                 long startNanos = System.nanoTime();
                 writer.write(keys, session, counter);
                 batch.size.record(System.nanoTime() - startNanos);
+                unfinishedBatches.decrementAndGet();
             } catch (CommandFailed | InterruptedException | RuntimeException failed) {
                 firstFailure.compareAndSet(null, failed);
             } finally {
@@ -190,6 +194,13 @@ public final class KeyLoader implements AutoCloseable {
                 ? Optional.empty()
                 : Optional.of("A size limit may evict " + KeyNames.count(evictableCount)
                         + " of this run, or has already done so. bin/murmur status shows the evictions.");
+    }
+
+    /// Returns a message for the user if a batch has failed or is still running. [#progress] may lack its keys.
+    public Optional<String> incompleteCountNotice() {
+        return unfinishedBatches.get() == 0
+                ? Optional.empty()
+                : Optional.of("More keys may have been written or replaced before the load stopped.");
     }
 
     /// Waits until all added keys are loaded. More keys can be added afterwards.

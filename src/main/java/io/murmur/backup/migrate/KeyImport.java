@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -129,7 +130,9 @@ final class KeyImport {
                 loader.evictionNotice().ifPresent(output::printLine);
             } catch (CommandFailed failed) {
                 // Show how far the load got before the error is reported.
+                Optional<String> incomplete = loader.incompleteCountNotice();
                 output.printLoadResult(loader.progress(), startNanos);
+                incomplete.ifPresent(output::printLine);
                 throw failed;
             }
         }

@@ -22,6 +22,7 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -291,8 +292,10 @@ public record Restore(
                 return loader.finish();
             } finally {
                 // Print the counts even after a failure, so that the user knows that the cluster has changed.
+                Optional<String> incomplete = loader.incompleteCountNotice();
                 progress.printLine(
                         "Restored " + KeyNames.count(loader.progress().loaded()) + ".");
+                incomplete.ifPresent(progress::printLine);
                 long expired = loader.progress().expired() - survey.expiredCount();
                 if (expired > 0) {
                     progress.printLine(KeyNames.count(expired) + " expired since the check.");

@@ -35,7 +35,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "",
             "'murmur backup COMMAND --help' lists the options of a command.",
-            "The options of earlier releases still work: --to, --list, --verify, --prune, and --data with --to."
+            "Without a COMMAND, the older options still work: --to, --list, --verify, --prune, and --data with --to."
         },
         mixinStandardHelpOptions = true)
 public final class BackupCommand implements Callable<Integer> {

@@ -145,10 +145,15 @@ final class LimitedBackupTest {
                 "the limit is in force",
                 () -> Resp.text(client.sendWithoutRetry(probe).getFirst()).startsWith("OOM"));
         assertContains(restore(ExitCode.OK, "--dry-run"), "Warning: the database 0 has ", "size-max = 64.0 KiB");
-        assertContains(restore(ExitCode.FAILURE, "--replace"), "a size limit has no room for more keys");
+        assertContains(
+                restore(ExitCode.FAILURE, "--replace"),
+                "More keys may have been written or replaced",
+                "a size limit has no room for more keys");
         plan("database", "0", "size-max=unlimited");
         plan("commit");
-        assertContains(restore(ExitCode.OK, "--replace"), "Restored 4 keys.");
+        String complete = restore(ExitCode.OK, "--replace");
+        assertContains(complete, "Restored 4 keys.");
+        assertFalse(complete.contains("More keys may have been"), complete);
     }
 
     private void checksAnImportBeforeItWrites(TargetSession client) throws Exception {
