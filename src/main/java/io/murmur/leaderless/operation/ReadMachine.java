@@ -91,6 +91,10 @@ final class ReadMachine implements RequestMachine {
     private long heldBytes;
     private long retryNanos;
 
+    /// Whether this node's replica can answer alone, and has not done so yet. Such a read is not hedged: another
+    /// replica may lack the last `passive` write of the same client.
+    private boolean awaitsOwnReplica;
+
     ReadMachine(Target target, Ticket ticket, ReadRequest request, CoordinatorSettings settings) {
         this.target = target;
         this.ticket = ticket;
@@ -110,6 +114,8 @@ final class ReadMachine implements RequestMachine {
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         replies.askQuorum(ticket.remainingMillis(now), out);
+        awaitsOwnReplica =
+                replies.askedCount() == 1 && request.preferred().getFirst().equals(target.self());
         retryNanos = now.nanosAfterMillis(limits.hedgeMillis() + allowanceMillis(replies.askedCount()));
     }
 
@@ -138,6 +144,7 @@ final class ReadMachine implements RequestMachine {
                 || !target.replicas().contains(from)) {
             return;
         }
+        awaitsOwnReplica = false;
         boolean isFallback = target.mayHoldPurged(from);
         heldBytes += reply.objectBytes();
         switch (reply) {
@@ -331,7 +338,7 @@ final class ReadMachine implements RequestMachine {
 
     @Override
     public void tick(Now now, Outputs<Outcome> out) {
-        if (now.hasReached(retryNanos)) {
+        if (now.hasReached(retryNanos) && !awaitsOwnReplica) {
             retry(now, out);
         }
     }

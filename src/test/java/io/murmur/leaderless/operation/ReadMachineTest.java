@@ -84,6 +84,13 @@ class ReadMachineTest {
     }
 
     @Test
+    void doesNotHedgeIfItsOwnReplicaIsEnough() {
+        assertEquals(List.of(asked(A, read(WHOLE), 1000)), begin(1, 1));
+        assertEquals(List.of(), stand.afterMillis(900));
+        assertEquals(List.of(shown(NEW)), stand.reply(A, held(NEW)));
+    }
+
+    @Test
     void answersWhenRReplicasAgree() {
         begin(2, 2);
         assertEquals(List.of(), stand.reply(A, held(NEW)));
