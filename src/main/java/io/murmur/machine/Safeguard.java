@@ -748,5 +748,19 @@ public enum Safeguard {
     /// A damaged row of a deleted counter gets its sums back from the index. Protects: deleted increments do not count.
     RESTORE_DELETED_SUMS,
     /// An expiry of a value that the replica holds never counts as purged. Protects: expired values stay gone.
-    KEEP_EXPIRY_OF_HELD_VALUE
+    KEEP_EXPIRY_OF_HELD_VALUE,
+    /// The replicas of all linked clusters vote on a purge. Protects: G7.
+    PURGE_ASKS_LINKED,
+    /// The replicas of all linked clusters vote on void events. Protects: G1 and G6.
+    VOID_ASKS_LINKED,
+    /// All votes must name the same linked clusters. Protects: G7.
+    VOTES_OF_SAME_LINKS,
+    /// A replica that lacks data fetches nothing over a link. Protects: G7.
+    LINK_NEEDS_COMPLETE_DATA,
+    /// A cluster that was unlinked or recovered is not linked again. Protects: G7.
+    UNLINKED_NEVER_RETURNS,
+    /// A new region refuses commands until it has copied the data. Protects: clients do not miss old keys.
+    COPY_BEFORE_SERVING,
+    /// A session from another region begins when a majority has its events. Protects: monotonic sessions.
+    SESSION_WAITS_FOR_LINK
 }

@@ -10,6 +10,7 @@ import io.murmur.actor.background.Filling;
 import io.murmur.actor.background.HandoffStatistics;
 import io.murmur.actor.background.Handoffs;
 import io.murmur.actor.background.JobContext;
+import io.murmur.actor.background.LinkPulls;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.Pulls;
 import io.murmur.actor.background.PurgeStatistics;
@@ -26,6 +27,8 @@ import io.murmur.leaderless.antientropy.ExchangeMachine;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.FillMachine;
 import io.murmur.leaderless.antientropy.answer.Responder;
+import io.murmur.leaderless.antientropy.link.LinkMachine;
+import io.murmur.leaderless.antientropy.link.LinkSettings;
 import io.murmur.leaderless.antientropy.pull.PullMachine;
 import io.murmur.leaderless.antientropy.pull.PullSettings;
 import io.murmur.leaderless.audit.AuditPlan;
@@ -89,7 +92,8 @@ final class BackgroundWork {
             PurgeSettings purgeSettings,
             BooleanSupplier mayBatchPurges,
             Exchanges.Callbacks exchangeCallbacks,
-            BooleanSupplier catchesUpAll) {
+            BooleanSupplier catchesUpAll,
+            LinkPulls.Callbacks linkCallbacks) {
         ReplicaDependencies replicas = dataPath.replicas();
         NamespaceSource namespaces = dataPath.namespaces();
         ClusterState clusterState = replicas.cluster().get();
@@ -120,6 +124,13 @@ final class BackgroundWork {
                 catchesUpAll,
                 exchangeCallbacks.listener().andThen(exchanges::record),
                 progress -> moveProgress = progress);
+        var localPulls = new Pulls(
+                new PullMachine(jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
+                pulls,
+                exchanges,
+                replicas.capacities().pullLag(),
+                jobContext);
+        var cached = new TableHoldings(replicas.dataDirectory().objects());
         var jobs = new BackgroundActor.Jobs(
                 new Exchanges(
                         new ExchangeMachine(clusterState, exchangeSettings, dialogues),
@@ -127,12 +138,12 @@ final class BackgroundWork {
                         exchangeCallbacks,
                         purging,
                         jobContext),
-                new Pulls(
-                        new PullMachine(
-                                jobContext.self(), PullSettings.of(ANNOUNCE_AGAIN_MILLIS, exchangeSettings), dialogues),
-                        pulls,
-                        exchanges,
-                        replicas.capacities().pullLag(),
+                localPulls,
+                new LinkPulls(
+                        new LinkMachine(LinkSettings.of(exchangeSettings), dialogues, jobContext.hasCompleteData()),
+                        localPulls,
+                        cached,
+                        linkCallbacks,
                         jobContext),
                 purging,
                 new Handoffs(handoff, handoffs, jobContext),
@@ -151,7 +162,7 @@ final class BackgroundWork {
                                 dataPath.surveys(),
                                 new TableHoldings(
                                         replicas.dataDirectory().objects().uncached()),
-                                new TableHoldings(replicas.dataDirectory().objects())),
+                                cached),
                         restoring,
                         jobContext));
         NodeGuardian.start(

@@ -2,6 +2,7 @@ package io.murmur.node;
 
 import io.murmur.actor.background.Exchanges;
 import io.murmur.actor.background.Filling;
+import io.murmur.actor.background.LinkPulls;
 import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
@@ -32,6 +33,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
@@ -69,6 +71,9 @@ final class LeaderlessModel implements ReplicationModel {
         long boot = actors.self().boot();
         var recovered = dataPath.start(actors.guardian(), wasCleanShutdown, sourcesNeeded() > 0, boot);
         Consumer<ExchangeNotice> rebuildRecorder = this::recordExchange;
+        Supplier<Set<Integer>> freeing = () -> dataPath.replicas()
+                .statistics()
+                .freeing(dataPath.replicas().clock().now());
         background = new BackgroundWork(
                 actors.guardian(),
                 boot,
@@ -84,11 +89,10 @@ final class LeaderlessModel implements ReplicationModel {
                         // Both numbers only grow, so their sum changes whenever the data on disk or the cluster
                         // changes.
                         () -> data.syncedChain() + cluster.changeCount(),
-                        () -> dataPath.replicas()
-                                .statistics()
-                                .freeing(dataPath.replicas().clock().now()),
+                        freeing,
                         rebuildRecorder.andThen(onExchange)),
-                catchesUpAll);
+                catchesUpAll,
+                new LinkPulls.Callbacks(freeing, (_, _) -> {}, () -> {}));
         return recovered;
     }
 

@@ -138,6 +138,10 @@ record MessageDispatcher(
                 broker.publishKeyEvent('e', "evicted", key);
                 yield true;
             }
+            case ReplicaNotice.KeyArrived(var key, var eventClass, var event) -> {
+                broker.publishKeyEvent(eventClass, event, key);
+                yield true;
+            }
             case ReplicaNotice notice -> background.offer(new BackgroundActor.Command.NoticeReceived(notice));
             default -> throw new IllegalArgumentException("there is no handler for " + message.getClass());
         };

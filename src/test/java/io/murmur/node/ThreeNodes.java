@@ -13,6 +13,7 @@ import io.murmur.actor.Outbox;
 import io.murmur.actor.PeerDirectory;
 import io.murmur.actor.background.ExchangeStatistics;
 import io.murmur.actor.background.Exchanges;
+import io.murmur.actor.background.LinkPulls;
 import io.murmur.actor.background.PullStatistics;
 import io.murmur.actor.background.PurgeStatistics;
 import io.murmur.actor.background.ScrubStatistics;
@@ -253,7 +254,8 @@ final class ThreeNodes {
                                     + node.cluster().changeCount(),
                             Set::of,
                             _ -> {}),
-                    () -> false));
+                    () -> false,
+                    new LinkPulls.Callbacks(Set::of, (_, _) -> {}, () -> {})));
             recovered.get(SECONDS_MAX, TimeUnit.SECONDS);
         }
     }

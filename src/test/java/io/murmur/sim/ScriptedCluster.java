@@ -22,6 +22,7 @@ import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntPredicate;
 import java.util.function.IntUnaryOperator;
 import java.util.stream.IntStream;
@@ -56,11 +57,26 @@ public final class ScriptedCluster {
     private boolean hasLateRows;
 
     public ScriptedCluster(World world, Shape shape, Safeguards safeguards) {
+        this(world, shape, safeguards, null);
+        nodes.forEach(SimNode::start);
+        pass(DETECTION_MILLIS);
+    }
+
+    /// What makes a cluster one of several regions.
+    ///
+    /// @param evicts whether the default namespace has a size limit
+    /// @param links gives each node its links
+    record Region(int partitions, boolean evicts, Function<SimNode, SimLinks> links) {}
+
+    /// Creates the nodes without starting them.
+    ScriptedCluster(World world, Shape shape, Safeguards safeguards, @Nullable Region region) {
         this.world = world;
         this.shape = shape;
         SplittableRandom random = world.stream();
-        Options options = optionsOf(shape, random);
-        SimCluster fixed = SimCluster.draw(world, options, safeguards, true).executing();
+        int partitions = 1 + random.nextInt(2);
+        Options options = optionsOf(shape, region == null ? partitions : region.partitions(), random);
+        SimCluster unlimited = SimCluster.draw(world, options, safeguards, true).executing();
+        SimCluster fixed = region != null && region.evicts() ? unlimited.evicting() : unlimited;
         this.network = new SimNetwork(
                 world,
                 options,
@@ -73,18 +89,33 @@ public final class ScriptedCluster {
             nodes.add(new SimNode(cluster, network, node));
             nodes.getLast().useRows(hasLateRows ? RowLimits.above(0) : rows);
         }
-        nodes.forEach(SimNode::start);
-        pass(DETECTION_MILLIS);
+        if (region != null) {
+            nodes.forEach(node -> node.join(region.links().apply(node)));
+            hasLateRows = false;
+            nodes.forEach(node -> node.useRows(rows));
+        }
     }
 
-    private static Options optionsOf(Shape shape, SplittableRandom random) {
+    List<SimNode> nodes() {
+        return nodes;
+    }
+
+    SimCluster shared() {
+        return cluster;
+    }
+
+    SimNetwork network() {
+        return network;
+    }
+
+    private static Options optionsOf(Shape shape, int partitions, SplittableRandom random) {
         int quorum = shape.isPassive() ? 1 : 2;
         return new Options(
                 /* nodes= */ shape.moves() ? REPLICAS + 2 : REPLICAS,
                 REPLICAS,
                 quorum,
                 quorum,
-                /* partitions= */ 1 + random.nextInt(2),
+                partitions,
                 /* keys= */ 1,
                 /* clients= */ 1,
                 /* operationsPerClient= */ 0,

@@ -2,6 +2,7 @@ package io.murmur.sim;
 
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.ExchangeInput;
@@ -10,11 +11,16 @@ import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.FillMachine;
 import io.murmur.leaderless.antientropy.SweepSettings;
+import io.murmur.leaderless.antientropy.answer.Deltas;
 import io.murmur.leaderless.antientropy.answer.Holdings;
 import io.murmur.leaderless.antientropy.answer.LaneSurveyor;
 import io.murmur.leaderless.antientropy.answer.Responder;
 import io.murmur.leaderless.antientropy.answer.Survey;
 import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
+import io.murmur.leaderless.antientropy.link.LinkInput;
+import io.murmur.leaderless.antientropy.link.LinkMachine;
+import io.murmur.leaderless.antientropy.link.LinkNotice;
+import io.murmur.leaderless.antientropy.link.LinkSettings;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
@@ -78,6 +84,7 @@ final class SimExchange implements Holdings {
     private final RestoreMachine restores;
     private final HandoffMachine handoffs;
     private final @Nullable FillMachine fills;
+    private final @Nullable LinkMachine links;
     /// Whether this node compares replicas and purges keys. If not, it only pulls.
     private final boolean exchanges;
     private final Responder responder;
@@ -107,6 +114,10 @@ final class SimExchange implements Holdings {
 
         /// Returns whether quorums are changing, so that this node has to catch up in all its partitions.
         boolean catchesUpAll();
+
+        /// Returns the node's end of its links, or null in a run with one cluster.
+        @Nullable
+        SimLinks links();
     }
 
     SimExchange(SimCluster cluster, ActorId actor, Shell shell, long boot) {
@@ -143,6 +154,10 @@ final class SimExchange implements Holdings {
                 new HandoffSettings(shell::namespaces, 200, 300, 4, cluster.safeguards()),
                 dialogues.openPermanent());
         this.fills = cluster.epochs() == null ? null : new FillMachine(settings, shell::namespaces, dialogues);
+        this.links = shell.links() == null
+                ? null
+                : new LinkMachine(
+                        new LinkSettings(400, 3_000, settings.withSettleMillis(0)), dialogues, shell::isSource);
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(
                 this::living,
@@ -158,11 +173,35 @@ final class SimExchange implements Holdings {
 
     void replied(NodeId from, ReplicaReply reply) {
         pull(new PullInput.Stored(reply));
+        link(new LinkInput.Stored(reply));
         step(new ExchangeInput.Stored(reply));
         purge(new PurgeInput.Replied(from, reply));
         restore(new RestoreInput.Replied(from, reply));
         handOff(new HandoffInput.Replied(from, reply));
         fill(new FillMachine.Input.Stored(reply));
+    }
+
+    private void link(LinkInput input) {
+        if (links == null) {
+            return;
+        }
+        RecordedOutputs<LinkNotice> out = new RecordedOutputs<>();
+        links.on(input, shell.known(), shell.now(), out);
+        for (Output<LinkNotice> output : out.drain()) {
+            switch (output) {
+                case Output.Send<LinkNotice>(var to, var message, var waits) -> shell.send(to, message, waits);
+                case Output.Publish<LinkNotice>(LinkNotice.Arrived(var arrived)) ->
+                    pull(new PullInput.Written(arrived));
+                case Output.Publish<LinkNotice>(LinkNotice.Copied _) ->
+                    Objects.requireNonNull(shell.links()).onCopied();
+                case Output.Publish<LinkNotice> _, Output.Answer<LinkNotice> _ -> {}
+            }
+        }
+    }
+
+    /// Returns the age of the oldest write that a linked cluster may lack.
+    long behindMillis(ClusterId linked) {
+        return Objects.requireNonNull(links).behindMillis(linked, shell.now());
     }
 
     private void fill(FillMachine.Input input) {
@@ -184,7 +223,8 @@ final class SimExchange implements Holdings {
             case ReplicaNotice.KeyDeleted died -> purge(new PurgeInput.Died(died));
             case ReplicaNotice.KeyWillExpire ends -> purge(new PurgeInput.Ends(ends));
             case ReplicaNotice.EventsMissed missed -> purge(new PurgeInput.Missed(missed));
-            case ReplicaNotice.KeyExpired _, ReplicaNotice.KeyEvicted _ -> {}
+            case ReplicaNotice.KeyExpired _, ReplicaNotice.KeyEvicted _, ReplicaNotice.KeyArrived _ -> {}
+            case ReplicaNotice.Changed(var partitions) -> link(new LinkInput.Changed(partitions));
             case ReplicaNotice.Unpushed(var partitions) -> pull(new PullInput.Written(partitions));
             case ReplicaNotice.RowDamaged(var partition, var key) -> restore(new RestoreInput.Damaged(partition, key));
             case ReplicaNotice.VoidFound _,
@@ -247,19 +287,27 @@ final class SimExchange implements Holdings {
         restore(new RestoreInput.Ticked(shell.isSource()));
         handOff(new HandoffInput.Ticked(shell.isSource()));
         pull(new PullInput.Ticked());
+        link(new LinkInput.Ticked(Set.of()));
         int clients = ticks / CROWDED_TICKS % 2 == 0 ? 0 : CLIENTS;
         step(new ExchangeInput.Ticked(shell.sourcesNeeded(), clients, shell.changes(), Set.of()));
-        purge(new PurgeInput.Ticked(shell.isSource() && shell.now().nanos() < Simulation.LAST_PURGE_NANOS));
+        purge(new PurgeInput.Ticked(
+                shell.isSource() && (links != null || shell.now().nanos() < Simulation.LAST_PURGE_NANOS)));
         fill(new FillMachine.Input.Ticked(clients, shell.catchesUpAll()));
     }
 
     void handle(NodeId from, SyncMessage message) {
         switch (message) {
             case SyncMessage.Announced announced -> step(new ExchangeInput.Announced(from, announced));
-            case SyncMessage.Unpushed telling -> pull(new PullInput.Notified(from, telling));
+            case SyncMessage.Unpushed telling -> {
+                pull(new PullInput.Notified(from, telling));
+                link(new LinkInput.Notified(from, telling));
+            }
+            case SyncMessage.PullEnded ended -> link(new LinkInput.Confirmed(from, ended));
             case SyncMessage.Pulled pulled -> pull(new PullInput.Confirmed(from, pulled));
             case SyncReply reply -> {
                 pull(new PullInput.Answered(from, reply));
+                link(new LinkInput.Answered(
+                        from, reply instanceof SyncReply.DeltasSent deltas ? Deltas.expand(deltas, this) : reply));
                 step(new ExchangeInput.Answered(from, reply));
                 handOff(new HandoffInput.Answered(from, reply));
                 fill(new FillMachine.Input.Answered(from, reply));

@@ -4,10 +4,13 @@ import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
@@ -59,6 +62,7 @@ import io.murmur.sim.epochs.SimEpochs;
 import io.murmur.sim.epochs.SimSteward;
 import io.murmur.sim.execution.Workload;
 import io.murmur.sim.trace.LatencyChecks;
+import io.murmur.transport.wire.message.Relayed;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -101,6 +105,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     private @Nullable SimExchange exchange;
     private @Nullable Rebuild bootstrap;
+    private @Nullable SimLinks links;
     private EnvelopeCheck check;
     private RowLimits rowLimits = RowLimits.above(0);
     private long conversionPauseMillis;
@@ -145,6 +150,10 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         others.begin();
         self = new Peer(self.node(), self.incarnation(), random.nextLong());
         boolean clean = disk.open(self.boot());
+        if (links != null) {
+            links.restart();
+            every(SimLinks.GREETING_MILLIS, links::poll);
+        }
         check = new EnvelopeCheck(self, cluster.safeguards());
         LaneDecider decider =
                 new LaneDecider(this::namespaces, cluster.options().limits(rowLimits), cluster.safeguards());
@@ -245,6 +254,49 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     @Override
     public ClusterState known() {
         return others.state(self, answers());
+    }
+
+    /// Makes this node a part of a region. Must be called before its start.
+    void join(SimLinks regionLinks) {
+        links = regionLinks;
+    }
+
+    @Override
+    public @Nullable SimLinks links() {
+        return links;
+    }
+
+    void setLinked(LinkedClusters linked) {
+        others.setLinked(linked);
+    }
+
+    /// Returns the members with their processes, which only linked clusters need to know.
+    List<Greeting.Node> describeMembers() {
+        ClusterState state = known();
+        return members.stream()
+                .map(node -> {
+                    Peer peer = node.equals(id()) ? self : others.peerOf(node);
+                    boolean isHeard = node.equals(id()) || state.isReachable(node);
+                    return new Greeting.Node(
+                            "",
+                            node,
+                            new ClusterState.Member(
+                                    peer.incarnation(),
+                                    isHeard ? peer.boot() : ClusterState.SILENT,
+                                    state.isReachable(node)));
+                })
+                .toList();
+    }
+
+    long behindMillis(ClusterId linked) {
+        return Objects.requireNonNull(exchange).behindMillis(linked);
+    }
+
+    /// Receives a message from a node of a linked cluster.
+    void receive(Relayed relayed) {
+        if (alive && check.accepts(relayed.target()) && known().linked().isConnected(relayed.sender())) {
+            handle(relayed.sender(), relayed.message(), Deadline.NEVER);
+        }
     }
 
     /// Sets the link times that this node believes to have measured.
@@ -527,6 +579,8 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
                     handle(to, message, Deadline.of(waitsMillis, now()));
                 }
             });
+        } else if (links != null && cluster.indexOf(to) < 0) {
+            links.send(to, message);
         } else {
             network.send(index, cluster.indexOf(to), new Envelope(self, others.peerOf(to), message), waitsMillis);
         }

@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -66,6 +67,10 @@ final class SimPeers {
                 .withMembers(members);
         answered =
                 (int) nodes.values().stream().filter(known -> known.hasAnswered).count();
+    }
+
+    void setLinked(LinkedClusters linked) {
+        state = state.withLinked(linked);
     }
 
     void setLinkTimes(LinkTimes times) {

@@ -60,7 +60,9 @@ public final class Answers {
     ///
     /// @param surveyResult the result of the survey, or null if the request needed none
     void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
-        Holdings holdings = request instanceof SyncRequest.SendMissing ? sources.missed() : sources.holdings();
+        Holdings holdings = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.SendDeltas
+                ? sources.missed()
+                : sources.holdings();
         SyncReply answer = responder.answer(request, surveyResult, holdings);
         if (answer instanceof SyncReply.Inspected page) {
             page.flaws().stream()

@@ -74,6 +74,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     public record Jobs(
             Exchanges exchanges,
             Pulls pulls,
+            LinkPulls links,
             Purging purging,
             Handoffs handoffs,
             Filling filling,
@@ -152,6 +153,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                 // Every job gets the reply, and ignores it unless its correlation number is one of the job's own.
                 jobs.exchanges().onReplicaReply(reply);
                 jobs.pulls().onReplicaReply(reply);
+                jobs.links().onReplicaReply(reply);
                 jobs.filling().onReplicaReply(reply);
                 jobs.purging().onReplicaReply(from, reply);
                 jobs.restoring().onReplicaReply(from, reply);
@@ -177,11 +179,16 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private void dispatch(NodeId from, SyncMessage message) {
         switch (message) {
             case SyncMessage.Announced announced -> jobs.exchanges().onAnnouncement(from, announced);
-            case SyncMessage.Unpushed unpushed -> jobs.pulls().onUnpushed(from, unpushed);
+            case SyncMessage.Unpushed unpushed -> {
+                jobs.pulls().onUnpushed(from, unpushed);
+                jobs.links().onUnpushed(from, unpushed);
+            }
+            case SyncMessage.PullEnded ended -> jobs.links().onPullEnded(from, ended);
             case SyncMessage.Pulled pulled -> jobs.pulls().onPulled(from, pulled);
             case SyncReply reply -> {
                 jobs.exchanges().onSyncReply(from, reply);
                 jobs.pulls().onSyncReply(from, reply);
+                jobs.links().onSyncReply(from, reply);
                 jobs.filling().onSyncReply(from, reply);
                 jobs.audits().onSyncReply(from, reply);
                 jobs.handoffs().onSyncReply(from, reply);
@@ -206,12 +213,14 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case ReplicaNotice.EventsMissed missed -> jobs.purging().onEventsMissed(missed);
             case ReplicaNotice.KeyWillExpire expiring -> jobs.purging().onKeyWillExpire(expiring);
             case ReplicaNotice.Unpushed(var partitions) -> jobs.pulls().onWritten(partitions);
+            case ReplicaNotice.Changed(var partitions) -> jobs.links().onChanged(partitions);
             case ReplicaNotice.RowDamaged(var partition, var key) ->
                 jobs.restoring().onRowDamaged(partition, key);
             case ReplicaNotice.EventsLost lost -> jobs.restoring().onEventsLost(lost);
             case ReplicaNotice.VoidFound _,
                     ReplicaNotice.KeyExpired _,
                     ReplicaNotice.KeyEvicted _,
+                    ReplicaNotice.KeyArrived _,
                     ReplicaNotice.RolledBack _,
                     ReplicaNotice.ManySiblings _ -> {}
         }
@@ -220,6 +229,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private void tick() {
         jobs.exchanges().tick();
         jobs.pulls().tick();
+        jobs.links().tick();
         jobs.audits().tick();
         jobs.scrubbing().tick();
         // A node that lacks data must not restore, purge or hand off keys.
@@ -227,6 +237,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
         jobs.restoring().tick(mayAct);
         if (inbox.takeOverflow()) {
             jobs.purging().onNoticesLost();
+            jobs.links().onNoticesLost();
         }
         jobs.purging().tick(mayAct);
         jobs.handoffs().tick(mayAct);

@@ -212,6 +212,8 @@ final class LaneOutputs implements Outputs<ReplicaReply> {
                     ReplicaNotice.KeyExpired _,
                     ReplicaNotice.EventsMissed _,
                     ReplicaNotice.RowDamaged _,
+                    ReplicaNotice.Changed _,
+                    ReplicaNotice.KeyArrived _,
                     ReplicaNotice.Unpushed _ -> outbox.send(self, notice);
             case ReplicaNotice.KeyEvicted(var key) -> {
                 onEvicted.accept(key);

@@ -152,7 +152,9 @@ public enum Feature {
     RUNS(19),
 
     /// A data directory can hold leaderless writes that are only in the log of its database.
-    BATCH_LOG(19);
+    BATCH_LOG(19),
+    /// An epoch can name linked clusters, and nodes relay their messages.
+    LINKS(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 19;

@@ -90,6 +90,8 @@ final class Changes {
             }
             // These changes need no edit of the members. The new plan executes them.
             case REPLICAS, NAMESPACE, REMOVE_NAMESPACE, DATABASE, BALANCE -> {}
+            // These need answers from other clusters, so the node that commits adds them to the epoch.
+            case LINK, UNLINK -> {}
         }
     }
 

@@ -162,7 +162,8 @@ final class NextEpoch {
                 lost,
                 new Planning(draft, plan, outcome, repairs.withRemoved(stillRemoved())),
                 lastEpoch.placement(),
-                lastEpoch.functions());
+                lastEpoch.functions(),
+                lastEpoch.links());
     }
 
     /// Returns the nodes that self-repair has removed, without those whose name a member has again.

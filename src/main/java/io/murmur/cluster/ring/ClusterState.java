@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// A node's knowledge of its cluster at one moment: the partition map, the incarnation, process and reachability of
 /// each node, and the times of the links. Immutable.
@@ -72,13 +73,19 @@ public final class ClusterState {
     private final List<List<NodeId>> contacts;
     private final Map<NodeId, Member> members;
     private final LinkTimes linkTimes;
+    private final LinkedClusters linked;
 
     private ClusterState(
-            Topology topology, List<List<NodeId>> contacts, Map<NodeId, Member> members, LinkTimes linkTimes) {
+            Topology topology,
+            List<List<NodeId>> contacts,
+            Map<NodeId, Member> members,
+            LinkTimes linkTimes,
+            LinkedClusters linked) {
         this.topology = topology;
         this.contacts = contacts;
         this.members = members;
         this.linkTimes = linkTimes;
+        this.linked = linked;
     }
 
     /// Returns the state before `self` has received a heartbeat from any node.
@@ -90,7 +97,7 @@ public final class ClusterState {
     ///
     /// @param lost the nodes whose data is permanently gone
     public ClusterState withPartitionMap(PartitionMap newMap, Set<NodeId> lost) {
-        return of(self(), newMap, lost, members).withLinkTimes(linkTimes);
+        return of(self(), newMap, lost, members).withLinkTimes(linkTimes).withLinked(linked);
     }
 
     private static ClusterState of(
@@ -98,24 +105,46 @@ public final class ClusterState {
         List<List<NodeId>> contacts = partitionMap.replicaSets().stream()
                 .map(PartitionMap.ReplicaSet::nodes)
                 .toList();
-        return new ClusterState(Topology.of(self, partitionMap, lost), contacts, members, LinkTimes.NONE);
+        return new ClusterState(
+                Topology.of(self, partitionMap, lost), contacts, members, LinkTimes.NONE, LinkedClusters.NONE);
     }
 
     /// Returns a copy with new states of the nodes.
     public ClusterState withMembers(Map<NodeId, Member> newMembers) {
-        return new ClusterState(topology, contacts, new TreeMap<>(newMembers), linkTimes);
+        return new ClusterState(topology, contacts, new TreeMap<>(newMembers), linkTimes, linked);
     }
 
     /// Returns a copy with another order in which clients are sent to replicas.
     ///
     /// @param order the replicas of each partition
     public ClusterState withContactOrder(List<List<NodeId>> order) {
-        return new ClusterState(topology, order, members, linkTimes);
+        return new ClusterState(topology, order, members, linkTimes, linked);
     }
 
     /// Returns a copy with new times of the links.
     public ClusterState withLinkTimes(LinkTimes newTimes) {
-        return new ClusterState(topology, contacts, members, newTimes);
+        return new ClusterState(topology, contacts, members, newTimes, linked);
+    }
+
+    /// Returns a copy with new states of the linked clusters.
+    public ClusterState withLinked(LinkedClusters newLinked) {
+        return new ClusterState(topology, contacts, members, linkTimes, newLinked);
+    }
+
+    /// Returns the other regions. Their nodes are no members, but the methods that describe a single node know them.
+    public LinkedClusters linked() {
+        return linked;
+    }
+
+    /// Returns the first reachable replica, which exchanges the partition's writes with linked clusters. Returns null
+    /// if no replica is reachable.
+    public @Nullable NodeId gatewayOf(int partition) {
+        for (NodeId replica : replicasOf(partition).nodes()) {
+            if (isReachable(replica)) {
+                return replica;
+            }
+        }
+        return null;
     }
 
     /// Returns the measured round trip times between all pairs of nodes.
@@ -184,7 +213,8 @@ public final class ClusterState {
 
     /// Returns whether a node was declared lost, so that it never returns.
     public boolean isLost(NodeId node) {
-        return topology.lost().contains(node);
+        ClusterState other = linked.stateOf(node);
+        return topology.lost().contains(node) || linked.lost().contains(node) || (other != null && other.isLost(node));
     }
 
     /// Returns the members of the cluster that this node knows.
@@ -225,7 +255,12 @@ public final class ClusterState {
     }
 
     private Member memberOf(NodeId node) {
-        return members.getOrDefault(node, UNKNOWN_MEMBER);
+        Member member = members.get(node);
+        if (member != null) {
+            return member;
+        }
+        ClusterState other = linked.stateOf(node);
+        return other == null ? UNKNOWN_MEMBER : other.memberOf(node);
     }
 
     /// Returns whether a node is reachable. This node itself may also count as unreachable, for example after it
@@ -247,8 +282,14 @@ public final class ClusterState {
     }
 
     /// Returns a digest of the incarnations of a partition's replicas, or [#UNKNOWN] if any of them is unknown.
-    /// Nodes with the same knowledge get the same digest.
+    /// Nodes with the same knowledge get the same digest. It includes the linked clusters.
     public long incarnationDigestOf(int partition) {
+        long own = ownIncarnationDigestOf(partition);
+        return own == UNKNOWN || linked.isEmpty() ? own : linked.incarnationDigestOf(partition, own);
+    }
+
+    /// Like [#incarnationDigestOf], but without the linked clusters.
+    public long ownIncarnationDigestOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         BytesWriter out = new BytesWriter(2 * Long.BYTES * replicas.size());
         for (NodeId replica : replicas) {

@@ -148,7 +148,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case CoordinatorInput.Submitted submitted -> {
                 long deadlineNanos = now.nanosAfterMillis(submitted.timeoutMillis());
                 Ticket ticket = new Ticket(null, submitted.ticket(), deadlineNanos, submitted.trace());
-                accept(ticket, submitted.operation(), now);
+                if (waitsForFirstCopy(submitted.operation())) {
+                    ticket.setOperation(submitted.operation());
+                    beginTraceStep(ticket);
+                    ticket.answer(new Outcome.Failed(Failure.COPYING), out);
+                } else {
+                    accept(ticket, submitted.operation(), now);
+                }
             }
             case CoordinatorInput.Replied replied -> replied(replied, now);
             case CoordinatorInput.PeerMessageReceived(var from, PeerMessage.Forward forward, var serviceTime) ->
@@ -249,6 +255,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             key.replayTo(machine);
         }
         return machine;
+    }
+
+    /// A new region would report keys as missing that it has not copied yet. Counting them shows its progress.
+    private boolean waitsForFirstCopy(ClientOperation operation) {
+        return targets.cluster().linked().isCopying()
+                && !(operation instanceof ClientOperation.Count)
+                && settings.safeguards().has(Safeguard.COPY_BEFORE_SERVING);
     }
 
     private void accept(Ticket ticket, ClientOperation operation, Now now) {
@@ -482,7 +495,15 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             case ClientOperation.Count _ ->
                 scan(target, ticket, new ScanMachine.Parameters(operation, 1, reachable), now);
             case ClientOperation.Confirm confirm ->
-                start(target, new WaitMachine(target, ticket, confirm, limits), now);
+                start(
+                        target,
+                        new WaitMachine(
+                                target,
+                                ticket,
+                                confirm,
+                                limits,
+                                targets.cluster().linked()),
+                        now);
         }
     }
 

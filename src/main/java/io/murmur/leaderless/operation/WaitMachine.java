@@ -1,16 +1,22 @@
 package io.murmur.leaderless.operation;
 
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
+import java.util.Collections;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 
 /// Counts the replicas of a partition that have durably applied the given events. This implements `WAIT`.
 ///
@@ -25,24 +31,55 @@ final class WaitMachine implements RequestMachine {
 
     private final Ticket ticket;
     private final ClientOperation.Confirm operation;
-    private final ReplicaRequest request;
+    private final ReplicaRequest.ReadAfter request;
     private final Poll poll;
+
+    /// The replicas in linked clusters that are asked, each with the epoch of the partition there.
+    private final Map<NodeId, Long> linked;
     private long deadlineNanos;
 
-    WaitMachine(Target target, Ticket ticket, ClientOperation.Confirm operation, ReplicationLimits limits) {
+    WaitMachine(
+            Target target,
+            Ticket ticket,
+            ClientOperation.Confirm operation,
+            ReplicationLimits limits,
+            LinkedClusters links) {
+        // Linked clusters are asked only if the local replicas cannot be enough.
+        this.linked = operation.replicas() > target.replicas().size()
+                ? links.replicasOf(target.partition())
+                : Collections.emptyMap();
+        List<NodeId> replicas = Stream.concat(target.replicas().stream(), linked.keySet().stream())
+                .toList();
         this.ticket = ticket;
         this.operation = operation;
         this.request = new ReplicaRequest.ReadAfter(target.routing(0), ANY_KEY, 0, operation.events());
         this.poll = new Poll(
-                target.replicas(),
-                Math.min(operation.replicas(), target.replicas().size()),
+                replicas,
+                Math.min(operation.replicas(), replicas.size()),
                 new RetryPolicy(limits.tickMillis(), limits.resendMillis(), Integer.MAX_VALUE));
     }
 
     @Override
     public void begin(Now now, Outputs<Outcome> out) {
         deadlineNanos = now.nanosAfterMillis(Math.min(operation.waitMillis(), ticket.remainingMillis(now)));
-        poll.send(request, ticket.remainingMillis(now), now, out);
+        ask(now, out);
+    }
+
+    private void ask(Now now, Outputs<Outcome> out) {
+        poll.send(request, ticket.remainingMillis(now), now, (to, local, timeoutMillis) -> {
+            Long epoch = linked.get(to);
+            Routing routing = request.routing();
+            out.send(
+                    to,
+                    epoch == null
+                            ? local
+                            : new ReplicaRequest.ReadAfter(
+                                    new Routing(routing.correlation(), routing.partition(), epoch),
+                                    ANY_KEY,
+                                    0,
+                                    operation.events()),
+                    timeoutMillis);
+        });
     }
 
     @Override
@@ -59,7 +96,7 @@ final class WaitMachine implements RequestMachine {
         if (now.hasReached(deadlineNanos)) {
             end(now, out);
         } else if (poll.tick(now)) {
-            poll.send(request, ticket.remainingMillis(now), now, out);
+            ask(now, out);
         }
     }
 

@@ -31,8 +31,7 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. It also
-/// has the replicas declare events void if their writer has ended and no node has them. Each batch of keys or range
+/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. Of linked clusters, only one purges, and the replicas of all vote. The machine also has the replicas declare events void if their writer has ended and no node has them. Each batch of keys or range
 /// of events is handled by one [PurgeRound].
 ///
 /// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
@@ -55,7 +54,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private final List<PurgeSubject.LostEvents> lostRanges = new ArrayList<>();
     private ClusterState cluster;
     private @Nullable PartitionMap lastSeenMap;
-    private int nextWavePartition;
+    private boolean startsPurges = true;
+private int nextWavePartition;
     private boolean usesBatches;
     private boolean hasSpareRoom = true;
     /// Requests the pages of a scan.
@@ -149,9 +149,9 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Updates the set of partitions in which this node is the first replica.
     @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
     private void updatePartitions(PartitionMap partitionMap, Now now) {
-        if (partitionMap != lastSeenMap) {
-            lastSeenMap = partitionMap;
-            List<Integer> first = new ArrayList<>(cluster.partitions());
+        if (partitionMap != lastSeenMap || startsPurges != cluster.linked().startsPurges()) { lastSeenMap = partitionMap;
+startsPurges = cluster.linked().startsPurges();
+List<Integer> first = new ArrayList<>(startsPurges ? cluster.partitions() : List.of());
             first.removeIf(
                     partition -> !partitionMap.replicasOf(partition).getFirst().equals(cluster.self()));
             partitions.keySet().retainAll(first);
@@ -200,7 +200,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 return;
             }
             if (tombstones.queue().size() > 0 && canBePurged(entry.getKey(), tombstones, now)) {
-                List<NodeId> replicas = cluster.replicasOf(entry.getKey()).nodes();
+                List<NodeId> replicas = replicasOf(entry.getKey(), Safeguard.PURGE_ASKS_LINKED);
                 for (PurgeSubject subject : tombstones.queue().nextWave(freeKeys, now)) {
                     startRound(subject, replicas, Safeguard.PURGE_NEEDS_ALL, now, out);
                     freeKeys -= subject.size();
@@ -209,7 +209,21 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         }
     }
 
-    /// Returns all partitions, beginning with `first` or the next higher one.
+    /// Returns the replicas of a partition in all regions.
+private List<NodeId> replicasOf(int partition, Safeguard asksLinked) {
+List<NodeId> replicas = new ArrayList<>(cluster.replicasOf(partition).nodes());
+if (settings.safeguards().has(asksLinked)) {
+replicas.addAll(cluster.linked().replicasOf(partition).keySet());
+}
+return replicas;
+}
+
+/// Returns whether no region moves the partition, and all linked regions can vote.
+private boolean isSettled(int partition, Safeguard asksLinked) {
+return cluster.replicasOf(partition).move() == null && (cluster.linked().areSettled(partition) || !settings.safeguards().has(asksLinked));
+}
+
+/// Returns all partitions, beginning with `first` or the next higher one.
     private List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder(int first) {
         List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder =
                 new ArrayList<>(partitions.tailMap(first).entrySet());
@@ -220,8 +234,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// Returns whether all replicas of `partition` are reachable and none is moving. Also marks each unreachable
     /// replica as behind, because it will lack deletes when it returns.
     private boolean canBePurged(int partition, Tombstones tombstones, Now now) {
-        boolean isPurgeable = cluster.replicasOf(partition).move() == null;
-        for (NodeId replica : cluster.replicasOf(partition).nodes()) {
+        boolean isPurgeable = isSettled(partition, Safeguard.PURGE_ASKS_LINKED);
+for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
             if (!cluster.isReachable(replica)) {
                 tombstones.queue().markBehind(replica, now);
                 isPurgeable = false;
@@ -241,7 +255,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// votes, unless it is lost, because only that node knows for certain that the writer has ended.
     private void startVoidVote(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
         SequencedSet<NodeId> voterSet =
-                new LinkedHashSet<>(cluster.replicasOf(partition).nodes());
+                new LinkedHashSet<>(replicasOf(partition, Safeguard.VOID_ASKS_LINKED));
         if (namespaces.current().hasSloppyNamespace()) {
             voterSet.addAll(cluster.members());
         }
@@ -252,8 +266,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         boolean isVoteRunning = lostRanges.stream()
                 .anyMatch(events ->
                         events.partition() == partition && events.actor().equals(actor));
-        boolean canVote =
-                cluster.replicasOf(partition).move() == null && cluster.countReachable(voters) == voters.size();
+        boolean canVote = isSettled(partition, Safeguard.VOID_ASKS_LINKED) && cluster.countReachable(voters) == voters.size();
         if (isVoteRunning || !canVote || !hasWriterEnded(actor) || !partitions.containsKey(partition)) {
             return;
         }
@@ -281,7 +294,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
                 cluster.replicasOf(subject.partition()),
                 voters,
                 requiredVotes,
-                fallbacksOf(subject.partition()));
+                fallbacksOf(subject.partition()), cluster.linked());
         long correlation = correlations.next(PurgeRound.PHASES);
         PurgeRound round = new PurgeRound(cluster.self(), plan, settings, correlation);
         rounds.put(correlation, round);
@@ -293,7 +306,8 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         long correlation = reply.correlation() & -PurgeRound.PHASES;
         PurgeRound round = rounds.get(correlation);
         if (round != null) {
-            round.onReply(from, reply, now, out);
+            round.follow(cluster.linked());
+round.onReply(from, reply, now, out);
             endIfDone(correlation, round, now, out);
         }
     }

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.purge;
 
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.leaderless.replica.message.DeletedKey;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -44,6 +45,7 @@ final class PurgeRound {
     private final PurgeSubject subject;
     private final PartitionMap.ReplicaSet replicas;
     private final FallbackNodes fallbacks;
+    private final LinkedClusters linked;
     private final PurgeSettings settings;
     private final long correlation;
     private final boolean checksIncarnations;
@@ -61,12 +63,14 @@ final class PurgeRound {
     ///
     /// @param voters the nodes that vote: the replicas, and any node that may store data for them
     /// @param requiredVotes the number of yes votes that are required
+    /// @param linked the linked clusters, whose replicas execute the purge too
     record Plan(
             PurgeSubject subject,
             PartitionMap.ReplicaSet replicas,
             List<NodeId> voters,
             int requiredVotes,
-            FallbackNodes fallbacks) {}
+            FallbackNodes fallbacks,
+            LinkedClusters linked) {}
 
     PurgeRound(NodeId self, Plan plan, PurgeSettings settings, long correlation) {
         this.self = self;
@@ -75,6 +79,7 @@ final class PurgeRound {
         this.votes = new ArrayList<>(Collections.nCopies(subject.size(), KeyVote.AGREES));
         this.replicas = plan.replicas();
         this.fallbacks = plan.fallbacks();
+        this.linked = plan.linked();
         this.settings = settings;
         this.correlation = correlation;
         this.checksIncarnations = settings.safeguards().has(Safeguard.VOTES_OF_SAME_INCARNATIONS);
@@ -89,18 +94,33 @@ final class PurgeRound {
     }
 
     void send(Now now, Outputs<?> out) {
-        poll.send(request(), now, out);
+        poll.send(request(replicas.epoch()), now, (to, request, timeoutMillis) -> {
+            // Each cluster numbers the epochs of its partitions by itself.
+            ClusterState other = linked.stateOf(to);
+            out.send(to, other == null ? request : request(other.epochOf(subject.partition())), timeoutMillis);
+        });
     }
 
-    private ReplicaRequest request() {
+    /// Ends the round if the set of linked clusters has changed. Its voters were chosen from the old set.
+    void follow(LinkedClusters current) {
+        if (!isDone()
+                && !current.ids().equals(linked.ids())
+                && settings.safeguards().has(Safeguard.VOTES_OF_SAME_LINKS)) {
+            phase = Phase.FAILED;
+        }
+    }
+
+    private ReplicaRequest request(long epoch) {
         Routing routing =
                 // Each phase has its own correlation id, so that a late vote is not taken for a confirmation.
-                new Routing(correlation + (phase == Phase.PURGING ? 1 : 0), subject.partition(), replicas.epoch());
+                new Routing(correlation + (phase == Phase.PURGING ? 1 : 0), subject.partition(), epoch);
         return phase == Phase.PURGING ? agreed.executeRequest(routing) : subject.voteRequest(routing);
     }
 
     void onReply(NodeId from, ReplicaReply reply, Now now, Outputs<?> out) {
-        if (isDone() || reply.correlation() != request().routing().correlation() || !poll.includes(from)) {
+        if (isDone()
+                || reply.correlation() != request(replicas.epoch()).routing().correlation()
+                || !poll.includes(from)) {
             return;
         }
         if (phase == Phase.ASKING_FALLBACKS) {
@@ -213,7 +233,9 @@ final class PurgeRound {
     private void purge(Now now, Outputs<?> out) {
         if (votes.contains(KeyVote.AGREES)) {
             phase = Phase.PURGING;
-            poll = newPoll(replicas.nodes(), replicas.nodes().size());
+            List<NodeId> all = new ArrayList<>(replicas.nodes());
+            all.addAll(linked.replicasOf(subject.partition()).keySet());
+            poll = newPoll(all, all.size());
             send(now, out);
         } else {
             phase = Phase.FAILED;

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.replica;
 
+import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.event.CountChange;
 import io.murmur.leaderless.replica.event.DigestChange;
 import io.murmur.leaderless.replica.event.Recorded;
@@ -256,6 +257,13 @@ final class BatchDraft {
 
     void publishAfterDurable(ReplicaNotice notice) {
         afterDurable.add(new Output.Publish<>(notice));
+    }
+
+    /// Reports the events so far to the links of the cluster, if it has any.
+    void notifyLinks(ClusterState cluster) {
+        if (!cluster.linked().isEmpty()) {
+            LinkNotices.publish(events, cluster, this::publishAfterDurable);
+        }
     }
 
     /// Discards all events and messages of this batch, and publishes only `notice`. The node must then stop.

@@ -175,6 +175,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             }
         }
         steps.collections.finish();
+        draft.notifyLinks(handle.cluster());
     }
 
     /// The steps that decide the requests of one batch.

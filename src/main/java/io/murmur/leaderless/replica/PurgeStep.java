@@ -75,7 +75,7 @@ final class PurgeStep {
                 new ReplicaReply.PurgeVoted(
                         request.routing().correlation(),
                         agrees,
-                        cluster.incarnationDigestOf(request.routing().partition())));
+                        incarnationsOf(request.routing().partition())));
         if (!agrees
                 && hasDigest(current, request.digest())
                 && PurgeRule.isDeletedOrExpired(current, now.wallMillis())) {
@@ -110,7 +110,7 @@ final class PurgeStep {
         if (needsSync) {
             forceSync(replica);
         }
-        long incarnations = cluster.incarnationDigestOf(request.routing().partition());
+        long incarnations = incarnationsOf(request.routing().partition());
         draft.replyAfterDurable(
                 loaded.from(),
                 new ReplicaReply.PurgeBatchVoted(request.routing().correlation(), votes, incarnations));
@@ -136,6 +136,13 @@ final class PurgeStep {
                 loaded.request() instanceof ReplicaRequest.PurgeVote
                         ? new ReplicaReply.PurgeVoted(correlation, votes.contains(KeyVote.AGREES), ClusterState.UNKNOWN)
                         : new ReplicaReply.PurgeBatchVoted(correlation, votes, ClusterState.UNKNOWN));
+    }
+
+    /// Returns the digest that all votes of a round must share. It also names the linked clusters. Otherwise one region
+    /// could purge a delete while another hands the deleted value to a new region.
+    private long incarnationsOf(int partition) {
+        boolean isLinked = !cluster.linked().isEmpty();
+        return safeguards.has(Safeguard.VOTES_OF_SAME_LINKS) || !isLinked ? cluster.incarnationDigestOf(partition) : 1;
     }
 
     private boolean needsSync(Key key) {
@@ -175,8 +182,7 @@ final class PurgeStep {
         int partition = request.routing().partition();
         draft.replyAfterDurable(
                 loaded.from(),
-                new ReplicaReply.PurgeVoted(
-                        request.routing().correlation(), agrees, cluster.incarnationDigestOf(partition)));
+                new ReplicaReply.PurgeVoted(request.routing().correlation(), agrees, incarnationsOf(partition)));
     }
 
     private boolean mayPurge(StoredObject current, ReplicaDraft replica, Now now) {
@@ -244,6 +250,11 @@ final class PurgeStep {
             @Nullable Refusal refusalToCreate,
             Now now) {
         boolean isInitiator = loaded.from().equals(replica.self().node());
+        // Each region has its own subscribers.
+        boolean announcesExpiry = isInitiator
+                || (cluster.linked().clusterOf(loaded.from()) != null
+                        && cluster.self()
+                                .equals(cluster.gatewayOf(replica.state().partition())));
         Refusal refusal = null;
         for (int i = 0; i < objects.size(); i++) {
             DeletedKey key = keys.get(i);
@@ -260,7 +271,7 @@ final class PurgeStep {
                 // Only the initiator creates the delete. The others keep the key until that delete reaches them.
                 replaceWithDelete(replica, key.key(), current, now);
             }
-            if (isInitiator && current.isAlive() && !key.key().isElementRow()) {
+            if (announcesExpiry && current.isAlive() && !key.key().isElementRow()) {
                 draft.publishAfterDurable(new ReplicaNotice.KeyExpired(key.key()));
             }
         }

@@ -229,6 +229,10 @@ public final class Plans implements PlanService {
                         "",
                         applyRuleChange(current, oldRules -> ClusterRules.withoutNamespace(oldRules, name))));
             }
+            case LINK ->
+                List.of(new Planning.Change(kind, requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
+            case UNLINK ->
+                List.of(new Planning.Change(kind, requireCount(arguments, 1, 1).getFirst(), ""));
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));
         };
     }

@@ -208,7 +208,8 @@ public final class AddressBook {
                         .toList(),
                 formed.planning(),
                 formed.placement(),
-                formed.functions());
+                formed.functions(),
+                formed.links());
     }
 
     /// Returns the hosts of the nodes that are expected to join: nodes that a draft announces, replacements of lost

@@ -11,6 +11,7 @@ import io.murmur.cluster.bootstrap.durable.BootstrapRecord;
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
+import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.StoredFunctions;
 import io.murmur.cluster.bootstrap.message.BootstrapMessage;
@@ -129,7 +130,8 @@ final class FounderTest {
                 List.of(new FormedCluster.Lost(GROWN.members().getFirst(), heir)),
                 Planning.NOTHING,
                 LeaderPlacement.NONE,
-                StoredFunctions.NONE);
+                StoredFunctions.NONE,
+                Links.NONE);
     }
 
     @Test

@@ -13,6 +13,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -37,7 +38,8 @@ class WaitMachineTest {
 
     private List<Output<Outcome>> confirm(int replicas, int waitMillis) {
         var wanted = new ClientOperation.Confirm(5, WRITTEN, replicas, waitMillis);
-        return stand.begin(new WaitMachine(stand.target(), OperationHarness.ticket(), wanted, OperationHarness.LIMITS));
+        return stand.begin(new WaitMachine(
+                stand.target(), OperationHarness.ticket(), wanted, OperationHarness.LIMITS, LinkedClusters.NONE));
     }
 
     private static List<Output<Outcome>> counted(int replicas) {

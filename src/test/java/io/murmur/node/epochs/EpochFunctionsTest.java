@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.gossip.message.NodeCondition;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
@@ -50,7 +51,8 @@ final class EpochFunctionsTest {
                 lost,
                 first.planning(),
                 first.placement(),
-                first.functions());
+                first.functions(),
+                Links.NONE);
     }
 
     @Test

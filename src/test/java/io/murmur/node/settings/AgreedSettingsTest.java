@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 import io.murmur.node.configuration.BadSettings;
@@ -108,7 +109,8 @@ class AgreedSettingsTest {
                 first.lost(),
                 first.planning(),
                 first.placement(),
-                first.functions());
+                first.functions(),
+                Links.NONE);
         var agreed = AgreedSettings.of(terms, "a", later);
         assertEquals(List.of(), agreed.namespaces().named());
         assertEquals(

@@ -9,6 +9,7 @@ import io.murmur.cluster.bootstrap.durable.ClusterTerms;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.FormedCluster.Rules;
 import io.murmur.cluster.bootstrap.durable.LeaderPlacement;
+import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.bootstrap.durable.StoredFunctions;
@@ -66,7 +67,8 @@ final class ClusterRulesTest {
                 List.of(),
                 new Planning(List.of(), plan, ""),
                 LeaderPlacement.NONE,
-                StoredFunctions.NONE));
+                StoredFunctions.NONE,
+                Links.NONE));
     }
 
     /// Returns each namespace with its W and R, as text.

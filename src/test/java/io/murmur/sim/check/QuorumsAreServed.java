@@ -38,7 +38,8 @@ public final class QuorumsAreServed implements Checker {
                     NOT_A_NUMBER,
                     OUT_OF_RANGE,
                     WRONG_TYPE,
-                    TOO_MANY_ELEMENTS -> false;
+                    TOO_MANY_ELEMENTS,
+                    COPYING -> false;
         };
     }
 }

@@ -1,6 +1,7 @@
 package io.murmur.sim.selfrepair;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.plan.Orders;
@@ -262,7 +263,8 @@ final class RepairSimulation {
                 last.lost(),
                 new Planning(List.of(change), planning.plan(), planning.outcome(), planning.repairs()),
                 last.placement(),
-                last.functions());
+                last.functions(),
+                Links.NONE);
     }
 
     private List<SelfRepairStatus> statuses() {

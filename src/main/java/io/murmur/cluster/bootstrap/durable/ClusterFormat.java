@@ -19,7 +19,7 @@ import java.util.function.Function;
 /// Encodes and decodes a [FormedCluster] (`src/main/java/io/murmur/cluster/FORMATS.md`, "Epochs"). The fields of the
 /// first epoch come first, in a form that every version can read. Later epochs append more fields.
 
-final class ClusterFormat {
+public final class ClusterFormat {
 
     private static final int LIST_SIZE_MAX = 1 << 16;
     /// The states of a member. A state is stored as its index in this list, so the order must not change.
@@ -32,6 +32,7 @@ final class ClusterFormat {
     private static final int HAS_PLACEMENT = 2;
     private static final int HAS_FUNCTIONS = 4;
     private static final int HAS_REPAIRS = 8;
+    private static final int HAS_LINKS = 16;
 
     private ClusterFormat() {}
 
@@ -52,12 +53,14 @@ final class ClusterFormat {
         Planning.Plan plan = planning.plan();
         boolean hasPlacement = formed.placement().changes() > 0;
         boolean hasFunctions = formed.functions().changes() > 0;
+        boolean hasLinks = !formed.links().equals(Links.NONE);
         boolean hasRepairs = !planning.repairs().equals(RepairRecord.NONE);
         writeAll(planning.draft(), ClusterFormat::write, out);
         out.u8((plan == null ? 0 : HAS_PLAN)
                 | (hasPlacement ? HAS_PLACEMENT : 0)
                 | (hasFunctions ? HAS_FUNCTIONS : 0)
-                | (hasRepairs ? HAS_REPAIRS : 0));
+                | (hasRepairs ? HAS_REPAIRS : 0)
+                | (hasLinks ? HAS_LINKS : 0));
         if (plan != null) {
             write(plan, out);
         }
@@ -72,6 +75,9 @@ final class ClusterFormat {
         if (hasFunctions) {
             out.bytes(formed.functions().content().bytes())
                     .varint(formed.functions().changes());
+        }
+        if (hasLinks) {
+            formed.links().writeTo(out);
         }
     }
 
@@ -95,7 +101,7 @@ final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS);
+            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -110,7 +116,8 @@ final class ClusterFormat {
                             Texts.read(in),
                             (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in)),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
-                    (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()));
+                    (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()),
+                    (flags & HAS_LINKS) == 0 ? Links.NONE : Links.readFrom(in));
         } catch (InvariantViolation violation) {
             throw new MalformedBytes(String.valueOf(violation.getMessage()));
         }
@@ -228,20 +235,20 @@ final class ClusterFormat {
         return new Planning.Change(kind, Texts.read(in), Texts.read(in), in.count(1) == 0 ? null : readRules(in));
     }
 
-    private static void writeNodes(List<NodeId> nodes, BytesWriter out) {
+    public static void writeNodes(List<NodeId> nodes, BytesWriter out) {
         writeAll(nodes, (node, _) -> out.i64(node.bits()), out);
     }
 
-    private static List<NodeId> readNodes(BytesReader in) {
+    public static List<NodeId> readNodes(BytesReader in) {
         return readAll(in, _ -> new NodeId(in.i64()));
     }
 
-    private static <T> void writeAll(List<T> elements, BiConsumer<T, BytesWriter> writer, BytesWriter out) {
+    public static <T> void writeAll(List<T> elements, BiConsumer<T, BytesWriter> writer, BytesWriter out) {
         out.varint(elements.size());
         elements.forEach(element -> writer.accept(element, out));
     }
 
-    private static <T> List<T> readAll(BytesReader in, Function<BytesReader, T> reader) {
+    public static <T> List<T> readAll(BytesReader in, Function<BytesReader, T> reader) {
         List<T> elements = new ArrayList<>();
         for (int remaining = in.count(LIST_SIZE_MAX); remaining > 0; remaining--) {
             elements.add(reader.apply(in));

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param planning the changes that operators have drafted or committed
 /// @param placement the measurements from which the preferred leaders follow
 /// @param functions the libraries of `FUNCTION LOAD`
+/// @param links the other clusters that share the leaderless data
 public record FormedCluster(
         ClusterId cluster,
         ClusterTerms terms,
@@ -44,7 +45,8 @@ public record FormedCluster(
         List<Lost> lost,
         Planning planning,
         LeaderPlacement placement,
-        StoredFunctions functions) {
+        StoredFunctions functions,
+        Links links) {
 
     /// A member of the cluster.
     ///
@@ -179,7 +181,8 @@ public record FormedCluster(
                 List.of(),
                 Planning.NOTHING,
                 LeaderPlacement.NONE,
-                StoredFunctions.NONE);
+                StoredFunctions.NONE,
+                Links.NONE);
     }
 
     private static @Nullable String validationError(List<Member> members, List<Lost> lost, PartitionMap partitionMap) {
@@ -209,7 +212,13 @@ public record FormedCluster(
     /// Returns the same epoch with other stewards.
     public FormedCluster withStewards(Stewards newStewards) {
         return new FormedCluster(
-                cluster, terms, members, partitionMap, rules, newStewards, lost, planning, placement, functions);
+                cluster, terms, members, partitionMap, rules, newStewards, lost, planning, placement, functions, links);
+    }
+
+    /// Returns the same epoch with other links.
+    public FormedCluster withLinks(Links newLinks) {
+        return new FormedCluster(
+                cluster, terms, members, partitionMap, rules, stewards, lost, planning, placement, functions, newLinks);
     }
 
     /// Returns the next epoch, in which only the sites differ. No partition gets a new epoch, and no address is
@@ -234,7 +243,8 @@ public record FormedCluster(
                 lost,
                 planning,
                 nextPlacement,
-                nextFunctions);
+                nextFunctions,
+                links);
     }
 
     /// Returns the version of the function libraries. It grows with each change. It also grows with each recovery,

@@ -43,8 +43,18 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
             String text = switch (kind) {
                 case LOSE -> "leave " + name + " --lost";
                 case JOIN -> "join " + name + (value.isEmpty() ? "" : "=" + value);
-                case LEAVE, REPLACE, WEIGHT, ZONE, ADDRESS, REPLICAS, NAMESPACE, REMOVE_NAMESPACE, DATABASE, BALANCE ->
-                    kind.lowercaseName() + (name.isEmpty() ? "" : " " + name) + " " + value;
+                case LEAVE,
+                        REPLACE,
+                        WEIGHT,
+                        ZONE,
+                        ADDRESS,
+                        REPLICAS,
+                        NAMESPACE,
+                        REMOVE_NAMESPACE,
+                        DATABASE,
+                        BALANCE,
+                        LINK,
+                        UNLINK -> kind.lowercaseName() + (name.isEmpty() ? "" : " " + name) + " " + value;
             };
             return text.strip();
         }
@@ -66,7 +76,10 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
         /// Changes the size limit of a numbered database.
         DATABASE,
         /// Only rebalances the replicas, so that each node holds its share.
-        BALANCE;
+        BALANCE,
+        /// Links another cluster, or changes its address.
+        LINK,
+        UNLINK;
 
         public String lowercaseName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');

@@ -69,6 +69,7 @@ public final class Responder {
             case SyncRequest.ShowClocks(_, var partitions) -> new Survey.OfClocks(partitions);
             case SyncRequest.SendMissing(_, var known, var bytesMax) ->
                 new Survey.OfMissing(known, Math.clamp(bytesMax / ASSUMED_OBJECT_BYTES, DOTS_MIN, DOTS_MAX));
+            case SyncRequest.SendDeltas(var missing) -> surveyFor(missing, cluster);
             case SyncRequest.ShowKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.ShowKeys(_, var partition, _, _) -> new Survey.OfClocks(List.of(partition));
             case SyncRequest.ExplainKey(_, var partition, _) -> new Survey.OfClocks(List.of(partition));
@@ -117,6 +118,10 @@ public final class Responder {
                 Provenance arrival = holdings.provenance(partition, key);
                 SyncReply reply = answer(new SyncRequest.ShowKey(correlation, partition, key), surveyAnswer, holdings);
                 yield reply instanceof SyncReply.KeyShown shown ? new SyncReply.KeyExplained(shown, arrival) : reply;
+            }
+            case SyncRequest.SendDeltas(var missing) -> {
+                SyncReply reply = answer(missing, surveyAnswer, holdings);
+                yield reply instanceof SyncReply.MissingSent page ? Deltas.of(page, missing.known()) : reply;
             }
             case SyncRequest.SendObjects sendObjects -> objects(sendObjects, holdings);
             case SyncRequest.ListKeys(_, var segments) -> listKeys(correlation, segments, holdings);

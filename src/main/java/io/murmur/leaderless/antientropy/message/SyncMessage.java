@@ -5,7 +5,12 @@ import java.util.List;
 
 /// The messages with which nodes compare their replicas and fetch missing data.
 public sealed interface SyncMessage extends Message
-        permits SyncMessage.Announced, SyncMessage.Unpushed, SyncMessage.Pulled, SyncRequest, SyncReply {
+        permits SyncMessage.Announced,
+                SyncMessage.Unpushed,
+                SyncMessage.Pulled,
+                SyncMessage.PullEnded,
+                SyncRequest,
+                SyncReply {
 
     /// Returns the correlation id. The sender of a request chooses it, and the reply contains the same id.
     long correlation();
@@ -31,4 +36,13 @@ public sealed interface SyncMessage extends Message
     ///
     /// @param correlation the correlation id of that message
     record Pulled(long correlation) implements SyncMessage {}
+
+    /// A node of a linked cluster has finished the pull for an [Unpushed] message.
+    ///
+    /// @param failed the partitions in which it may still lack the announced writes
+    record PullEnded(long correlation, List<Integer> failed) implements SyncMessage {
+        public PullEnded {
+            failed = List.copyOf(failed);
+        }
+    }
 }

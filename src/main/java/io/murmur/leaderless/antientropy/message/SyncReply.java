@@ -40,6 +40,25 @@ public sealed interface SyncReply extends SyncMessage {
         }
     }
 
+    /// A page without Merkle roots, whose objects may lack siblings that the requester knows.
+    record DeltasSent(MissingSent page, List<Omission> omissions) implements SyncReply {
+        public DeltasSent {
+            omissions = List.copyOf(omissions);
+        }
+
+        @Override
+        public long correlation() {
+            return page.correlation();
+        }
+    }
+
+    /// The siblings that one object of a page lacks.
+    ///
+    /// @param index the position of the object in the page
+    /// @param spans for each writer, the range from its first omitted sibling to its last
+    /// @param digest the digest of the whole object
+    record Omission(int index, PartitionClock spans, long digest) {}
+
     /// The dots that were looked up in one replica.
     ///
     /// @param root the root of the replica's Merkle tree

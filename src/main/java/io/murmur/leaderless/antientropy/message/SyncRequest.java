@@ -37,6 +37,14 @@ public sealed interface SyncRequest extends SyncMessage {
         }
     }
 
+    /// Requests the same page as `missing`, but as [SyncReply.DeltasSent], which needs fewer bytes.
+    record SendDeltas(SendMissing missing) implements SyncRequest {
+        @Override
+        public long correlation() {
+            return missing.correlation();
+        }
+    }
+
     /// Requests one page of the objects that belong to these items of [Scope.Keys].
     ///
     /// @param bytesMax the maximum total size of the objects. A single object may exceed it

@@ -4,6 +4,7 @@ import io.murmur.cluster.ring.ClusterMachine;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.ExchangePhase;
+import io.murmur.leaderless.antientropy.Pull;
 import io.murmur.leaderless.antientropy.RequestSender;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.machine.Budget;
@@ -125,7 +126,7 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
                     settings.catchUp().retryMillis(), settings.catchUp().attemptsMax(), dialogues.open());
             var context = ExchangePhase.Context.forSinglePhase(self, from, settings.catchUp(), requests, budget);
             pulls.expect(unpushed);
-            Pull pull = new Pull(context, unpushed.partitions());
+            Pull pull = new Pull(context, unpushed.partitions(), false);
             pulls.running = pull;
             pull.begin(now, out);
         }

@@ -33,7 +33,9 @@ public enum Failure {
     /// those elements again.
     WRONG_TYPE,
     /// The collection would have too many elements.
-    TOO_MANY_ELEMENTS;
+    TOO_MANY_ELEMENTS,
+    /// The cluster is a new region, and still copies the data of a linked cluster.
+    COPYING;
 
     /// Returns whether the cause is specific to one node, so that another replica may succeed. Overload does not
     /// count, because further attempts would make it worse.
@@ -48,7 +50,8 @@ public enum Failure {
                     NOT_A_NUMBER,
                     OUT_OF_RANGE,
                     WRONG_TYPE,
-                    TOO_MANY_ELEMENTS -> false;
+                    TOO_MANY_ELEMENTS,
+                    COPYING -> false;
         };
     }
 
@@ -65,7 +68,8 @@ public enum Failure {
                     DISK_FULL,
                     CLOCK_AHEAD,
                     FOREIGN_CONTEXT,
-                    ROTTEN -> false;
+                    ROTTEN,
+                    COPYING -> false;
         };
     }
 

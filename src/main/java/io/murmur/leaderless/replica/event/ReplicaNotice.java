@@ -46,6 +46,19 @@ public sealed interface ReplicaNotice extends Message {
         }
     }
 
+    /// Writes of this cluster in these partitions are durable here. Linked clusters must fetch them.
+    record Changed(List<Integer> partitions) implements ReplicaNotice {
+        public Changed {
+            partitions = List.copyOf(partitions);
+        }
+    }
+
+    /// A write of a linked cluster has reached the gateway of its key.
+    ///
+    /// @param eventClass the letter of the keyspace event's class
+    /// @param event the name of the keyspace event
+    record KeyArrived(Key key, char eventClass, String event) implements ReplicaNotice {}
+
     /// The row of a key is damaged.
     record RowDamaged(int partition, Key key) implements ReplicaNotice {}
 

@@ -1,5 +1,8 @@
 package io.murmur.server.redis.causal;
 
+import java.util.function.IntUnaryOperator;
+import java.util.List;
+
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -29,7 +32,7 @@ public final class CausalSession {
         this(partitions, Safeguards.ALL);
     }
 
-    CausalSession(Partitions partitions, Safeguards safeguards) {
+    public CausalSession(Partitions partitions, Safeguards safeguards) {
         this.partitions = partitions;
         this.safeguards = safeguards;
     }
@@ -85,7 +88,13 @@ public final class CausalSession {
         return seenEvents.getOrDefault(partition, VersionVector.EMPTY);
     }
 
-    Partitions partitions() {
+    /// Returns the operations that must each count a majority before this session can continue in another
+/// region than the one that has issued its token. A read could otherwise conclude that the missing events are lost.
+public List<ClientOperation.Confirm> arrivals(IntUnaryOperator majorityOf, int waitMillis) {
+return seenEvents.entrySet().stream().filter(_ -> safeguards.has(Safeguard.SESSION_WAITS_FOR_LINK)).map(seen -> new ClientOperation.Confirm(seen.getKey(), seen.getValue(), majorityOf.applyAsInt(seen.getKey()), waitMillis)).toList();
+}
+
+Partitions partitions() {
         return partitions;
     }
 

@@ -15,6 +15,9 @@ public final class FailureReplies {
     private static final Reply TRY_AGAIN = error(
             "TRYAGAIN",
             "the replicas did not answer in time, or the partition map just changed; not executed, try again");
+    private static final Reply COPYING = error(
+            "TRYAGAIN",
+            "this region is still copying the data of a linked cluster; not executed, murmur status shows the link");
     private static final Reply UNKNOWN = error(
             "UNKNOWN",
             "the replicas did not confirm the write in time, so it may or may not have been applied; retry it only if"
@@ -62,6 +65,7 @@ public final class FailureReplies {
             case OUT_OF_RANGE -> OUT_OF_RANGE;
             case WRONG_TYPE -> WRONG_TYPE;
             case TOO_MANY_ELEMENTS -> TOO_MANY_ELEMENTS;
+            case COPYING -> COPYING;
         };
     }
 

@@ -152,6 +152,7 @@ final class Codes<E extends Enum<E>> {
             case NOT_A_NUMBER -> 11;
             case OUT_OF_RANGE -> 12;
             case WRONG_TYPE -> 13;
+            case COPYING -> 15;
             case TOO_MANY_ELEMENTS -> 14;
         };
     }

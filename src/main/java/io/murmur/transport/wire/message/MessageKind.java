@@ -120,6 +120,10 @@ public enum MessageKind {
     RUN_ACKNOWLEDGED(
             97, MEMBER, ReplicaReply.OfRun.class, RunBodies::writeAcknowledgements, RunBodies::readAcknowledgements),
 
+    SEND_DELTAS(133, MEMBER, SyncRequest.SendDeltas.class, SyncBodies::writeSendDeltas, SyncBodies::readSendDeltas),
+    DELTAS_SENT(134, MEMBER, SyncReply.DeltasSent.class, SyncBodies::writeDeltasSent, SyncBodies::readDeltasSent),
+    PULL_ENDED(135, MEMBER, SyncMessage.PullEnded.class, SyncBodies::writePullEnded, SyncBodies::readPullEnded),
+    RELAYED(136, MEMBER, Relayed.class, Relayed::writeTo, Relayed::readFrom),
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),
 
@@ -312,6 +316,42 @@ public enum MessageKind {
                     CAPACITY,
                     LOAD_REQUEST,
                     LOAD_REPLY -> true;
+            default -> false;
+        };
+    }
+
+    /// Returns whether a node of a linked cluster may send this kind. Those are the messages of pulls, of purges, of
+    /// `murmur verify` and of `WAIT`.
+    public boolean crossesLinks() {
+        return switch (this) {
+            case UNPUSHED,
+                    PULL_ENDED,
+                    SEND_MISSING,
+                    MISSING_SENT,
+                    SEND_DELTAS,
+                    DELTAS_SENT,
+                    SHOW_CLOCKS,
+                    CLOCKS_SHOWN,
+                    DESCRIBE_HOLDINGS,
+                    HOLDINGS_SKETCHED,
+                    HOLDINGS_LISTED,
+                    SEND_OBJECTS,
+                    OBJECTS_SENT,
+                    LIST_KEYS,
+                    KEYS_LISTED,
+                    INSPECT,
+                    INSPECTED,
+                    DECLINED -> true;
+            case PURGE_BATCH_VOTE,
+                    PURGE_BATCH_VOTED,
+                    PURGE_BATCH,
+                    VOUCH_VOID,
+                    VOUCHED,
+                    FILL_VOID,
+                    STORED,
+                    REFUSED,
+                    STALE_EPOCH -> true;
+            case READ_AFTER, HELD, HELD_DIGEST, HELD_BEHIND -> true;
             default -> false;
         };
     }

@@ -5,15 +5,18 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.leaderless.antientropy.message.KeyedObject;
 import io.murmur.leaderless.antientropy.message.Scope;
+import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage.Announced;
 import io.murmur.leaderless.antientropy.message.SyncMessage.Pulled;
 import io.murmur.leaderless.antientropy.message.SyncMessage.Unpushed;
+import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncReply.ClocksShown;
 import io.murmur.leaderless.antientropy.message.SyncReply.Declined;
 import io.murmur.leaderless.antientropy.message.SyncReply.HoldingsListed;
 import io.murmur.leaderless.antientropy.message.SyncReply.HoldingsSketched;
 import io.murmur.leaderless.antientropy.message.SyncReply.MissingSent;
 import io.murmur.leaderless.antientropy.message.SyncReply.ObjectsSent;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.antientropy.message.SyncRequest.DescribeHoldings;
 import io.murmur.leaderless.antientropy.message.SyncRequest.SendMissing;
 import io.murmur.leaderless.antientropy.message.SyncRequest.SendObjects;
@@ -21,6 +24,7 @@ import io.murmur.leaderless.antientropy.message.SyncRequest.ShowClocks;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.merkle.Sketch;
+import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
@@ -179,6 +183,41 @@ final class SyncBodies {
 
     static MissingSent readMissingSent(BytesReader in) {
         return new MissingSent(in.i64(), readObjects(in), ClockList.readLooked(in));
+    }
+
+    static void writeSendDeltas(SyncRequest.SendDeltas request, BytesWriter out) {
+        writeSendMissing(request.missing(), out);
+    }
+
+    static SyncRequest.SendDeltas readSendDeltas(BytesReader in) {
+        return new SyncRequest.SendDeltas(readSendMissing(in));
+    }
+
+    static void writeDeltasSent(SyncReply.DeltasSent sent, BytesWriter out) {
+        writeMissingSent(sent.page(), out);
+        out.varint(sent.omissions().size());
+        sent.omissions()
+                .forEach(omission ->
+                        omission.spans().writeTo(out.varint(omission.index()).i64(omission.digest())));
+    }
+
+    static SyncReply.DeltasSent readDeltasSent(BytesReader in) {
+        MissingSent page = readMissingSent(in);
+        List<SyncReply.Omission> omissions = new ArrayList<>();
+        for (int left = in.count(page.objects().size()); left > 0; left--) {
+            int index = in.count(page.objects().size() - 1);
+            long digest = in.i64();
+            omissions.add(new SyncReply.Omission(index, PartitionClock.readFrom(in), digest));
+        }
+        return new SyncReply.DeltasSent(page, omissions);
+    }
+
+    static void writePullEnded(SyncMessage.PullEnded ended, BytesWriter out) {
+        writePartitions(ended.failed(), out.i64(ended.correlation()));
+    }
+
+    static SyncMessage.PullEnded readPullEnded(BytesReader in) {
+        return new SyncMessage.PullEnded(in.i64(), readPartitions(in));
     }
 
     static void writeObjectsSent(ObjectsSent sent, BytesWriter out) {

@@ -68,7 +68,8 @@ final class ClusterFormatTest {
                 List.of(new FormedCluster.Lost(new FormedCluster.Member("b", B), "d")),
                 new Planning(List.of(new Planning.Change(Planning.Kind.JOIN, "e", "")), plan, "x"),
                 LeaderPlacement.NONE,
-                StoredFunctions.NONE);
+                StoredFunctions.NONE,
+                Links.NONE);
         String member = "03683a31" + "01" + "017a" + "ac02" + "02";
         String stewards = "01" + "00000000000000a1" + "0000000000000066" + "03";
         String lost = "01" + "016200000000000000b1" + "00" + "00" + "00" + "64" + "01" + "0164";

@@ -1,0 +1,134 @@
+package io.murmur.cluster.linked;
+
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
+import io.murmur.cluster.bootstrap.durable.ClusterFormat;
+import io.murmur.cluster.bootstrap.durable.Links;
+import io.murmur.cluster.bootstrap.durable.Texts;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.machine.NodeId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/// How one node describes its cluster to a linked cluster. Immutable.
+///
+/// @param recovery the number of the cluster's last recovery, or 0
+/// @param level the feature level that the cluster uses
+/// @param lost the members that were declared lost
+/// @param terms the settings that must be equal in linked clusters, one phrase each
+public record Greeting(
+        ClusterId cluster,
+        long recovery,
+        int level,
+        PartitionMap map,
+        List<Node> nodes,
+        List<NodeId> lost,
+        Links links,
+        List<String> terms) {
+
+    /// A member, as the greeting node sees it.
+    public record Node(String name, NodeId id, ClusterState.Member state) {}
+
+    public Greeting {
+        nodes = List.copyOf(nodes);
+        lost = List.copyOf(lost);
+        terms = List.copyOf(terms);
+    }
+
+    /// Returns the settings on which the meaning of a stored key depends. N, W and R are not among them.
+    public static List<String> termsOf(int partitions, Namespaces namespaces, boolean hasDatabases) {
+        List<String> terms = new ArrayList<>(
+                List.of(partitions + " partitions", hasDatabases ? "numbered databases" : "no numbered databases"));
+        for (Namespace namespace : namespaces.all()) {
+            terms.add("the namespace " + namespace.name()
+                    + (namespace.isLeaderless()
+                            ? " (leaderless, conflict = "
+                                    + namespace
+                                            .conflict()
+                                            .name()
+                                            .toLowerCase(Locale.ROOT)
+                                            .replace('_', '-') + ")"
+                            : " (raft or paxos)"));
+        }
+        return terms;
+    }
+
+    /// Returns whether the greeting node hears a majority of the members. If not, it may have been declared lost.
+    public boolean hasMajority() {
+        return 2
+                        * nodes.stream()
+                                .filter(node -> node.state().processId() != ClusterState.SILENT)
+                                .count()
+                > nodes.size();
+    }
+
+    /// Returns the cluster's state.
+    ///
+    /// @param isUp whether the link works. If not, no node counts as reachable
+    ClusterState stateOf(boolean isUp) {
+        Map<NodeId, ClusterState.Member> members = new TreeMap<>();
+        for (Node node : nodes) {
+            members.put(
+                    node.id(),
+                    isUp
+                            ? node.state()
+                            : new ClusterState.Member(node.state().incarnation(), ClusterState.SILENT, false));
+        }
+        Set<NodeId> allLost = new TreeSet<>(lost);
+        allLost.addAll(links.lost());
+        return ClusterState.of(new NodeId(0), map)
+                .withPartitionMap(map, allLost)
+                .withMembers(members);
+    }
+
+    public byte[] encode() {
+        BytesWriter out = new BytesWriter(2048);
+        cluster.writeTo(out);
+        out.varint(recovery).varint(level).bytes(map.encode());
+        ClusterFormat.writeAll(
+                nodes,
+                (node, _) -> {
+                    Texts.write(out, node.name());
+                    ClusterState.Member state = node.state();
+                    out.i64(node.id().bits())
+                            .i64(state.incarnation())
+                            .i64(state.processId())
+                            .u8(state.isReachable() ? 1 : 0);
+                },
+                out);
+        ClusterFormat.writeNodes(lost, out);
+        links.writeTo(out);
+        ClusterFormat.writeAll(terms, (term, _) -> Texts.write(out, term), out);
+        return out.toByteArray();
+    }
+
+    /// Decodes a greeting. Further bytes are ignored, so that later versions can append fields.
+    ///
+    /// @throws io.murmur.bytes.MalformedBytes if the bytes are not a greeting
+    public static Greeting decode(byte[] bytes) {
+        BytesReader in = new BytesReader(bytes);
+        return new Greeting(
+                ClusterId.readFrom(in),
+                in.varint(),
+                in.count(Integer.MAX_VALUE),
+                PartitionMap.decode(in.bytes()),
+                ClusterFormat.readAll(
+                        in,
+                        _ -> new Node(
+                                Texts.read(in),
+                                new NodeId(in.i64()),
+                                new ClusterState.Member(in.i64(), in.i64(), in.count(1) == 1))),
+                ClusterFormat.readNodes(in),
+                Links.readFrom(in),
+                ClusterFormat.readAll(in, Texts::read));
+    }
+}

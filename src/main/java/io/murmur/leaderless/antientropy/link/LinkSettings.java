@@ -1,0 +1,39 @@
+package io.murmur.leaderless.antientropy.link;
+
+import io.murmur.leaderless.antientropy.ExchangeSettings;
+
+/// The settings of the pulls between clusters.
+///
+/// @param resendMillis the time after which an announcement is sent again
+/// @param compareMillis the time between two comparisons of a partition with a linked cluster
+/// @param pulls the settings of one pull
+public record LinkSettings(long resendMillis, long compareMillis, ExchangeSettings pulls) {
+
+    /// Links are TCP connections, which lose messages only when they break. A short timeout would make a slow link
+    /// carry
+    /// each page several times.
+    private static final long RETRY_MILLIS = 4_000;
+
+    /// A page of this size still fits into one frame when it is relayed.
+    private static final int PAGE_BYTES = 192 * 1024;
+
+    /// Derives the settings from those of anti-entropy.
+    public static LinkSettings of(ExchangeSettings local) {
+        return new LinkSettings(
+                1_000,
+                local.compareAllMillis(),
+                new ExchangeSettings(
+                        local.intervalMillis(),
+                        0,
+                        RETRY_MILLIS,
+                        local.attemptsMax(),
+                        PAGE_BYTES,
+                        local.hotBytesMax(),
+                        local.rate(),
+                        local.compareAllMillis(),
+                        local.partitionsMax(),
+                        local.segmentsMax(),
+                        local.sweep(),
+                        local.safeguards()));
+    }
+}

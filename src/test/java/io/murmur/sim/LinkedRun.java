@@ -1,0 +1,311 @@
+package io.murmur.sim;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.replica.PurgeRule;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/// One run with two or three linked regions. Links are cut in one or both directions, nodes crash and lose their disks,
+/// replicas move, keys are evicted, and regions join, are lost and are rebuilt. After the faults, all replicas of all
+/// regions must become equal without tombstones, and hold what [LinkedClients] expects.
+final class LinkedRun {
+
+    private static final long FAULTS_MILLIS = 8_000;
+    private static final long CONVERGENCE_MILLIS_MAX = 90_000;
+    private static final long POLL_MILLIS = 250;
+
+    /// @param verdicts the number of cases that each check has evaluated
+    record Result(long seed, String description, List<String> violations, Verdicts verdicts) {
+        String report() {
+            return "seed " + seed + " (" + description + ")\n  "
+                    + violations.stream().limit(5).collect(Collectors.joining("\n  "))
+                    + "\n  replay: mvn -q test -Dtest=LinkedSimulationTest -Dmurmur.seed=" + seed;
+        }
+    }
+
+    private final long seed;
+    private final Safeguards safeguards;
+    private final World world;
+    private final SplittableRandom random;
+    private final List<SimRegion> regions = new ArrayList<>();
+    private final List<String> violations = new ArrayList<>();
+    private final List<String> story = new ArrayList<>();
+    private final Verdicts verdicts = new Verdicts();
+    private final LinkedClients clients;
+    private final ScriptedCluster.Shape shape;
+    private final int partitions;
+    private final boolean evicts;
+    private boolean hasFaults = true;
+
+    private LinkedRun(long seed, Safeguards safeguards) {
+        this.seed = seed;
+        this.safeguards = safeguards;
+        this.world = new World(seed);
+        this.random = world.stream();
+        this.clients = new LinkedClients(world, safeguards, violations, verdicts);
+        this.partitions = 1 << random.nextInt(3);
+        this.evicts = random.nextInt(4) == 0;
+        this.shape = new ScriptedCluster.Shape(
+                random.nextInt(5) == 0,
+                random.nextInt(3) == 0 ? ConflictRule.LAST_WRITER : ConflictRule.SIBLINGS,
+                random.nextBoolean(),
+                random.nextInt(3) == 0,
+                random.nextBoolean());
+    }
+
+    static Result run(long seed, Safeguards safeguards) {
+        return new LinkedRun(seed, safeguards).run();
+    }
+
+    private Result run() {
+        SimRegion first = newRegion();
+        pass(ScriptedCluster.DETECTION_MILLIS);
+        for (int write = 0; write < 20; write++) {
+            clients.act(first, first);
+            pass(20);
+        }
+        if (first.cluster().converge(_ -> true)) {
+            clients.markOlderThanLinks();
+        }
+        scheduleFaults(first);
+        addRegion();
+        if (seed % 3 == 0) {
+            during(this::addRegionWhenSettled);
+        } else if (seed % 3 == 1) {
+            during(this::replaceRegion);
+        }
+        for (int cut = random.nextInt(5); cut > 0; cut--) {
+            during(this::cutLink);
+        }
+        actRepeatedly();
+        pass(FAULTS_MILLIS);
+        endFaults();
+        awaitAgreement();
+        kept().forEach(clients::checkAll);
+        pass(3_000);
+        kept().forEach(region -> violations.addAll(region.cluster().violations()));
+        regions.forEach(
+                region -> verdicts.addAll(region.cluster().shared().history().verdicts()));
+        return new Result(
+                seed,
+                shape + ", " + partitions + " partitions" + (evicts ? ", evicting" : "") + ", " + story,
+                violations,
+                verdicts);
+    }
+
+    private void pass(long millis) {
+        world.runUntil(world.nanos() + millis * World.MILLI);
+    }
+
+    private void during(Runnable fault) {
+        world.after(random.nextLong(FAULTS_MILLIS * World.MILLI), () -> {
+            if (hasFaults) {
+                fault.run();
+            }
+        });
+    }
+
+    private void after(long millisMax, Runnable action) {
+        world.after(random.nextLong(millisMax * World.MILLI), action);
+    }
+
+    private void note(String event) {
+        story.add(world.nanos() / World.MILLI + " " + event);
+    }
+
+    private List<SimRegion> kept() {
+        return regions.stream().filter(region -> !region.isLost()).toList();
+    }
+
+    private <T> T any(List<T> choices) {
+        return choices.get(random.nextInt(choices.size()));
+    }
+
+    /// Regions with moves have five nodes, and the others three.
+    private SimRegion newRegion() {
+        var own = new ScriptedCluster.Shape(
+                shape.isPassive(),
+                shape.conflict(),
+                shape.hasRows(),
+                shape.moves() && random.nextBoolean(),
+                shape.isLossy());
+        return new SimRegion(world, regions, own, partitions, evicts, safeguards);
+    }
+
+    /// Each side commits each link at its own time.
+    private void addRegion() {
+        List<SimRegion> older = kept();
+        SimRegion added = newRegion();
+        note(added.name() + " starts");
+        long spreadMillis = random.nextBoolean() ? 500 : 4_000;
+        for (SimRegion region : older) {
+            after(spreadMillis, () -> region.link(added));
+            after(500, () -> added.link(region));
+        }
+        if (hasFaults) {
+            scheduleFaults(added);
+        }
+    }
+
+    private void addRegionWhenSettled() {
+        whenSettled(this::addRegion);
+    }
+
+    private void whenSettled(Runnable action) {
+        if (hasFaults && kept().stream().allMatch(SimRegion::isSettled)) {
+            action.run();
+        } else if (hasFaults) {
+            after(300, () -> whenSettled(action));
+        }
+    }
+
+    private void replaceRegion() {
+        whenSettled(() -> {
+            SimRegion lost = any(regions);
+            note(lost.name() + " is lost");
+            verdicts.add("links.losses", 1);
+            lost.lose();
+            if (random.nextBoolean()) {
+                IntStream.range(0, lost.cluster().size())
+                        .forEach(node -> lost.cluster().stop(node, false));
+            }
+            kept().forEach(region -> after(1_000, () -> region.unlink(lost)));
+            addRegionWhenSettled();
+        });
+    }
+
+    private void cutLink() {
+        SimRegion from = any(regions);
+        SimRegion to =
+                any(regions.stream().filter(region -> !region.equals(from)).toList());
+        boolean isOneWay = random.nextInt(3) == 0;
+        note("cut " + from.name() + (isOneWay ? ">" : "|") + to.name());
+        from.cutTo(to);
+        if (!isOneWay) {
+            to.cutTo(from);
+        }
+        after(4_000, () -> List.of(from, to).forEach(SimRegion::heal));
+    }
+
+    private void scheduleFaults(SimRegion region) {
+        ScriptedCluster cluster = region.cluster();
+        cluster.moveReplicas(FAULTS_MILLIS / 2);
+        for (int crash = random.nextInt(3); crash > 0; crash--) {
+            int node = random.nextInt(cluster.size());
+            during(() -> {
+                cluster.stop(node, random.nextBoolean());
+                after(1_500, () -> cluster.start(node));
+            });
+        }
+        if (random.nextInt(3) == 0) {
+            during(cluster.network()::partitionRandomly);
+            during(cluster.network()::restoreAllLinks);
+        }
+        // A passive write has only one copy.
+        if (!shape.isPassive() && random.nextInt(3) == 0) {
+            int node = random.nextInt(cluster.size());
+            during(() -> {
+                cluster.nodes().get(node).takeBackup();
+                during(() -> {
+                    note(region.name() + " loses disk " + node);
+                    cluster.loseDisk(node);
+                    after(500, () -> cluster.start(node));
+                });
+            });
+        }
+    }
+
+    private void actRepeatedly() {
+        // Clients come to a new region when all its nodes know of a link.
+        List<SimRegion> open = kept().stream()
+                .filter(region -> region.equals(regions.getFirst())
+                        || region.cluster().nodes().stream()
+                                .noneMatch(node -> node.known().linked().isEmpty())
+                        || !region.links().ended().isEmpty())
+                .toList();
+        if (hasFaults) {
+            if (!open.isEmpty()) {
+                clients.act(any(open), any(open));
+            }
+            after(60, this::actRepeatedly);
+        }
+    }
+
+    private void endFaults() {
+        hasFaults = false;
+        regions.forEach(SimRegion::heal);
+        kept().forEach(region -> region.cluster().endFaults());
+        pass(2_500);
+    }
+
+    private void awaitAgreement() {
+        String difference = "";
+        for (long waited = 0; difference != null && waited < CONVERGENCE_MILLIS_MAX; waited += POLL_MILLIS) {
+            pass(POLL_MILLIS);
+            difference = findDifference();
+        }
+        if (difference != null) {
+            violations.add("after the heal, " + difference);
+        }
+    }
+
+    private @Nullable String findDifference() {
+        for (SimRegion region : kept()) {
+            if (!region.isSettled() || region.cluster().hasPlan()) {
+                return region.name() + " has not settled: " + region.links();
+            }
+        }
+        // The gaps of a lost disk stay if its node has left (src/docs/internals/membership.md).
+        boolean mayKeepGaps = regions.stream()
+                .flatMap(region -> region.cluster().nodes().stream())
+                .anyMatch(SimNode::hasDeparted);
+        Map<Integer, Map<Key, StoredObject>> expected = new TreeMap<>();
+        for (SimRegion region : kept()) {
+            for (SimNode node : region.cluster().nodes()) {
+                String difference = node.hasDeparted() ? null : differenceAt(node, region, expected, mayKeepGaps);
+                if (difference != null) {
+                    return region.name() + " node " + region.cluster().nodes().indexOf(node) + " " + difference;
+                }
+            }
+        }
+        return null;
+    }
+
+    private @Nullable String differenceAt(
+            SimNode node, SimRegion region, Map<Integer, Map<Key, StoredObject>> expected, boolean mayKeepGaps) {
+        if (node.hasLostData()
+                || region.links().current().stream().anyMatch(link -> node.behindMillis(link.cluster()) > 0)) {
+            return "is rebuilding, or reports a lag";
+        }
+        for (int partition : node.known().partitions()) {
+            Map<Key, StoredObject> held = new TreeMap<>();
+            node.disk().keys().stream()
+                    .filter(key -> node.partitionOf(key) == partition)
+                    .forEach(key -> held.put(key, node.disk().object(key)));
+            Map<Key, StoredObject> others = expected.computeIfAbsent(partition, _ -> held);
+            for (Key key : Stream.concat(held.keySet().stream(), others.keySet().stream())
+                    .toList()) {
+                StoredObject object = held.get(key);
+                if (object == null || !object.equals(others.get(key))) {
+                    return "holds " + object + " for " + key + ", and another replica " + others.get(key);
+                } else if (!mayKeepGaps
+                        && !key.isElementRow()
+                        && !object.hasRows()
+                        && PurgeRule.isDeletedOrExpired(object, world.wallMillis())) {
+                    return "has not purged " + key + ": " + object;
+                }
+            }
+        }
+        return null;
+    }
+}

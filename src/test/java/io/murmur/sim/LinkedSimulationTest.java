@@ -1,0 +1,59 @@
+package io.murmur.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.murmur.machine.Safeguards;
+import io.murmur.testing.Seeds;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
+
+/// Runs two and three linked regions under faults ([LinkedRun]).
+@Execution(ExecutionMode.CONCURRENT)
+class LinkedSimulationTest {
+
+    private static final Map<String, Long> MINIMUMS = Map.of(
+            "links.reads",
+            1_000L,
+            "links.removals",
+            4_000L,
+            "links.survivals",
+            8_000L,
+            "links.sums",
+            400L,
+            "links.sessions",
+            200L,
+            "links.waits",
+            400L,
+            "links.losses",
+            20L,
+            "links.PurgeBatch",
+            2_000L,
+            "links.DeltasSent",
+            10_000L);
+
+    @Test
+    void regionsAgreeAndKeepTheirWrites() {
+        Seeds seeds = Seeds.of(12, 150);
+        List<LinkedRun.Result> results = SeedPool.get(() -> World.halfWithRuns(seeds)
+                .parallel()
+                .mapToObj(seed -> LinkedRun.run(seed, Safeguards.ALL))
+                .toList());
+        Verdicts verdicts = new Verdicts();
+        results.forEach(result -> verdicts.addAll(result.verdicts()));
+        Map<String, Long> minimums = new TreeMap<>(MINIMUMS);
+        minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
+
+        assertEquals(
+                "",
+                results.stream()
+                        .filter(result -> !result.violations().isEmpty())
+                        .map(LinkedRun.Result::report)
+                        .collect(Collectors.joining("\n")));
+        assertEquals(List.of(), verdicts.tooFew(minimums), verdicts::toString);
+    }
+}
