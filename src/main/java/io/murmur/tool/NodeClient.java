@@ -2,7 +2,7 @@ package io.murmur.tool;
 
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
-import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.redis.RedisLogin;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.http.HttpClient;

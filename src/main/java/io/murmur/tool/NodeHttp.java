@@ -1,6 +1,6 @@
 package io.murmur.tool;
 
-import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.redis.RedisLogin;
 import io.murmur.transport.tls.Certificates;
 import java.io.EOFException;
 import java.net.ProtocolException;

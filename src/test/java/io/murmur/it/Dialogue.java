@@ -5,8 +5,8 @@ import static java.util.stream.Collectors.joining;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.resp.Reply;
-import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.redis.RedisConnection;
+import io.murmur.transport.redis.RedisLogin;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

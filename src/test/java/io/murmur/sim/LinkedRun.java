@@ -91,6 +91,8 @@ final class LinkedRun {
         pass(FAULTS_MILLIS);
         endFaults();
         awaitAgreement();
+        // The nodes of a new region learn a little later that its copy is complete.
+        pass(500);
         kept().forEach(clients::checkAll);
         pass(3_000);
         kept().forEach(region -> violations.addAll(region.cluster().violations()));

@@ -8,7 +8,7 @@ import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;

@@ -18,7 +18,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;

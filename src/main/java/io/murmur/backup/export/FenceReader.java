@@ -8,7 +8,7 @@ import io.murmur.engine.keyspace.Pages;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

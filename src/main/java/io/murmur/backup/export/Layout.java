@@ -2,7 +2,7 @@ package io.murmur.backup.export;
 
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.resp.Reply;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.List;
 
 /// The partitions and namespaces of a cluster, parsed from the reply to `KV.BACKUP LAYOUT`.

@@ -10,7 +10,7 @@ import io.murmur.machine.Key;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

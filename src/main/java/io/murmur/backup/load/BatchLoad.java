@@ -13,7 +13,7 @@ import io.murmur.resp.Reply;
 import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -7,7 +7,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;

@@ -8,7 +8,7 @@ import io.murmur.script.Catalog;
 import io.murmur.script.Library;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;

@@ -6,7 +6,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.murmur.backup.load;
 
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -2,7 +2,7 @@ package io.murmur.backup.load;
 
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -5,7 +5,7 @@ import io.murmur.backup.load.TargetSession;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.PrintWriter;
 import java.util.ArrayList;
 import java.util.Collection;

@@ -11,7 +11,7 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
 import io.murmur.tool.NodeHttp;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.net.Socket;

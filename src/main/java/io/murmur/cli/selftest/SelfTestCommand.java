@@ -15,7 +15,7 @@ import io.murmur.resp.Reply;
 import io.murmur.storage.Directories;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

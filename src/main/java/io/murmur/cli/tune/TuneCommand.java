@@ -13,7 +13,7 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
 import io.murmur.tool.TextTable;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.net.SocketTimeoutException;
 import java.time.Duration;

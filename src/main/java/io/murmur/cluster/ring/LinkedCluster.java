@@ -5,20 +5,21 @@ import org.jspecify.annotations.Nullable;
 
 /// What a node knows of a linked cluster. Immutable.
 ///
-/// @param state the cluster as its last greeting has described it, or null if none has arrived. While the link is down, none of its nodes counts as reachable
+/// @param state the cluster as its last greeting has described it, or null if none has arrived. While the link is down,
+///     none of its nodes counts as reachable
 /// @param isCopying whether that cluster still copies its first data
 /// @param downSinceMillis the wall time since which the link is down, or [#UP]
 public record LinkedCluster(ClusterId id, @Nullable ClusterState state, boolean isCopying, long downSinceMillis) {
 
-public static final long UP = Long.MAX_VALUE;
+    public static final long UP = Long.MAX_VALUE;
 
-/// Returns the node that exchanges the writes of a partition with other clusters, or null if none is reachable.
-public @Nullable NodeId gatewayOf(int partition) {
-return state == null ? null : state.gatewayOf(partition);
-}
+    /// Returns the node that exchanges the writes of a partition with other clusters, or null if none is reachable.
+    public @Nullable NodeId gatewayOf(int partition) {
+        return state == null ? null : state.gatewayOf(partition);
+    }
 
-/// Returns whether `node` is a member of this cluster, or was declared lost by it.
-public boolean knows(NodeId node) {
-return state != null && (state.members().contains(node) || state.isLost(node));
-}
+    /// Returns whether `node` is a member of this cluster, or was declared lost by it.
+    public boolean knows(NodeId node) {
+        return state != null && (state.members().contains(node) || state.isLost(node));
+    }
 }

@@ -7,7 +7,7 @@ import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Waits;
 import io.murmur.lab.proxy.LinkQuality;
 import io.murmur.tool.NodeHttp;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

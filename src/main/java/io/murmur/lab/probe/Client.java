@@ -5,7 +5,7 @@ import io.murmur.machine.trace.Stage;
 import io.murmur.machine.trace.TimeKind;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.Address;
 import io.murmur.tool.NodeHttp;
 import io.murmur.tool.Pause;
-import io.murmur.tool.redis.RedisConnection;
+import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.net.ConnectException;
 import java.net.URLEncoder;

@@ -31,8 +31,9 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. Of linked clusters, only one purges, and the replicas of all vote. The machine also has the replicas declare events void if their writer has ended and no node has them. Each batch of keys or range
-/// of events is handled by one [PurgeRound].
+/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. Of linked
+/// clusters, only one purges, and the replicas of all vote. The machine also has the replicas declare events void if
+/// their writer has ended and no node has them. Each batch of keys or range of events is handled by one [PurgeRound].
 ///
 /// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
 public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
@@ -55,7 +56,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private ClusterState cluster;
     private @Nullable PartitionMap lastSeenMap;
     private boolean startsPurges = true;
-private int nextWavePartition;
+    private int nextWavePartition;
     private boolean usesBatches;
     private boolean hasSpareRoom = true;
     /// Requests the pages of a scan.
@@ -149,9 +150,10 @@ private int nextWavePartition;
     /// Updates the set of partitions in which this node is the first replica.
     @SuppressWarnings("ReferenceEquality") // A map that does not change stays the same object.
     private void updatePartitions(PartitionMap partitionMap, Now now) {
-        if (partitionMap != lastSeenMap || startsPurges != cluster.linked().startsPurges()) { lastSeenMap = partitionMap;
-startsPurges = cluster.linked().startsPurges();
-List<Integer> first = new ArrayList<>(startsPurges ? cluster.partitions() : List.of());
+        if (partitionMap != lastSeenMap || startsPurges != cluster.linked().startsPurges()) {
+            lastSeenMap = partitionMap;
+            startsPurges = cluster.linked().startsPurges();
+            List<Integer> first = new ArrayList<>(startsPurges ? cluster.partitions() : List.of());
             first.removeIf(
                     partition -> !partitionMap.replicasOf(partition).getFirst().equals(cluster.self()));
             partitions.keySet().retainAll(first);
@@ -210,20 +212,22 @@ List<Integer> first = new ArrayList<>(startsPurges ? cluster.partitions() : List
     }
 
     /// Returns the replicas of a partition in all regions.
-private List<NodeId> replicasOf(int partition, Safeguard asksLinked) {
-List<NodeId> replicas = new ArrayList<>(cluster.replicasOf(partition).nodes());
-if (settings.safeguards().has(asksLinked)) {
-replicas.addAll(cluster.linked().replicasOf(partition).keySet());
-}
-return replicas;
-}
+    private List<NodeId> replicasOf(int partition, Safeguard asksLinked) {
+        List<NodeId> replicas = new ArrayList<>(cluster.replicasOf(partition).nodes());
+        if (settings.safeguards().has(asksLinked)) {
+            replicas.addAll(cluster.linked().replicasOf(partition).keySet());
+        }
+        return replicas;
+    }
 
-/// Returns whether no region moves the partition, and all linked regions can vote.
-private boolean isSettled(int partition, Safeguard asksLinked) {
-return cluster.replicasOf(partition).move() == null && (cluster.linked().areSettled(partition) || !settings.safeguards().has(asksLinked));
-}
+    /// Returns whether no region moves the partition, and all linked regions can vote.
+    private boolean isSettled(int partition, Safeguard asksLinked) {
+        return cluster.replicasOf(partition).move() == null
+                && (cluster.linked().areSettled(partition)
+                        || !settings.safeguards().has(asksLinked));
+    }
 
-/// Returns all partitions, beginning with `first` or the next higher one.
+    /// Returns all partitions, beginning with `first` or the next higher one.
     private List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder(int first) {
         List<Map.Entry<Integer, Tombstones>> inRoundRobinOrder =
                 new ArrayList<>(partitions.tailMap(first).entrySet());
@@ -235,7 +239,7 @@ return cluster.replicasOf(partition).move() == null && (cluster.linked().areSett
     /// replica as behind, because it will lack deletes when it returns.
     private boolean canBePurged(int partition, Tombstones tombstones, Now now) {
         boolean isPurgeable = isSettled(partition, Safeguard.PURGE_ASKS_LINKED);
-for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
+        for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
             if (!cluster.isReachable(replica)) {
                 tombstones.queue().markBehind(replica, now);
                 isPurgeable = false;
@@ -254,8 +258,7 @@ for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
     /// Starts a vote on declaring missing events void, if their writer seems to have ended. The writer's node also
     /// votes, unless it is lost, because only that node knows for certain that the writer has ended.
     private void startVoidVote(int partition, ActorId actor, IntervalSet counters, Now now, Outputs<PurgeNotice> out) {
-        SequencedSet<NodeId> voterSet =
-                new LinkedHashSet<>(replicasOf(partition, Safeguard.VOID_ASKS_LINKED));
+        SequencedSet<NodeId> voterSet = new LinkedHashSet<>(replicasOf(partition, Safeguard.VOID_ASKS_LINKED));
         if (namespaces.current().hasSloppyNamespace()) {
             voterSet.addAll(cluster.members());
         }
@@ -266,7 +269,8 @@ for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
         boolean isVoteRunning = lostRanges.stream()
                 .anyMatch(events ->
                         events.partition() == partition && events.actor().equals(actor));
-        boolean canVote = isSettled(partition, Safeguard.VOID_ASKS_LINKED) && cluster.countReachable(voters) == voters.size();
+        boolean canVote =
+                isSettled(partition, Safeguard.VOID_ASKS_LINKED) && cluster.countReachable(voters) == voters.size();
         if (isVoteRunning || !canVote || !hasWriterEnded(actor) || !partitions.containsKey(partition)) {
             return;
         }
@@ -294,7 +298,8 @@ for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
                 cluster.replicasOf(subject.partition()),
                 voters,
                 requiredVotes,
-                fallbacksOf(subject.partition()), cluster.linked());
+                fallbacksOf(subject.partition()),
+                cluster.linked());
         long correlation = correlations.next(PurgeRound.PHASES);
         PurgeRound round = new PurgeRound(cluster.self(), plan, settings, correlation);
         rounds.put(correlation, round);
@@ -307,7 +312,7 @@ for (NodeId replica : replicasOf(partition, Safeguard.PURGE_ASKS_LINKED)) {
         PurgeRound round = rounds.get(correlation);
         if (round != null) {
             round.follow(cluster.linked());
-round.onReply(from, reply, now, out);
+            round.onReply(from, reply, now, out);
             endIfDone(correlation, round, now, out);
         }
     }

@@ -16,7 +16,7 @@ import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

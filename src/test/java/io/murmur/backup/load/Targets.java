@@ -4,7 +4,7 @@ import io.murmur.machine.Key;
 import io.murmur.node.OperatedNodes;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.redis.RedisLogin;
 import java.nio.file.Path;
 import java.time.Duration;
 

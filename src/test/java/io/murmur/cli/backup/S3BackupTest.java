@@ -15,7 +15,7 @@ import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import io.murmur.transport.tls.CertificateAuthority;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.OwnKey;

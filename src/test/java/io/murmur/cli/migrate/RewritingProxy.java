@@ -1,7 +1,7 @@
 package io.murmur.cli.migrate;
 
-import io.murmur.tool.redis.Resp;
-import io.murmur.tool.redis.RespReader;
+import io.murmur.transport.redis.Resp;
+import io.murmur.transport.redis.RespReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -11,7 +11,7 @@ import io.murmur.cli.backup.BackupCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.testing.Full;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;

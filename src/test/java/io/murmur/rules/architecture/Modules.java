@@ -69,6 +69,7 @@ final class Modules {
         leaderless("leaderless.execution", "resp", "engine");
 
         module("transport.tls", "bytes");
+        module("transport.redis", "machine", "resp");
         module("storage.log", "machine");
         module("storage", ANY_CORE, "engine", "consensus", "storage.log");
         module("transport.wire", ANY_CORE);
@@ -156,9 +157,10 @@ final class Modules {
         module("sim", ANY_CORE);
         module("node", ANYTHING);
         // These modules run in the process of a command, as clients of the nodes.
-        module("tool", "machine", "resp", "transport.tls", "server.http", "node");
+        module("tool", "transport.redis", "machine", "resp", "transport.tls", "server.http", "node");
         module(
                 "backup",
+                "transport.redis",
                 "tool",
                 "capacity",
                 "bytes",
@@ -177,6 +179,7 @@ final class Modules {
                 "server.redis");
         module(
                 "lab",
+                "transport.redis",
                 "tool",
                 "bytes",
                 "machine",

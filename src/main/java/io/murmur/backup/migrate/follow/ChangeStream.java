@@ -10,7 +10,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;

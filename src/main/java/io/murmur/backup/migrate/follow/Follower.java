@@ -9,7 +9,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;

@@ -4,7 +4,7 @@ import io.murmur.backup.migrate.source.SourceServer;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

@@ -2,7 +2,7 @@ package io.murmur.backup.migrate.source;
 
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.List;
 import java.util.SortedSet;
 import java.util.TreeSet;

@@ -1,7 +1,7 @@
 package io.murmur.backup.migrate.source;
 
-import io.murmur.tool.redis.RedisConnection;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.RedisConnection;
+import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 

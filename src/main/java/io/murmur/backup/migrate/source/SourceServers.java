@@ -5,7 +5,7 @@ import io.murmur.resp.Reply;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.Resp;
+import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;

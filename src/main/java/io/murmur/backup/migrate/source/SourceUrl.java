@@ -3,7 +3,7 @@ package io.murmur.backup.migrate.source;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.redis.RedisLogin;
+import io.murmur.transport.redis.RedisLogin;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;

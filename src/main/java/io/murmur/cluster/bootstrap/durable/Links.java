@@ -26,7 +26,8 @@ public static final int COUNT_MAX = 7;
 ///
 /// @param name the name that this cluster's operator has chosen
 /// @param address the URL of its Redis port
-/// @param ownRecovery the number of this cluster's last recovery when the link was made. Another recovery ends the link
+    /// @param ownRecovery the number of this cluster's last recovery when the link was made. Another recovery ends the
+    ///     link
 /// @param peerRecovery the same number of the linked cluster
 public record Link(String name, String address, ClusterId cluster, long ownRecovery, long peerRecovery) {}
 

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.tool.Address;
-import io.murmur.tool.redis.RedisLogin;
-import io.murmur.tool.redis.RespReader;
+import io.murmur.transport.redis.RedisLogin;
+import io.murmur.transport.redis.RespReader;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

@@ -1,4 +1,4 @@
-package io.murmur.tool.redis;
+package io.murmur.transport.redis;
 
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;

@@ -1,4 +1,4 @@
-package io.murmur.tool.redis;
+package io.murmur.transport.redis;
 
 import javax.net.ssl.SSLContext;
 import org.jspecify.annotations.Nullable;

@@ -1,7 +1,0 @@
-/// A small blocking Redis client. The commands of `bin/murmur` use it to talk to both Murmur and Redis.
-///
-/// Start with [RedisConnection]. This package neither retries nor chooses a node. Its callers do that.
-@NullMarked
-package io.murmur.tool.redis;
-
-import org.jspecify.annotations.NullMarked;
