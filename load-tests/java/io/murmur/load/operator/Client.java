@@ -1,5 +1,7 @@
 package io.murmur.load.operator;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.Fleet;
 import io.murmur.load.target.MurmurFleet;

@@ -131,7 +131,11 @@ public final class Outbox {
     private void dispatch(PeerBatch batch) {
         PeerDirectory.Entry entry = routes.peers().find(batch.to());
         if (entry == null) {
-            routes.statistics().unaddressed(batch.messages().size());
+            for (QueuedMessage queued : batch.messages()) {
+                if (!routes.peers().sendOverLink(batch.to(), queued.message())) {
+                    routes.statistics().unaddressed(1);
+                }
+            }
             return;
         }
         long departureNanos = routes.localIdentity().nanos();

@@ -1,11 +1,13 @@
 package io.murmur.actor;
 
 import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.transport.wire.Frame;
 import java.util.Collections;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -24,6 +26,17 @@ public final class PeerDirectory {
     private volatile Map<NodeId, Entry> entries = Collections.emptyMap();
 
     private volatile Consumer<NodeId> trafficListener = _ -> {};
+
+    private volatile BiPredicate<NodeId, Message> links = (_, _) -> false;
+
+    /// Sets the way to the nodes of linked clusters. It returns whether it has accepted a message, and must not block.
+    public void setLinks(BiPredicate<NodeId, Message> sender) {
+        links = sender;
+    }
+
+    boolean sendOverLink(NodeId node, Message message) {
+        return links.test(node, message);
+    }
 
     /// Calls `listener` whenever requests or replies are sent to a node. It must be cheap, and must not block.
     public void whenTrafficSent(Consumer<NodeId> listener) {

@@ -20,6 +20,7 @@ import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.shard.hosting.CommitCounts;
@@ -66,6 +67,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile @Nullable RaftMetrics raft;
     private volatile @Nullable SizeMetrics sizes;
     private volatile @Nullable RefusalMetrics refusals;
+    private volatile @Nullable RegionMetrics regions;
 
     /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
     public KeyStatistics keys() {
@@ -199,6 +201,10 @@ public final class NodeMetrics implements AutoCloseable {
     /// Registers the counters of the commands that leaderless namespaces have refused.
     public void bindRefusals(Supplier<List<RefusedCommand>> recent) {
         refusals = new RefusalMetrics(registry, recent);
+    }
+
+    public void bindLinks(Supplier<List<LinkStatus>> links) {
+        regions = new RegionMetrics(registry, links);
     }
 
     /// Registers the settings that an operator can change while the node runs.
@@ -528,6 +534,10 @@ public final class NodeMetrics implements AutoCloseable {
         SizeMetrics sizeMetrics = sizes;
         if (sizeMetrics != null) {
             sizeMetrics.refresh();
+        }
+        RegionMetrics regionMetrics = regions;
+        if (regionMetrics != null) {
+            regionMetrics.refresh();
         }
         RefusalMetrics refusalMetrics = refusals;
         if (refusalMetrics != null) {

@@ -23,6 +23,7 @@ import io.murmur.actor.replica.ReplicaDependencies;
 import io.murmur.actor.replica.TableHoldings;
 import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.antientropy.ExchangeMachine;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.FillMachine;
@@ -201,9 +202,10 @@ final class BackgroundWork {
     ///
     /// @param checksRows whether the replicas also read and check every row
     /// @param unreachable the unreachable nodes, which are not asked
-    CompletionStage<AuditReport> verify(List<Integer> partitions, boolean checksRows, Set<NodeId> unreachable) {
+    CompletionStage<AuditReport> verify(
+            List<Integer> partitions, boolean checksRows, Set<NodeId> unreachable, LinkedClusters linked) {
         CompletableFuture<AuditReport> report = new CompletableFuture<>();
-        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, checksRows, unreachable);
+        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), partitions, checksRows, unreachable, linked);
         return submit(new BackgroundActor.Command.Verify(plan, report), report);
     }
 
@@ -212,7 +214,8 @@ final class BackgroundWork {
     /// @param unreachable the unreachable nodes, which are not asked
     CompletionStage<KeyReport> explain(Key key, Set<NodeId> unreachable) {
         CompletableFuture<KeyReport> report = new CompletableFuture<>();
-        AuditPlan plan = new AuditPlan(cluster.get().partitionMap(), List.of(), false, unreachable);
+        AuditPlan plan =
+                new AuditPlan(cluster.get().partitionMap(), List.of(), false, unreachable, LinkedClusters.NONE);
         return submit(new BackgroundActor.Command.Explain(key, plan, report), report);
     }
 

@@ -5,6 +5,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkTimes;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -57,6 +58,11 @@ final class CurrentCluster implements Supplier<ClusterState>, NamespaceSource {
     /// Applies the latest times of the links.
     synchronized void update(LinkTimes linkTimes) {
         state = state.withLinkTimes(linkTimes);
+    }
+
+    /// Applies the latest state of the linked clusters.
+    synchronized void update(LinkedClusters linked) {
+        state = state.withLinked(linked);
     }
 
     /// Returns a counter that increases whenever the epoch changes or another node becomes reachable or unreachable.

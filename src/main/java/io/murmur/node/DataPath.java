@@ -25,12 +25,14 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.operation.CoordinatorMachine;
 import io.murmur.leaderless.operation.CoordinatorSettings;
 import io.murmur.leaderless.operation.message.ShardFrame;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.watch.NodeGuardian;
 import io.murmur.server.redis.statistics.KeyStatistics;
+import io.murmur.transport.wire.message.Relayed;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -41,6 +43,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiConsumer;
 import java.util.function.DoubleSupplier;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
@@ -147,12 +150,14 @@ final class DataPath {
     /// @param capacity receives messages about sizes and uses of keys
     /// @param shardReceiver receives the frames for the shard, which runs the `raft` and `paxos` namespaces
     /// @param loadReceiver receives messages about the load of nodes
+    /// @param links decodes the messages of linked clusters
     MessageDispatcher newDispatcher(
             Inbox<TransferActor.Command> transfers,
             Inbox<UserActor.Command> users,
             Inbox<CapacityActor.Command> capacity,
             BiConsumer<NodeId, ShardFrame> shardReceiver,
             BiConsumer<NodeId, LoadMessage> loadReceiver,
+            Function<Relayed, @Nullable Message> links,
             Broker broker,
             KeyStatistics keys) {
         return new MessageDispatcher(
@@ -167,6 +172,7 @@ final class DataPath {
                 capacity,
                 shardReceiver,
                 loadReceiver,
+                links,
                 broker,
                 keys,
                 replicas.clock());

@@ -41,6 +41,7 @@ final class KnownCluster {
     private final KnownFunctions functions;
     private volatile FormedCluster formed;
     private volatile AgreedSettings agreedSettings;
+    private volatile Runnable epochListener = () -> {};
 
     /// @throws BadSettings if this version does not know a setting that the cluster has agreed on
     KnownCluster(NodeContext context, FormedCluster formed) throws BadSettings {
@@ -79,6 +80,12 @@ final class KnownCluster {
         }
         agreedSettings = nextSettings;
         formed = nextEpoch;
+        epochListener.run();
+    }
+
+    /// Registers `action` to run after each later epoch has been adopted.
+    void whenEpochApplied(Runnable action) {
+        epochListener = action;
     }
 
     private static void warnOfSmallCache(NodeSettings settings, AgreedSettings agreed) {

@@ -9,7 +9,9 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
@@ -33,7 +35,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
@@ -67,7 +71,9 @@ final class LeaderlessModel implements ReplicationModel {
             ByteRate repairRate,
             boolean wasCleanShutdown,
             Consumer<ExchangeNotice> onExchange,
-            BooleanSupplier catchesUpAll) {
+            BooleanSupplier catchesUpAll,
+            ObjLongConsumer<ClusterId> onLinkLag,
+            Runnable onCopied) {
         long boot = actors.self().boot();
         var recovered = dataPath.start(actors.guardian(), wasCleanShutdown, sourcesNeeded() > 0, boot);
         Consumer<ExchangeNotice> rebuildRecorder = this::recordExchange;
@@ -92,7 +98,7 @@ final class LeaderlessModel implements ReplicationModel {
                         freeing,
                         rebuildRecorder.andThen(onExchange)),
                 catchesUpAll,
-                new LinkPulls.Callbacks(freeing, (_, _) -> {}, () -> {}));
+                new LinkPulls.Callbacks(freeing, onLinkLag, onCopied));
         return recovered;
     }
 
@@ -115,6 +121,31 @@ final class LeaderlessModel implements ReplicationModel {
     public int rebuildSourcesNeeded() {
         return Rebuild.sourcesNeeded(
                 cluster.get().partitionMap(), cluster.current().writeQuorumMin());
+    }
+
+    /// Finds out whether any replica of this cluster has a row. A replica that does not reply may have one.
+    CompletionStage<Boolean> mayHaveKeys() {
+        NodeStatus.Keys own = keys();
+        if (own.owned() > 0) {
+            return CompletableFuture.completedFuture(true);
+        }
+        ClusterState state = cluster.get();
+        Set<NodeId> unreachable = new TreeSet<>(state.partitionMap().nodes());
+        unreachable.removeIf(state::isReachable);
+        return background()
+                .verify(
+                        IntStream.range(0, state.partitionMap().partitions().count())
+                                .boxed()
+                                .toList(),
+                        false,
+                        unreachable,
+                        LinkedClusters.NONE)
+                .thenApply(report -> !report.silent().isEmpty()
+                        || !report.declined().isEmpty()
+                        || report.partitions().stream()
+                                .flatMap(partition -> partition.statements().stream())
+                                .anyMatch(replica -> replica.root() != 0))
+                .exceptionally(_ -> true);
     }
 
     /// Returns the progress of the partition moves that involve this node. Only in this model does a leaving replica
@@ -205,7 +236,7 @@ final class LeaderlessModel implements ReplicationModel {
             List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> unreachable) {
         long startNanos = System.nanoTime();
         return background()
-                .verify(partitions, checksRows, unreachable)
+                .verify(partitions, checksRows, unreachable, cluster.get().linked())
                 .thenApply(report -> new NodeView.AuditResult(
                         report,
                         List.of(),

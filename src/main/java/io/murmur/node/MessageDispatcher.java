@@ -30,17 +30,22 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Outputs;
 import io.murmur.machine.trace.ServiceTime;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.server.redis.statistics.KeyStatistics;
 import io.murmur.transport.wire.Timing;
+import io.murmur.transport.wire.message.Relayed;
 import java.util.List;
 import java.util.function.BiConsumer;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /// Delivers each incoming message to the actor of this node that handles it. Thread-safe.
 ///
 /// @param shardFrames receives the frames for the shard, which runs the `raft` and `paxos` namespaces
+/// @param links decodes a message of a linked cluster, or returns null if it must be dropped
 /// @param lanes the inboxes of the lanes. Partition p belongs to lane p modulo the number of lanes.
 record MessageDispatcher(
         NodeId self,
@@ -54,6 +59,7 @@ record MessageDispatcher(
         Inbox<CapacityActor.Command> capacity,
         BiConsumer<NodeId, ShardFrame> shardFrames,
         BiConsumer<NodeId, LoadMessage> loadMessages,
+        Function<Relayed, @Nullable Message> links,
         Broker broker,
         KeyStatistics keyStatistics,
         NodeClock clock)
@@ -91,6 +97,10 @@ record MessageDispatcher(
             case ShardFrame frame -> {
                 shardFrames.accept(from, frame);
                 yield true;
+            }
+            case Relayed relayed -> {
+                Message accepted = links.apply(relayed);
+                yield accepted == null || deliver(relayed.sender(), accepted, Timing.withTimeout(Outputs.NO_DEADLINE));
             }
             case BrokerFrame frame -> {
                 broker.receive(from, frame);

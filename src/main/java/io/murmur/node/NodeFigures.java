@@ -7,6 +7,7 @@ import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Now;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.linked.LinkHost;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.node.watch.ClockWatch;
 import io.murmur.node.watch.RefusalWatch;
@@ -69,13 +70,14 @@ final class NodeFigures {
     }
 
     /// Connects the node's report and metrics to the replicas and to the Redis server.
-    void publish(RedisServer redisServer) {
+    void publish(RedisServer redisServer, LinkHost links) {
         NodeReport report = context.report();
         report.setActivitySource(redisServer::activity);
         report.setFiguresSource(this::clusterFigures);
         metrics.bindAccess(context.users().users().audit().counts());
         metrics.bindServer(redisServer::connections, redisServer.statistics());
         metrics.bindGossip(() -> known.gossip().oldestAgeSeconds(context.self()));
+        metrics.bindLinks(links::status);
         metrics.bindTuning(live::tuned, live::perSecond);
         report.singlePort(redisServer.singlePort());
         report.setMembership(new NodeReport.Membership(
@@ -94,6 +96,7 @@ final class NodeFigures {
                 redisServer.statistics().refusedSelects(),
                 replicas.refusedCommands()::recent,
                 load::refusedAtOtherNodes,
+                links,
                 live::tuned,
                 load::tunedAtOtherNodes,
                 this::sizes));

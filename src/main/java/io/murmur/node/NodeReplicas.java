@@ -20,6 +20,7 @@ import io.murmur.messaging.tracking.LeaderlessChanges;
 import io.murmur.metrics.MeasuredOperations;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.epochs.WeakWrites;
+import io.murmur.node.linked.LinkHost;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.server.redis.OperationRouter;
 import io.murmur.server.redis.admin.LiveSettings;
@@ -197,7 +198,7 @@ final class NodeReplicas {
     }
 
     /// Starts the leaderless replicas, and waits until they have recovered.
-    void startLeaderless() throws ExecutionException, InterruptedException {
+    void startLeaderless(LinkHost links, Runnable onCopied) throws ExecutionException, InterruptedException {
         leaderless
                 .start(
                         actors,
@@ -205,7 +206,9 @@ final class NodeReplicas {
                         live,
                         context.opened().wasCleanShutdown(),
                         outages::onNotice,
-                        () -> Steps.mustCatchUpAll(known.formed(), context.self()))
+                        () -> Steps.mustCatchUpAll(known.formed(), context.self()),
+                        links::recordLag,
+                        onCopied)
                 .get();
     }
 

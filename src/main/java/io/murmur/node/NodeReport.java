@@ -23,6 +23,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.metrics.NodeSource;
+import io.murmur.node.linked.LinkHost;
 import io.murmur.node.rejoin.OldData;
 import io.murmur.node.rejoin.SelfRepairReport;
 import io.murmur.node.settings.AgreedSettings;
@@ -35,6 +36,7 @@ import io.murmur.server.http.KeyListing;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
 import io.murmur.server.http.status.FailureDetection;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -96,6 +98,7 @@ final class NodeReport implements NodeView {
             RefusedSelects refusedSelects,
             Supplier<List<RefusedCommand>> refusedCommands,
             Supplier<List<RefusedCommand>> refusedAtOtherNodes,
+            LinkHost links,
             Supplier<List<TunedSetting>> tuned,
             Supplier<Map<String, List<TunedSetting>>> tunedAtOtherNodes,
             Supplier<Sizes> sizes) {
@@ -574,6 +577,18 @@ final class NodeReport implements NodeView {
     public List<RefusedCommand> refusedAtOtherNodes() {
         Membership current = membership;
         return current == null ? List.of() : current.refusedAtOtherNodes().get();
+    }
+
+    @Override
+    public List<LinkStatus> links() {
+        Membership current = membership;
+        return current == null ? List.of() : current.links().status();
+    }
+
+    @Override
+    public Map<NodeId, String> linkedNames() {
+        Membership current = membership;
+        return current == null ? Map.of() : current.links().names();
     }
 
     @Override

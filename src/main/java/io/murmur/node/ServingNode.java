@@ -10,7 +10,9 @@ import io.murmur.node.access.SharedUsers;
 import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.epochs.EpochFunctions;
 import io.murmur.node.epochs.EpochHost;
+import io.murmur.node.epochs.LinkPlans;
 import io.murmur.node.epochs.Plans;
+import io.murmur.node.linked.LinkHost;
 import io.murmur.node.recovery.RecoveryHandler;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
@@ -21,6 +23,7 @@ import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.storage.StateFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -38,6 +41,7 @@ import org.jspecify.annotations.Nullable;
 /// | [KnownCluster] | knows the epoch, the features and the other members |
 /// | [NodeMessaging] | pushes messages to clients |
 /// | [NodeReplicas] | holds the replicas of all protocols |
+/// | [LinkHost] | connects to the clusters of other regions |
 /// | [NodeFigures] | measures the node for operators |
 /// | [NodeReadiness] | decides when the node is ready |
 /// | [EpochMember] | applies each later epoch |
@@ -56,10 +60,12 @@ final class ServingNode implements AutoCloseable {
     private final NodeMessaging messaging;
     private final NodeReplicas replicas;
     private final ReplicationModels models;
+    private final LinkHost links;
     private final NodeFigures figures;
     private final NodeReadiness readiness;
     private final EpochMember member;
     private final EpochHost epochs;
+    private final LinkPlans linkPlans;
 
     private volatile @Nullable PlanService plans;
     private volatile @Nullable RecoveryService recovery;
@@ -83,6 +89,13 @@ final class ServingNode implements AutoCloseable {
         this.messaging = new NodeMessaging(context, known);
         this.replicas = new NodeReplicas(context, known, messaging, live);
         this.models = replicas.models();
+        this.links = new LinkHost(
+                new LinkedNode(context, known, replicas.leaderless()),
+                settings.links(),
+                settings.transfer().messageBytesMax(),
+                new StateFile<>(context.dataDirectory().file(LinkHost.FILE), LinkHost.FORM));
+        known.whenEpochApplied(links::refresh);
+        actors.routes().peers().setLinks(links::send);
         this.figures = new NodeFigures(context, known, replicas, live);
         this.readiness = new NodeReadiness(context, known, models);
         this.member = new EpochMember(context, known, messaging, replicas);
@@ -95,6 +108,7 @@ final class ServingNode implements AutoCloseable {
                 context.recoveries(),
                 known.features(),
                 member);
+        this.linkPlans = new LinkPlans(epochs, links::apply);
         tracker.whenUpdated(view -> {
             BrokerHost.updateMembers(view, tracker.members(), context.self(), messaging.broker());
             context.recoveries().recordMembers(view, cluster.get().peers()::contains);
@@ -116,7 +130,7 @@ final class ServingNode implements AutoCloseable {
 
         joinCluster();
         readiness.watchRebuild();
-        replicas.startLeaderless();
+        replicas.startLeaderless(links, linkPlans::endCopy);
         startUsers();
         replicas.startSizeExchange();
 
@@ -133,13 +147,15 @@ final class ServingNode implements AutoCloseable {
                 onServerFailure.run();
             }
         });
-        figures.publish(redisServer);
+        figures.publish(redisServer, links);
         recovery = newRecoveryHandler();
 
         startMembership(redisServer, topology);
         epochs.start(actors.guardian(), actors.self(), promise);
         readiness.onListeningForEpochs();
-        plans = new Plans(epochs, member.prefixSearch(), live, replicas.capacities(), known::spareDiskBytesOf);
+        links.open();
+        plans = new Plans(
+                epochs, linkPlans, member.prefixSearch(), live, replicas.capacities(), known::spareDiskBytesOf);
         figures.start(epochs);
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
 
@@ -167,6 +183,7 @@ final class ServingNode implements AutoCloseable {
                                 replicas.capacityHost().inbox(),
                                 replicas.consensus()::receive,
                                 figures.load()::receive,
+                                links::accept,
                                 messaging.broker(),
                                 context.metrics().keys()));
     }
@@ -203,7 +220,8 @@ final class ServingNode implements AutoCloseable {
                         figures.lastBackup()::recordCompletion,
                         live,
                         context.tls(),
-                        consensusServices()),
+                        consensusServices(),
+                        links),
                 new SecureRandom());
     }
 
@@ -318,6 +336,7 @@ final class ServingNode implements AutoCloseable {
     /// Closes the components that do not stop with the actor system.
     @Override
     public void close() throws IOException {
+        links.close();
         readiness.close();
         models.close();
     }

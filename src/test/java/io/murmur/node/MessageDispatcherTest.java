@@ -49,6 +49,7 @@ final class MessageDispatcherTest {
             new Inbox<>(1),
             (_, _) -> {},
             (_, _) -> {},
+            _ -> null,
             MemoryHost.alone(BrokerSettings.DEFAULT),
             new KeyStatistics(),
             NodeClock.SYSTEM);

@@ -39,6 +39,7 @@ import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.SweepSettings;
@@ -304,6 +305,7 @@ final class ThreeNodes {
                 new Inbox<>(1),
                 (_, _) -> {},
                 (_, _) -> {},
+                _ -> null,
                 MemoryHost.alone(BrokerSettings.DEFAULT),
                 keys));
         Outbox outbox = new Outbox(ways, FrameLimits.DEFAULT);
@@ -597,7 +599,7 @@ final class ThreeNodes {
         List<Integer> all = IntStream.range(0, PARTITIONS).boxed().toList();
         return background
                 .get(index)
-                .verify(all, reads, Set.of())
+                .verify(all, reads, Set.of(), LinkedClusters.NONE)
                 .toCompletableFuture()
                 .orTimeout(SECONDS_MAX, TimeUnit.SECONDS)
                 .join();

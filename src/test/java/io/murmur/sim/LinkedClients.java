@@ -54,6 +54,7 @@ final class LinkedClients {
         private final SimRegion region;
         private boolean isAcknowledged;
         private boolean isEverywhere;
+        private String reply = "none";
 
         Write(SimRegion region) {
             this.region = region;
@@ -61,6 +62,11 @@ final class LinkedClients {
 
         boolean isCertain() {
             return isAcknowledged && (isEverywhere || !region.isLost());
+        }
+
+        @Override
+        public String toString() {
+            return region.name() + ": " + reply;
         }
     }
 
@@ -88,7 +94,8 @@ final class LinkedClients {
 
         @Override
         public String toString() {
-            return kind + " " + value + " of " + key + " from " + creation.region.name();
+            return kind + " " + value + " of " + key + " from " + creation.region.name()
+                    + (changes.isEmpty() ? "" : ", changed by " + changes);
         }
     }
 
@@ -232,6 +239,8 @@ final class LinkedClients {
         Write write = new Write(region);
         item.changes.add(write);
         submit(region, put(item.key, mutation), outcome -> {
+            write.reply = (outcome instanceof Outcome.Written written ? "existed = " + written.existed() : outcome)
+                    + " at " + world.nanos() / World.MILLI + " ms";
             // A change that has not found the item is concurrent with it, or comes too late.
             write.isAcknowledged = outcome instanceof Outcome.Written written
                     && (item.kind == Kind.MEMBER ? written.number() == 1 : written.existed());

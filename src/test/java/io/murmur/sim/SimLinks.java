@@ -10,7 +10,6 @@ import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.transport.wire.message.Relayed;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +34,6 @@ final class SimLinks {
 
     private LinkView view;
     private Links known = Links.NONE;
-    private List<Object> lastInputs = List.of();
 
     SimLinks(SimRegion region, SimNode node, World world, Safeguards safeguards) {
         this.region = region;
@@ -81,7 +79,7 @@ final class SimLinks {
             } else if (relay != null) {
                 view.onGreeting(
                         link, greeting(), Objects.requireNonNull(relay.links()).greeting());
-                if (!view.isConnected(other.id()) || view.problemOf(link, greeting()) != null) {
+                if (view.problemOf(link, greeting()) != null) {
                     relays.remove(other);
                 }
             }
@@ -99,18 +97,8 @@ final class SimLinks {
         return relay;
     }
 
-    /// Replaces the node's state only if it has changed, because the state machines compare references.
     private void update() {
-        Greeting own = greeting();
-        List<Object> inputs = List.of(
-                known,
-                known.current().stream()
-                        .map(link -> Arrays.asList(view.greetingOf(link.cluster()), view.problemOf(link, own)))
-                        .toList());
-        if (!inputs.equals(lastInputs)) {
-            lastInputs = inputs;
-            node.setLinked(view.update(own, world.wallMillis()));
-        }
+        node.setLinked(view.update(greeting(), world.wallMillis()));
     }
 
     void send(NodeId to, Message message) {

@@ -8,6 +8,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -37,8 +38,15 @@ final class ClusterProcess implements AutoCloseable {
     /// Starts the process, but no node.
     ///
     /// @param program the script `bin/murmur`, or null for the one in this jar
+    /// @param roundTrip the time between two regions, or null for one cluster
     /// @param password the password of the user `default`, or null for none
-    ClusterProcess(@Nullable Path program, int size, String settings, @Nullable String password, boolean usesTls)
+    ClusterProcess(
+            @Nullable Path program,
+            int size,
+            @Nullable Duration roundTrip,
+            String settings,
+            @Nullable String password,
+            boolean usesTls)
             throws IOException {
         if (System.getProperty("os.name").startsWith("Windows")) {
             throw new IllegalStateException("Murmur's nodes run on Linux and macOS. On Windows, use WSL.");
@@ -55,6 +63,9 @@ final class ClusterProcess implements AutoCloseable {
                 Files.writeString(directory.resolve("settings.conf"), settings).toString());
         this.security = new Security(password, usesTls ? directory.resolve("authority.pem") : null);
         builder.command().addAll(security.prepareOptions(directory));
+        if (roundTrip != null) {
+            builder.command().add("--round-trip=" + roundTrip.toMillis());
+        }
         prepare(builder.environment());
         this.process = builder.redirectErrorStream(true).start();
         this.requests = new PrintStream(process.getOutputStream(), true, StandardCharsets.UTF_8);

@@ -7,6 +7,7 @@ import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +41,9 @@ public final class MurmurCluster
                 AutoCloseable {
 
     private final int size;
+
+    /// The round-trip time between two regions, or null for one cluster.
+    private final @Nullable Duration roundTrip;
     private final StringBuilder settings = new StringBuilder();
     private @Nullable Path program;
     private @Nullable String password;
@@ -52,18 +56,37 @@ public final class MurmurCluster
     private boolean isStartedByHand;
     private boolean isStopped;
 
-    private MurmurCluster(int size) {
+    private MurmurCluster(int size, @Nullable Duration roundTrip) {
+        this.roundTrip = roundTrip;
         this.size = size;
     }
 
     /// Describes a cluster of one node, which starts fastest.
     public static MurmurCluster oneNode() {
-        return new MurmurCluster(1);
+        return new MurmurCluster(1, null);
     }
 
     /// Describes a cluster of three nodes, each with a replica of every key.
     public static MurmurCluster threeNodes() {
-        return new MurmurCluster(3);
+        return new MurmurCluster(3, null);
+    }
+
+    /// Describes two linked clusters, whose default namespace uses `active`. The first region has the lower node
+    /// numbers. [#url()], [#client()] and [#leaderOf] refer to it. Needs a server of version 0.7.
+    ///
+    /// @param nodesPerRegion 1 or 3
+    /// @param roundTrip the round-trip time between the regions, up to one second
+    public static MurmurCluster twoRegions(int nodesPerRegion, Duration roundTrip) {
+        if (nodesPerRegion != 1 && nodesPerRegion != 3) {
+            throw new IllegalArgumentException("A region has one node or three.");
+        } else if (roundTrip.isNegative() || roundTrip.compareTo(Duration.ofSeconds(1)) > 0) {
+            throw new IllegalArgumentException("The round-trip time must be from zero to one second.");
+        }
+        return new MurmurCluster(2 * nodesPerRegion, roundTrip);
+    }
+
+    private int regionSize() {
+        return roundTrip == null ? size : size / 2;
     }
 
     /// Adds HOCON to the configuration of all nodes. Without it, there is one namespace, which uses `raft`.
@@ -123,7 +146,8 @@ public final class MurmurCluster
                     "The cluster has stopped. To share it between test classes, call start() where you create it.");
         } else if (running == null) {
             try {
-                ClusterProcess process = new ClusterProcess(program, size, settings.toString(), password, usesTls);
+                ClusterProcess process =
+                        new ClusterProcess(program, size, roundTrip, settings.toString(), password, usesTls);
                 running = new RunningCluster(process, size);
             } catch (IOException failure) {
                 throw new UncheckedIOException(failure);
@@ -145,8 +169,17 @@ public final class MurmurCluster
 
     /// Returns the URL of the whole cluster, for Murmur's client. It includes the password and the TLS settings.
     public String url() {
-        String addresses =
-                nodes().stream().map(node -> node.host() + ":" + node.port()).collect(Collectors.joining(","));
+        return url(1);
+    }
+
+    /// Returns the URL of region 1 or 2, for Murmur's client.
+    public String url(int region) {
+        if (region < 1 || region * regionSize() > size) {
+            throw new IllegalArgumentException("There is no region " + region + ".");
+        }
+        String addresses = nodes().subList((region - 1) * regionSize(), region * regionSize()).stream()
+                .map(node -> node.host() + ":" + node.port())
+                .collect(Collectors.joining(","));
         return running().security().murmurUrl(addresses);
     }
 
@@ -191,16 +224,26 @@ public final class MurmurCluster
     public void cut(int one, int other) {
         if (checked(one) == checked(other)) {
             throw new IllegalArgumentException("A link needs two different nodes.");
+        } else if ((one - 1) / regionSize() != (other - 1) / regionSize()) {
+            throw new IllegalArgumentException("These nodes are in different regions. Use cutRegions().");
         }
         inject("cut " + one + " " + other);
     }
 
     /// Drops all messages between a node and the other nodes. Clients still reach it.
     public void isolate(int node) {
-        if (size == 1) {
+        if (regionSize() == 1) {
             throw new IllegalStateException("A single node has no links. Use threeNodes(), or kill(1).");
         }
         inject("isolate " + checked(node));
+    }
+
+    /// Cuts the link between two regions. Clients still reach both.
+    public void cutRegions() {
+        if (roundTrip == null) {
+            throw new IllegalStateException("This cluster has one region. Use twoRegions(), or isolate().");
+        }
+        inject("cut-regions");
     }
 
     private void inject(String fault) {

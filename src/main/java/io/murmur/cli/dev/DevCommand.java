@@ -9,6 +9,7 @@ import io.murmur.lab.dev.PortCheck;
 import io.murmur.lab.dev.SiteZones;
 import io.murmur.lab.dev.StatusDisplay;
 import io.murmur.lab.dev.Supervisor;
+import io.murmur.lab.dev.TwoRegions;
 import io.murmur.lab.local.ChildNode;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.JavaCommand;
@@ -39,6 +40,7 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.ArgGroup;
 import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.ParameterException;
@@ -135,6 +137,9 @@ public final class DevCommand implements Callable<Integer> {
     @Option(names = "--heal", description = "End all faults of the running cluster, and wait until its replicas agree.")
     private boolean isHealing;
 
+    @Mixin
+    private final RegionOptions regions = new RegionOptions();
+
     @Spec
     private CommandSpec spec = CommandSpec.create();
 
@@ -149,7 +154,7 @@ public final class DevCommand implements Callable<Integer> {
         if (basePort < 1 || basePort > BASE_PORT_MAX) {
             throw usageError("--base-port is " + basePort + "; it must be from 1 to " + BASE_PORT_MAX);
         }
-        if (isolatedNumber != null || isHealing) {
+        if (isolatedNumber != null || isHealing || regions.cuts) {
             return changeFaults();
         } else if (profile != null && roundTripFile != null) {
             throw usageError("give only one of --profile and --round-trips");
@@ -161,21 +166,26 @@ public final class DevCommand implements Callable<Integer> {
             return runTemporary();
         }
         DevDirectory directory = new DevDirectory(
-                dataOptions == null || dataOptions.data == null ? Path.of("murmur-data") : dataOptions.data);
+                dataOptions == null || dataOptions.data == null
+                        ? Path.of(regions.isOn ? "murmur-regions" : "murmur-data")
+                        : dataOptions.data);
         return restartNumber == null ? runAll(directory) : restartNode(directory, restartNumber);
     }
 
     private int changeFaults() throws CommandFailed, IOException, InterruptedException {
         ParseResult given = spec.commandLine().getParseResult();
         if (given.matchedOptions().size() > (given.hasMatchedOption("--base-port") ? 2 : 1)) {
-            throw usageError("give only one of --isolate and --heal, and no other option but --base-port");
+            throw usageError("give only one of --isolate, --cut and --heal, and no other option but --base-port");
         } else if (isolatedNumber != null && (isolatedNumber < 1 || isolatedNumber > DevFaults.NODES)) {
             throw usageError("--isolate is " + isolatedNumber + "; it must be from 1 to " + DevFaults.NODES);
         }
         DevFaults faults = new DevFaults(basePort);
         spec.commandLine()
                 .getOut()
-                .println(isolatedNumber == null ? faults.heal() : faults.isolate(isolatedNumber - 1));
+                .println(
+                        regions.cuts
+                                ? faults.cut()
+                                : isolatedNumber == null ? faults.heal() : faults.isolate(isolatedNumber - 1));
         return ExitCode.OK;
     }
 
@@ -213,8 +223,16 @@ public final class DevCommand implements Callable<Integer> {
         if (sharedConfig != null) {
             ConfigurationFile.requireSettings(sharedConfig);
         }
-        Network network = chooseNetwork(directory);
-        List<DevNode> nodes = IntStream.rangeClosed(1, chooseNodeCount(directory, network))
+        boolean hasRegions = regions.applyTo(directory);
+        if (hasRegions && isNetworkGiven()) {
+            throw usageError("two regions take --round-trip, and neither --profile nor --round-trips");
+        }
+        Network network = hasRegions ? null : chooseNetwork(directory);
+        List<DevNode> nodes = IntStream.rangeClosed(
+                        1,
+                        hasRegions
+                                ? regions.nodeCount(directory, requestedNodeCount)
+                                : chooseNodeCount(directory, network))
                 .mapToObj(nodeNumber -> directory.node(nodeNumber, DevNode.Ports.fromBase(basePort, nodeNumber)))
                 .toList();
         PortCheck.requireFree(
@@ -222,9 +240,15 @@ public final class DevCommand implements Callable<Integer> {
                 "Stop the process that listens there (another 'bin/murmur dev'?), or choose other"
                         + " ports, for example --base-port 8000.");
         boolean isNew = directory.nodeCount() == 0;
+        if (hasRegions) {
+            directory.useTwoRegions();
+        }
         directory.writeConfigs(nodes, sharedConfig, context.environment(), directory.hasPlayground());
         for (DevNode node : nodes) {
             loadSettings(node);
+        }
+        if (hasRegions) {
+            return startRegions(directory, nodes);
         }
         String noProxyReason = findReasonAgainstProxy(nodes);
         if (noProxyReason != null && isNetworkGiven()) {
@@ -240,6 +264,25 @@ public final class DevCommand implements Callable<Integer> {
         return noProxyReason == null
                 ? startAll(directory, nodes, network)
                 : startWithoutProxy(directory, nodes, network != null, noProxyReason);
+    }
+
+    private int startRegions(DevDirectory directory, List<DevNode> nodes) throws Exception {
+        NodeSettings settings = loadSettings(nodes.getFirst());
+        if (settings.tls().isOn() || !settings.access().isOpen()) {
+            throw new CommandFailed(ExitCode.USAGE, "--two-regions works only without TLS and without a password");
+        }
+        try (TwoRegions linked = regions.open(nodes, basePort);
+                var _ = new RegionControl(
+                        linked, DevNode.Ports.fromBase(basePort, 0).http())) {
+            return supervise(
+                    directory,
+                    clusterOf(nodes, false),
+                    regions.describe(nodes, directory, basePort == DEFAULT_BASE_PORT ? "" : " --base-port " + basePort),
+                    () -> {
+                        linked.link();
+                        return "";
+                    });
+        }
     }
 
     private int startWithoutProxy(DevDirectory directory, List<DevNode> nodes, boolean hasNetwork, String reason)
@@ -440,7 +483,7 @@ public final class DevCommand implements Callable<Integer> {
 
     /// Returns a function from a node's number to the command that restarts that node.
     private IntFunction<String> again(DevDirectory directory) {
-        String data = dataOptions == null ? "" : " --data " + directory.root();
+        String data = dataOptions == null && !directory.hasTwoRegions() ? "" : " --data " + directory.root();
         return again -> "bin/murmur dev --node " + again + data;
     }
 }

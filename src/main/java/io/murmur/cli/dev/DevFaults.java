@@ -17,13 +17,14 @@ import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/// Implements `murmur dev --isolate` and `--heal` with requests to the playground of a running `murmur dev`.
+/// Implements `murmur dev --isolate`, `--cut` and `--heal` with requests to the playground of a running `murmur dev`.
 final class DevFaults {
 
     static final int NODES = 3;
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
 
     private final Address playground;
 
@@ -57,6 +58,12 @@ final class DevFaults {
         }
     }
 
+    /// Cuts the link between two regions, and returns the text to print.
+    String cut() throws CommandFailed, InterruptedException {
+        post("cut");
+        return "The link between the regions is cut.";
+    }
+
     /// Ends all faults, and waits until the replicas agree. Returns the text to print.
     String heal() throws CommandFailed, IOException, InterruptedException {
         post("heal");
@@ -73,13 +80,17 @@ final class DevFaults {
                 .build();
         try (HttpClient client = http.client(TIMEOUT)) {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (response.statusCode() != OK) {
+            if (action.equals("cut") && response.statusCode() == NOT_FOUND) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE, "--cut needs 'bin/murmur dev --two-regions'; in one cluster, use --isolate");
+            } else if (response.statusCode() != OK) {
                 throw new CommandFailed(ExitCode.FAILURE, response.body().strip());
             }
         } catch (IOException unreachable) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "no playground answers at " + playground + ". Start 'bin/murmur dev' with three nodes in another"
+                    "no playground answers at " + playground
+                            + ". Start 'bin/murmur dev' with three nodes or two regions in another"
                             + " terminal, and give the same --base-port here.");
         }
     }

@@ -6,6 +6,7 @@ import com.typesafe.config.ConfigUtil;
 import io.murmur.cli.command.CommandContext;
 import io.murmur.cli.process.GracefulExit;
 import io.murmur.lab.dev.TestCluster;
+import io.murmur.lab.dev.TwoRegions;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.local.FreePorts;
 import io.murmur.lab.local.JavaCommand;
@@ -22,13 +23,16 @@ import java.net.URLDecoder;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.Callable;
 import java.util.concurrent.LinkedBlockingQueue;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /// Runs the cluster of the test kit, whose own JVM may be too old for this program.
@@ -52,6 +56,9 @@ public final class TestClusterCommand implements Callable<Integer> {
 
     @Parameters(index = "1", description = "The file with the settings for all nodes.")
     private Path settings = Path.of("");
+
+    @Option(names = "--round-trip", description = "Form two linked regions, this many milliseconds apart.")
+    private @Nullable Long roundTripMillis;
 
     @Mixin
     private final TestClusterSecurity security = new TestClusterSecurity();
@@ -101,7 +108,14 @@ public final class TestClusterCommand implements Callable<Integer> {
         }
         configure(nodes, security.prepare(directory));
         NodeHttp http = TestClusterSecurity.httpOf(load(nodes.getFirst()));
-        return new TestCluster(nodes, JavaCommand.build(context.mainClass()), context.environment(), http);
+        TwoRegions regions = roundTripMillis == null
+                ? null
+                : new TwoRegions(
+                        nodes,
+                        List.of(free.reserveNext(nodes), free.reserveNext(nodes)),
+                        Duration.ofMillis(roundTripMillis),
+                        http);
+        return new TestCluster(nodes, JavaCommand.build(context.mainClass()), context.environment(), http, regions);
     }
 
     /// Writes the configuration files, and rejects the settings that the kit would override or cannot work with.
@@ -114,7 +128,9 @@ public final class TestClusterCommand implements Callable<Integer> {
                 throw new BadSettings(List.of("the test kit chooses " + key + "; remove it from the settings"));
             }
         }
-        String shared = DEFAULTS + "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
+        // Only leaderless keys cross a link.
+        String shared = DEFAULTS + (roundTripMillis == null ? "" : "murmur.namespaces.default.protocol = active\n")
+                + "include required(file(" + ConfigUtil.quoteString(settings.toString()) + "))\n";
         DevNode first = nodes.getFirst();
         Files.writeString(first.config(), shared + first.settings(nodes, size));
         NodeSettings unsecured = load(first);
@@ -123,7 +139,9 @@ public final class TestClusterCommand implements Callable<Integer> {
                     + " call the test kit's tls() or password() instead"));
         }
         for (DevNode node : nodes) {
-            Files.writeString(node.config(), shared + node.settings(nodes, size) + securitySettings);
+            List<DevNode> members =
+                    roundTripMillis == null ? nodes : TwoRegions.split(nodes).get(nodes.indexOf(node) / (size / 2));
+            Files.writeString(node.config(), shared + node.settings(members, members.size()) + securitySettings);
         }
     }
 
@@ -154,6 +172,7 @@ public final class TestClusterCommand implements Callable<Integer> {
             case "restart" -> cluster.restart(index(words[1]));
             case "cut" -> cluster.cut(index(words[1]), index(words[2]));
             case "isolate" -> cluster.isolate(index(words[1]));
+            case "cut-regions" -> cluster.cutRegions();
             case "heal" -> cluster.heal();
             case "converge" -> {
                 if (!cluster.isHealed()) {

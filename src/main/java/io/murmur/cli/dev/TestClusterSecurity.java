@@ -42,7 +42,8 @@ final class TestClusterSecurity {
         if (ConfiguredUser.isHash(password)) {
             throw new BadSettings(List.of("the test kit needs the password itself, and not its hash"));
         }
-        return "murmur.access.users.default.password = " + ConfigUtil.quoteString(password) + "\n";
+        return "murmur.access.users.default.password = " + ConfigUtil.quoteString(password)
+                + "\nmurmur.links.password = " + ConfigUtil.quoteString(password) + "\n";
     }
 
     /// The links between nodes stay unencrypted, because the proxy must read a message to learn its sender.

@@ -95,7 +95,8 @@ final class ApplyOptions {
                     new TreeMap<>(zones),
                     !usesKubernetes,
                     keepsUnlisted,
-                    isBeforeRollout);
+                    isBeforeRollout,
+                    settings.links().regions());
         } catch (PlanRefused refused) {
             throw invalid(String.valueOf(refused.getMessage()));
         }

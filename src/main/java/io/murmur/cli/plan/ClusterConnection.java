@@ -114,7 +114,8 @@ final class ClusterConnection {
                 new FormedCluster.Rules(plan.replicas(), settings),
                 cluster.partitions(),
                 status.databases() != null && status.databases().on(),
-                status.sizes());
+                status.sizes(),
+                Objects.requireNonNullElse(status.links(), List.of()));
     }
 
     /// Returns the settings that a backup records, in the format in which a cluster stores its settings.

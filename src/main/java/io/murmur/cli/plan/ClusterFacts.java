@@ -1,6 +1,7 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Sizes;
 import java.util.List;
@@ -17,7 +18,8 @@ record ClusterFacts(
         FormedCluster.Rules rules,
         int partitions,
         boolean hasDatabases,
-        @Nullable Sizes sizes) {
+        @Nullable Sizes sizes,
+        List<LinkStatus> links) {
 
     /// Returns whether the node runs a release that can neither report all settings nor execute `apply`.
     boolean isEarlierRelease() {

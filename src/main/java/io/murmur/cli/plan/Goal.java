@@ -13,6 +13,7 @@ import java.util.Map;
 /// @param keepsUnlisted whether the cluster may have namespaces that `rules` lacks
 /// @param isBeforeRollout whether the nodes have yet to be started, stopped or restarted to match the goal. In that
 ///     case all changes are checked, but only surplus nodes leave.
+/// @param links the address of each linked cluster, by name. Other links stay
 record Goal(
         FormedCluster.Rules rules,
         int partitions,
@@ -20,7 +21,8 @@ record Goal(
         Map<String, String> zones,
         boolean hasAllZones,
         boolean keepsUnlisted,
-        boolean isBeforeRollout) {
+        boolean isBeforeRollout,
+        Map<String, String> links) {
 
     /// Returns whether the node should be a member in the end.
     boolean keeps(String node) {
@@ -28,6 +30,6 @@ record Goal(
     }
 
     Goal withZones(Map<String, String> allZones) {
-        return new Goal(rules, partitions, nodes, allZones, true, keepsUnlisted, isBeforeRollout);
+        return new Goal(rules, partitions, nodes, allZones, true, keepsUnlisted, isBeforeRollout, links);
     }
 }

@@ -63,6 +63,8 @@ import picocli.CommandLine.Spec;
             "                               allow SET NX, pops and scripts without a leader",
             "  remove-namespace NAME        remove a namespace that has no keys",
             "  database NUMBER KEY=VALUE... set size-max and when-full of a database",
+            "  link NAME URL                share leaderless data with another cluster",
+            "  unlink NAME                  end a link for good",
             "  balance                      give each node its share again",
             "",
             "These actions take effect immediately:",
@@ -93,7 +95,7 @@ public final class PlanCommand implements Callable<Integer> {
     @Parameters(index = "1..*", paramLabel = "ARGUMENT", description = "The arguments of the action.")
     private List<String> arguments = List.of();
 
-    @Option(names = "--lost", description = "With leave: the nodes are permanently gone.")
+    @Option(names = "--lost", description = "With leave: the nodes are permanently gone. Implied by unlink.")
     private boolean isLost;
 
     @Option(
@@ -167,14 +169,14 @@ public final class PlanCommand implements Callable<Integer> {
             case "leave", "namespace" -> !arguments.isEmpty();
             case "database" -> arguments.size() >= 2;
             case "replace" -> arguments.size() == 1 || arguments.size() == 2;
-            case "weight", "zone", "address" -> arguments.size() == 2;
-            case "replicas", "remove-namespace", "self-repair", APPLY -> arguments.size() == 1;
+            case "weight", "zone", "address", "link" -> arguments.size() == 2;
+            case "replicas", "remove-namespace", "unlink", "self-repair", APPLY -> arguments.size() == 1;
             default -> throw usageError("There is no action " + action + ".");
         };
         if (!isCountValid) {
             throw usageError("The action " + action + " takes other arguments.");
-        } else if (isLost && !action.equals("leave")) {
-            throw usageError("--lost can be used only with leave.");
+        } else if (isLost && !action.equals("leave") && !action.equals("unlink")) {
+            throw usageError("--lost can be used only with leave and unlink.");
         } else if (applyOptions != null && !action.equals(APPLY)) {
             throw usageError("The options of apply cannot be used with other actions.");
         } else if (action.equals(APPLY) && (isJson || noWatch)) {
@@ -188,7 +190,7 @@ public final class PlanCommand implements Callable<Integer> {
 
     private String actionPath(PlanDocument plan) {
         // The HTTP API calls `leave --lost` the action `lose`.
-        return actionPath(plan.cluster(), isLost ? "lose" : action, arguments);
+        return actionPath(plan.cluster(), isLost && action.equals("leave") ? "lose" : action, arguments);
     }
 
     static String actionPath(String cluster, String action, List<String> arguments) {

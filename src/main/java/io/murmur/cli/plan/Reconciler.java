@@ -1,6 +1,8 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cluster.bootstrap.durable.SettingsText;
+import io.murmur.cluster.linked.LinkRules;
+import io.murmur.node.settings.ClusterRules;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.PlanDocument.Node;
 import java.util.ArrayList;
@@ -64,9 +66,35 @@ final class Reconciler {
                     false);
         }
         List<Step> steps = new ArrayList<>(memberSteps());
-        List<Step> afterRollout = goal.isBeforeRollout() ? rules.steps : List.of();
-        steps.addAll(goal.isBeforeRollout() ? List.of() : rules.steps);
-        return proceedUnlessBlocked(new Decision.Proceed(steps, afterRollout, rules.mustBeEmpty, rules.notes));
+        // Links come last, because they need equal namespaces.
+        List<Step> later = Stream.concat(rules.steps.stream(), linkSteps()).toList();
+        List<Step> afterRollout = goal.isBeforeRollout() ? later : List.of();
+        steps.addAll(goal.isBeforeRollout() ? List.of() : later);
+        return proceedUnlessBlocked(new Decision.Proceed(
+                steps,
+                afterRollout,
+                rules.mustBeEmpty,
+                Stream.concat(rules.notes.stream(), linkNotes()).toList()));
+    }
+
+    private Stream<Step> linkSteps() {
+        return goal.links().entrySet().stream()
+                .filter(wanted -> cluster.links().stream()
+                        .noneMatch(link -> link.name().equals(wanted.getKey())
+                                && link.address().equals(wanted.getValue())))
+                .map(wanted ->
+                        new Step(List.of("link " + wanted.getKey() + " " + wanted.getValue()), List.of(), false));
+    }
+
+    private Stream<String> linkNotes() {
+        Stream<String> unlisted = cluster.links().stream()
+                .filter(link -> !goal.links().containsKey(link.name()))
+                .map(link -> "The link " + link.name()
+                        + " is not in the configuration, and stays. murmur plan unlink ends it for good.");
+        return goal.links().isEmpty()
+                ? unlisted
+                : Stream.concat(
+                        unlisted, Stream.of(LinkRules.describeLocalData(ClusterRules.namespacesOf(goal.rules()))));
     }
 
     private Decision proceedUnlessBlocked(Decision.Proceed proceed) {

@@ -62,6 +62,10 @@ public record Greeting(
         return terms;
     }
 
+    public Greeting withLinks(Links next) {
+        return new Greeting(cluster, recovery, level, map, nodes, lost, next, terms);
+    }
+
     /// Returns whether the greeting node hears a majority of the members. If not, it may have been declared lost.
     public boolean hasMajority() {
         return 2

@@ -9,6 +9,7 @@ import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,6 +36,8 @@ public final class LinkView {
 
     private final Safeguards safeguards;
     private final Map<ClusterId, Heard> heard = new LinkedHashMap<>();
+    private List<Object> lastInputs = List.of();
+    private LinkedClusters state = LinkedClusters.NONE;
 
     public LinkView(Safeguards safeguards) {
         this.safeguards = safeguards;
@@ -68,11 +71,6 @@ public final class LinkView {
         return of(cluster).greeting;
     }
 
-    /// Returns whether the last contact with a cluster has brought its greeting.
-    public boolean isConnected(ClusterId cluster) {
-        return of(cluster).failure == null;
-    }
-
     public LinkRules rules(Greeting own) {
         return new LinkRules(
                 own,
@@ -90,9 +88,19 @@ public final class LinkView {
                 : rules(own).problemOf(link, last.greeting);
     }
 
-    /// Returns the state for the protocols, and notes since when each link is down.
+    /// Returns the state for the protocols, and notes since when each link is down. The result stays the same
+    /// object while nothing changes.
     public LinkedClusters update(Greeting own, long wallMillis) {
         heard.keySet().removeIf(cluster -> !own.links().includes(cluster));
+        List<Object> inputs = List.of(
+                own.links(),
+                own.links().current().stream()
+                        .map(link -> Arrays.asList(greetingOf(link.cluster()), problemOf(link, own) == null))
+                        .toList());
+        if (inputs.equals(lastInputs)) {
+            return state;
+        }
+        lastInputs = inputs;
         List<LinkedCluster> all = new ArrayList<>();
         for (Link link : own.links().current()) {
             Heard last = of(link.cluster());
@@ -105,11 +113,12 @@ public final class LinkView {
                     peer == null || peer.links().isCopying(),
                     last.downSinceMillis));
         }
-        return new LinkedClusters(
+        state = new LinkedClusters(
                 own.cluster(),
                 all,
                 new TreeSet<>(own.links().lost()),
                 own.links().isCopying());
+        return state;
     }
 
     public byte[] encode() {

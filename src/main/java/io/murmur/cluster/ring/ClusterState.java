@@ -126,9 +126,10 @@ public final class ClusterState {
         return new ClusterState(topology, contacts, members, newTimes, linked);
     }
 
-    /// Returns a copy with new states of the linked clusters.
+    /// Returns this state with new states of the linked clusters.
+    @SuppressWarnings("ReferenceEquality") // States that do not change stay the same object.
     public ClusterState withLinked(LinkedClusters newLinked) {
-        return new ClusterState(topology, contacts, members, linkTimes, newLinked);
+        return newLinked == linked ? this : new ClusterState(topology, contacts, members, linkTimes, newLinked);
     }
 
     /// Returns the other regions. Their nodes are no members, but the methods that describe a single node know them.

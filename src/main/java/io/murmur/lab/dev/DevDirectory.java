@@ -36,6 +36,9 @@ public record DevDirectory(Path root) {
 
     private static final String NETWORK_FILE = "network.json";
 
+    /// This empty file says that the nodes form two linked clusters.
+    private static final String REGIONS_FILE = "two-regions";
+
     public DevDirectory {
         root = root.toAbsolutePath().normalize();
     }
@@ -72,13 +75,24 @@ public record DevDirectory(Path root) {
                 ? ""
                 : "include required(file(" + quote(sharedConfig.toAbsolutePath().toString()) + "))\n";
         for (DevNode node : nodes) {
+            List<DevNode> members =
+                    hasTwoRegions() ? TwoRegions.split(nodes).get(nodes.indexOf(node) / (nodes.size() / 2)) : nodes;
             Files.writeString(
                     node.config(),
                     namespaces.settings() + (hasPlayground ? PlaygroundServer.clusterSettings() : "") + masters
                             + SERVER_NAME + include
                             + "# Written by murmur dev at each start. For settings of your own: --config FILE.\n"
-                            + node.settings(nodes, Math.min(REPLICAS, nodes.size())));
+                            + node.settings(members, Math.min(REPLICAS, members.size())));
         }
+    }
+
+    public boolean hasTwoRegions() {
+        return Files.exists(root.resolve(REGIONS_FILE));
+    }
+
+    /// Makes the nodes of this new directory form two regions.
+    public void useTwoRegions() throws IOException {
+        Files.writeString(Files.createDirectories(root).resolve(REGIONS_FILE), "");
     }
 
     /// Returns whether the cluster in this directory was formed with the settings of the playground.

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /// The cluster of the test kit. Each action returns when the running nodes have noticed it, so that a test does not
 /// depend on timing. Methods identify a node by its index. Not thread-safe.
@@ -22,12 +23,25 @@ public final class TestCluster implements AutoCloseable {
     private final Inspector inspector;
     private final int size;
 
+    /// The link between the two halves of the nodes, or null if they form one cluster.
+    private final @Nullable TwoRegions regions;
+
+    private boolean isLinked;
+    private boolean isLinkCut;
+
     /// Creates a cluster of nodes whose configuration files exist. [#heal] starts them.
     ///
     /// @param program the command that runs `murmur`, to which arguments are appended
     /// @param http the TLS settings and the login that the nodes require
-    public TestCluster(List<DevNode> nodes, List<String> program, Map<String, String> environment, NodeHttp http)
+    /// @param regions the link, which this object closes; null for one cluster
+    public TestCluster(
+            List<DevNode> nodes,
+            List<String> program,
+            Map<String, String> environment,
+            NodeHttp http,
+            @Nullable TwoRegions regions)
             throws IOException {
+        this.regions = regions;
         this.size = nodes.size();
         this.cluster = new LocalCluster(nodes, program, environment, true);
         this.inspector = new Inspector(nodes, http);
@@ -60,6 +74,11 @@ public final class TestCluster implements AutoCloseable {
         awaitNoticed();
     }
 
+    public void cutRegions() throws IOException, InterruptedException {
+        isLinkCut = true;
+        Objects.requireNonNull(regions).cut();
+    }
+
     /// Restores all links, and starts the nodes that are not running.
     public void heal() throws IOException, InterruptedException {
         IntStream.range(0, size).forEach(node -> cluster.proxy().isolate(node, false));
@@ -68,6 +87,17 @@ public final class TestCluster implements AutoCloseable {
             awaitReady(node);
         }
         awaitNoticed();
+        if (regions != null && !isLinked) {
+            regions.link();
+            isLinked = true;
+        } else if (regions != null) {
+            regions.heal();
+        }
+        isLinkCut = false;
+    }
+
+    private boolean shareRegion(int one, int other) {
+        return regions == null || (one < size / 2) == (other < size / 2);
     }
 
     /// Returns the node that leads the group of a `raft` key. Waits for an election.
@@ -100,10 +130,13 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private boolean reachesMajority(int node) {
-        return IntStream.range(0, size)
-                        .filter(other -> areConnected(node, other))
-                        .count()
-                > size / 2;
+        // Only the leaders of the first region are asked for.
+        int members = regions == null ? size : size / 2;
+        return node < members
+                && IntStream.range(0, members)
+                                .filter(other -> areConnected(node, other))
+                                .count()
+                        > members / 2;
     }
 
     private boolean areConnected(int one, int other) {
@@ -114,8 +147,9 @@ public final class TestCluster implements AutoCloseable {
 
     /// Returns whether all nodes run, and no link is cut.
     public boolean isHealed() {
-        return IntStream.range(0, size)
-                .allMatch(one -> IntStream.range(0, size).allMatch(other -> areConnected(one, other)));
+        return !isLinkCut
+                && IntStream.range(0, size)
+                        .allMatch(one -> IntStream.range(0, size).allMatch(other -> areConnected(one, other)));
     }
 
     private void awaitReady(int node) throws IOException, InterruptedException {
@@ -136,7 +170,7 @@ public final class TestCluster implements AutoCloseable {
     private void awaitNoticed() throws IOException, InterruptedException {
         for (int from = 0; from < size; from++) {
             for (int to = 0; to < size; to++) {
-                if (from != to && cluster.isAlive(from)) {
+                if (from != to && shareRegion(from, to) && cluster.isAlive(from)) {
                     Waits.untilNoticed(inspector, from, to, areConnected(from, to));
                 }
             }
@@ -148,5 +182,8 @@ public final class TestCluster implements AutoCloseable {
     public void close() {
         cluster.close();
         inspector.close();
+        if (regions != null) {
+            regions.close();
+        }
     }
 }

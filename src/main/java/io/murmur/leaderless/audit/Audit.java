@@ -22,10 +22,10 @@ public final class Audit implements PeerInquiry<AuditReport> {
     public Audit(AuditPlan plan, AuditSettings settings, Correlations correlations) {
         this.plan = plan;
         SortedSet<NodeId> nodes = new TreeSet<>();
-        plan.partitions().forEach(partition -> nodes.addAll(plan.partitionMap().replicasOf(partition)));
+        plan.partitions().forEach(partition -> nodes.addAll(plan.replicasOf(partition)));
         this.context = new AuditPhase.Context(
                 settings,
-                new AuditRequests(nodes, plan.unreachable(), settings, correlations),
+                new AuditRequests(nodes, plan.silentNodes(), settings, correlations),
                 new AuditFindings(plan));
         this.phase = new ClockComparison(context);
     }

@@ -137,7 +137,11 @@ final class AuditFindings {
     }
 
     List<NodeId> replicasOf(int partition) {
-        return plan.partitionMap().replicasOf(partition);
+        return plan.replicasOf(partition);
+    }
+
+    AuditPlan plan() {
+        return plan;
     }
 
     void recordRejection(NodeId node, Refusal reason) {

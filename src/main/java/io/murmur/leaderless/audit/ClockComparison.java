@@ -102,20 +102,23 @@ final class ClockComparison implements AuditPhase {
     /// Sets the partition's verdict and returns true if all replicas that replied in this round have equal data.
     private boolean decideIfEqual(Integer partition) {
         var statement = roundStatements.getOrDefault(partition, new TreeMap<>()).values();
-        long distinctStates = statement.stream()
-                .map(ClockComparison::comparableState)
-                .distinct()
-                .count();
+        long distinctStates =
+                statement.stream().map(this::comparableState).distinct().count();
         boolean allReplied =
-                statement.size() == context.findings().replicasOf(partition).size();
+                statement.size() == context.findings().replicasOf(partition).size()
+                        && context.findings().plan().knowsAllRegions();
         if (distinctStates <= 1) {
             context.findings().forPartition(partition).setVerdict(allReplied ? Verdict.AGREED : Verdict.INCOMPLETE);
         }
         return distinctStates <= 1;
     }
 
-    private static List<Long> comparableState(Statement statement) {
-        return List.of(statement.epoch(), statement.clock(), statement.root());
+    /// Each region numbers its epochs by itself.
+    private List<Long> comparableState(Statement statement) {
+        return List.of(
+                context.findings().plan().linked().isEmpty() ? statement.epoch() : 0,
+                statement.clock(),
+                statement.root());
     }
 
     @Override

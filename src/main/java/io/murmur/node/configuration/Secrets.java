@@ -30,7 +30,7 @@ final class Secrets {
     private static final Pattern SECRET_KEY = Pattern.compile("(?i)pas+w|token|secret|rules|requirepass|masterauth");
 
     /// Matches the paths of the blocks that have secrets.
-    private static final Pattern SECRET_BLOCK = Pattern.compile("murmur\\.(?:access|tls|cluster)\\b.*");
+    private static final Pattern SECRET_BLOCK = Pattern.compile("murmur\\.(?:access|tls|cluster|links)\\b.*");
 
     /// Matches the ACL rules that may be shown. Any other word may be a password, or the rest of one with a space.
     private static final Pattern PUBLIC_RULE = Pattern.compile("(?i)on|off|nopass|reset(?:pass|keys|channels)?"
@@ -105,7 +105,12 @@ final class Secrets {
         boolean isMisplacedBlock =
                 (value instanceof ConfigObject || (value instanceof ConfigList && text.contains("{")))
                         && SECRET_KEY.matcher(text).find();
+        // A URL with an at sign contains a password.
+        boolean isLinkSecret = path.equals("murmur.links.password")
+                ? value.unwrapped() != null
+                : path.startsWith("murmur.links") && text.contains("@");
         if (path.equals(KEY_PASSWORD)
+                || isLinkSecret
                 || (path.equals(JOIN_TOKEN) && !text.equals("\"\""))
                 || USERS_PREFIX.startsWith(path + ".")
                 || isMisplacedBlock) {

@@ -178,6 +178,10 @@ public final class EpochHost implements EpochActor.Host {
         PreferredLeaders.warningsOf(formed).forEach(warning -> LOG.warn("A preferred leader is unknown: {}", warning));
     }
 
+    boolean isStarted() {
+        return actor != null;
+    }
+
     /// Returns the latest epoch that is stored on disk.
     public FormedCluster formed() {
         return formed;

@@ -13,7 +13,6 @@ import io.murmur.cluster.ring.Move;
 import io.murmur.cluster.ring.Moves;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
-import io.murmur.node.configuration.BadSettings;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.DiskDemand;
 import io.murmur.server.http.status.PlanDocument;
@@ -88,7 +87,8 @@ final class PlanReport {
                                 host.selfRepairWarningsOf(preview),
                                 PreferredLeaders.warningsOf(preview),
                                 diskWarningsOf(preview),
-                                pauseWarnings())
+                                pauseWarnings(),
+                                LinkPlans.notesOf(formed))
                         .flatMap(List::stream)
                         .toList(),
                 formed.rules().settings());
@@ -104,7 +104,7 @@ final class PlanReport {
     private List<String> diskWarningsOf(FormedCluster preview) {
         Planning.Plan plan = preview.planning().plan();
         PartitionMap target = plan == null ? preview.partitionMap() : plan.target();
-        Namespaces namespaces = namespacesOf(plan == null ? preview.rules() : plan.rules());
+        Namespaces namespaces = ClusterRules.namespacesOf(plan == null ? preview.rules() : plan.rules());
         for (FormedCluster.Member member : preview.members()) {
             OptionalLong spareBytes = spareDiskBytes.apply(member.node());
             double share = (double) target.partitionsOf(member.node()).size()
@@ -121,15 +121,6 @@ final class PlanReport {
             }
         }
         return List.of();
-    }
-
-    private static Namespaces namespacesOf(FormedCluster.Rules rules) {
-        try {
-            return ClusterRules.read(rules);
-        } catch (BadSettings unreadable) {
-            // A change is drafted only if all members can read its rules.
-            throw new IllegalStateException(unreadable);
-        }
     }
 
     private static List<String> descriptionsOf(List<Planning.Change> changes) {
@@ -206,7 +197,8 @@ final class PlanReport {
                 .filter(change -> Orders.isAnnounced(change) && formed.member(change.name()) == null)
                 .forEach(change -> notes.add(change.name() + " is not counted yet: start it, then commit"));
         if (formed.planning().draft().stream().anyMatch(change -> change.rules() != null)) {
-            notes.addAll(LimitNotes.of(namespacesOf(formed.rules()), namespacesOf(plan.rules()), capacities));
+            notes.addAll(LimitNotes.of(
+                    ClusterRules.namespacesOf(formed.rules()), ClusterRules.namespacesOf(plan.rules()), capacities));
         }
         if (!plan.rules().equals(preview.rules())) {
             String reservedNamespace = preview.reservedNamespace();
@@ -215,7 +207,10 @@ final class PlanReport {
             } else {
                 notes.addAll(
                         0,
-                        NamespaceNotes.of(reservedNamespace, namespacesOf(formed.rules()), namespacesOf(plan.rules())));
+                        NamespaceNotes.of(
+                                reservedNamespace,
+                                ClusterRules.namespacesOf(formed.rules()),
+                                ClusterRules.namespacesOf(plan.rules())));
                 notes.add("until the plan ends, commands on keys of the namespace " + reservedNamespace
                         + " get TRYAGAIN");
             }

@@ -38,6 +38,7 @@ public final class Plans implements PlanService {
             List.of(Planning.Kind.NAMESPACE, Planning.Kind.REMOVE_NAMESPACE, Planning.Kind.DATABASE);
 
     private final EpochHost host;
+    private final LinkPlans links;
     private final PrefixSearch search;
     private final ByteRate rate;
     private final Capacities capacities;
@@ -47,6 +48,7 @@ public final class Plans implements PlanService {
     /// @param spareDiskBytes returns the free space of a node's disk above the reserve, if it is known
     public Plans(
             EpochHost host,
+            LinkPlans links,
             PrefixSearch search,
             ByteRate rate,
             Capacities capacities,
@@ -54,6 +56,7 @@ public final class Plans implements PlanService {
         this.capacities = capacities;
         this.spareDiskBytes = spareDiskBytes;
         this.host = host;
+        this.links = links;
         this.search = search;
         this.rate = rate;
     }
@@ -83,12 +86,18 @@ public final class Plans implements PlanService {
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {
         return switch (action) {
             case "apply" -> immediateProposalOf(requireCount(arguments, 1, Integer.MAX_VALUE));
-            case "commit" -> Orders::commit;
+            case "commit" ->
+                links.extend(
+                        Orders::commit,
+                        current -> LinkPlans.linkChangesOf(current.planning().draft()));
             case "abort" -> Orders::abort;
             case "pause", "resume" -> (current, viewpoint) -> Orders.pause(current, viewpoint, action.equals("pause"));
             case "self-repair" -> selfRepairProposalOf(arguments);
             default -> {
                 Planning.Kind kind = checkedKindOf(action, arguments);
+                if (kind.isOfLinks()) {
+                    links.check(parseChanges(kind, arguments, host.formed()).getFirst());
+                }
                 yield (current, viewpoint) -> Orders.draft(current, viewpoint, parseChanges(kind, arguments, current));
             }
         };
@@ -99,18 +108,24 @@ public final class Plans implements PlanService {
     /// @param lines the changes, each an action and its arguments, separated by spaces
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> immediateProposalOf(List<String> lines) {
         List<Function<FormedCluster, List<Planning.Change>>> parsers = new ArrayList<>();
+        List<Planning.Change> linkChanges = new ArrayList<>();
         for (String line : lines) {
             List<String> words = List.of(line.split(" ", -1));
             List<String> arguments = words.subList(1, words.size());
             Planning.Kind kind = checkedKindOf(words.getFirst(), arguments);
             parsers.add(current -> parseChanges(kind, arguments, current));
+            if (kind.isOfLinks()) {
+                linkChanges.addAll(parseChanges(kind, arguments, host.formed()));
+            }
         }
-        return (current, viewpoint) -> Orders.commitAtOnce(
-                current,
-                viewpoint,
-                parsers.stream()
-                        .flatMap(parser -> parser.apply(current).stream())
-                        .toList());
+        return links.extend(
+                (current, viewpoint) -> Orders.commitAtOnce(
+                        current,
+                        viewpoint,
+                        parsers.stream()
+                                .flatMap(parser -> parser.apply(current).stream())
+                                .toList()),
+                _ -> linkChanges);
     }
 
     /// Returns the kind of a change. A change of a namespace is also checked here, because the search for keys blocks
@@ -230,7 +245,7 @@ public final class Plans implements PlanService {
                         applyRuleChange(current, oldRules -> ClusterRules.withoutNamespace(oldRules, name))));
             }
             case LINK ->
-                List.of(new Planning.Change(kind, requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
+                List.of(LinkPlans.parseLink(requireCount(arguments, 2, 2).getFirst(), arguments.getLast()));
             case UNLINK ->
                 List.of(new Planning.Change(kind, requireCount(arguments, 1, 1).getFirst(), ""));
             case BALANCE -> List.of(new Planning.Change(kind, "", ""));

@@ -396,4 +396,14 @@ public final class ClusterRules {
         }
         return word.matches("(?i)[kmgt]i?b?") ? "; write a size without a space, as in size-max=2GiB" : "";
     }
+
+    /// Returns the namespaces of rules that a cluster or a configuration has already accepted.
+    public static Namespaces namespacesOf(FormedCluster.Rules rules) {
+        try {
+            return read(rules);
+        } catch (BadSettings unreadable) {
+            // A change is drafted only if all members can read its rules.
+            throw new IllegalStateException(unreadable);
+        }
+    }
 }

@@ -39,6 +39,7 @@ import java.util.Objects;
 /// @param farLinkMillis the round trip time from which `raft` and `paxos` send extra messages to save waiting time
 /// @param http the settings of the HTTP server
 /// @param tls the certificates, and which connections are encrypted
+/// @param links how this node reaches linked clusters
 /// @param protection the protections that this configuration requires or switches off, which the data directory
 ///     records
 /// @param storage the limits of the data directory
@@ -71,6 +72,7 @@ public record NodeSettings(
         long farLinkMillis,
         HttpServerSettings http,
         TlsSettings tls,
+        LinkLogin links,
         ProtectionSettings protection,
         StorageSettings storage,
         int lanes,
@@ -162,6 +164,7 @@ public record NodeSettings(
                         http.browserHosts(),
                         http.allowsRemotePlans()),
                 tls,
+                links,
                 protection,
                 new StorageSettings(
                         storage.cacheBytes(),

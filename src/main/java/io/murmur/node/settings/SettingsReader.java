@@ -122,6 +122,7 @@ final class SettingsReader {
         WorkLimits leaderlessCommands = limits.leaderlessCommands(commands);
         long farLinkMillis = murmurConfig.at("consensus").millis("far-link", 0, 60_000);
         TlsSettings tls = TlsReader.read(murmurConfig.at("tls"), baseDirectory);
+        LinkLogin links = LinkLogin.read(murmurConfig.at("links"), tls.files(), baseDirectory);
         StorageSettings storage = limits.storage();
         NodeResources resources = limits.resources(memory, heapBytes, storage);
         int lanes = limits.lanes();
@@ -167,6 +168,7 @@ final class SettingsReader {
                 farLinkMillis,
                 Objects.requireNonNull(http),
                 tls,
+                links,
                 ProtectionSettings.read(murmurConfig, access, tls),
                 storage,
                 lanes,

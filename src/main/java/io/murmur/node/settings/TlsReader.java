@@ -43,6 +43,11 @@ final class TlsReader {
         return new TlsReader(tls, baseDirectory).readAll();
     }
 
+    /// Reads the path of a PEM file in another block.
+    static @Nullable Path readPath(ConfigReader block, String key, Path baseDirectory) {
+        return new TlsReader(block, baseDirectory).path(key);
+    }
+
     private TlsSettings readAll() {
         int problemsBefore = tls.problems().count();
         Path certificate = path(CERTIFICATE);

@@ -61,7 +61,7 @@ final class ExplanationReport {
             NodeView view, NodeView.Agreement agreement, KeyReport report, @Nullable StoredObject head) {
         this.view = view;
         this.agreement = agreement;
-        this.names = new Names(view.members());
+        this.names = new Names(view);
         this.report = report;
         this.now = Instant.ofEpochMilli(view.wallMillis());
         this.namespace = agreement.namespaces().of(report.key());

@@ -19,6 +19,12 @@ final class Names {
         }
     }
 
+    /// Also names the nodes of linked clusters.
+    Names(NodeView view) {
+        this(view.members());
+        names.putAll(view.linkedNames());
+    }
+
     /// Returns the name of a node, or its id if the name is unknown.
     String of(NodeId node) {
         return names.getOrDefault(node, node.toString());

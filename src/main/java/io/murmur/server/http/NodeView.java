@@ -19,6 +19,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.FailureDetection;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -300,6 +301,12 @@ public interface NodeView {
 
     /// Returns the settings that were changed on this node since its start.
     List<TunedSetting> tuned();
+
+    /// Returns the links to other regions.
+    List<LinkStatus> links();
+
+    /// Returns the nodes of the linked clusters, each named `link/node`.
+    Map<NodeId, String> linkedNames();
 
     /// Returns the changed settings that the other nodes have reported, by the name of the node.
     Map<String, List<TunedSetting>> tunedAtOtherNodes();

@@ -69,7 +69,8 @@ final class StatusReport {
                 view.setAside(),
                 view.failureDetection(),
                 view.refusedCommands().stream().map(NodeStatus.Refused::of).toList(),
-                view.tuned());
+                view.tuned(),
+                view.links());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

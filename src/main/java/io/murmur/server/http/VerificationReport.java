@@ -27,7 +27,7 @@ final class VerificationReport {
     VerificationReport(NodeView view, NodeView.Agreement agreement) {
         this.view = view;
         this.agreement = agreement;
-        this.names = new Names(view.members());
+        this.names = new Names(view);
     }
 
     /// Returns the document for an audit result.

@@ -23,6 +23,7 @@ import io.murmur.server.redis.connection.WriteGate;
 import io.murmur.server.redis.group.CommandMeter;
 import io.murmur.server.redis.group.FunctionStore;
 import io.murmur.server.redis.leaderless.data.ExpiryOptions;
+import io.murmur.server.redis.link.LinkService;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.session.ServerStatistics;
@@ -109,6 +110,7 @@ public final class RedisServer {
     /// @param live the settings that change without a restart
     /// @param tls null if connections are not encrypted
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
+    /// @param links receives what linked clusters send
     public record Services(
             ClientOperations operations,
             ClusterView cluster,
@@ -122,7 +124,8 @@ public final class RedisServer {
             Runnable onBackupComplete,
             LiveSettings live,
             @Nullable ServerTls tls,
-            @Nullable RaftServices raft) {}
+            @Nullable RaftServices raft,
+            LinkService links) {}
 
     /// The dependencies of commands on keys of `raft` and `paxos` namespaces.
     ///

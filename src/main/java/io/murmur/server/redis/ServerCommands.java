@@ -6,6 +6,7 @@ import io.murmur.resp.CommandTable;
 import io.murmur.server.redis.admin.AdminCommands;
 import io.murmur.server.redis.admin.MonitorCommand;
 import io.murmur.server.redis.admin.ServerFacts;
+import io.murmur.server.redis.admin.SessionCommands;
 import io.murmur.server.redis.admin.TrackingCommands;
 import io.murmur.server.redis.backup.BackupCommands;
 import io.murmur.server.redis.backup.GroupQueries;
@@ -34,6 +35,7 @@ import io.murmur.server.redis.leaderless.data.OperationIds;
 import io.murmur.server.redis.leaderless.execution.EngineCommands;
 import io.murmur.server.redis.leaderless.execution.ExecutionDependencies;
 import io.murmur.server.redis.leaderless.execution.LeaderlessTransactions;
+import io.murmur.server.redis.link.LinkCommands;
 import io.murmur.server.redis.pubsub.KeyEvents;
 import io.murmur.server.redis.pubsub.PubSubCommands;
 import io.murmur.server.redis.scripts.NodeScripts;
@@ -110,7 +112,7 @@ final class ServerCommands {
                         refused,
                         settings.valueBytesMax()),
                 registry);
-        new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents())
+        new DataCommands(dataDependencies, cluster, connectionDependencies.writtenEvents(), services.links())
                 .registerIn(registry, engineCommands::execute);
         new KeyspaceCommands(
                         dataDependencies,
@@ -182,6 +184,8 @@ final class ServerCommands {
         new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands), refused).registerIn(registry);
         new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.onBackupComplete())
                 .registerIn(registry);
+        new LinkCommands(services.links(), services.cluster()).registerIn(registry);
+        new SessionCommands(cluster, services.links()).registerIn(registry);
         engineCommands.registerRemaining(table);
         // Commands that are left without a handler work only in consensus groups. On other keys they get this error.
         return registry.finishRegistration((facts, call) -> {

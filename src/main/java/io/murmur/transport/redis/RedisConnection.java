@@ -117,7 +117,8 @@ public final class RedisConnection implements Closeable {
         }
     }
 
-    private synchronized void write(List<Request> requests) throws IOException {
+    /// Sends commands without reading their replies.
+    public synchronized void write(List<Request> requests) throws IOException {
         for (Request request : requests) {
             writeHeader('*', request.size());
             for (int i = 0; i < request.size(); i++) {

@@ -94,8 +94,8 @@ final class ReconcilerTest {
                 List.of(),
                 isEarlierRelease ? null : current.settings());
         return Reconciler.decide(
-                new Goal(wanted, partitions, nodes, zones, hasAllZones, keepsUnlisted, isBeforeRollout),
-                new ClusterFacts(plan, current, 256, hasDatabases, sizes));
+                new Goal(wanted, partitions, nodes, zones, hasAllZones, keepsUnlisted, isBeforeRollout, Map.of()),
+                new ClusterFacts(plan, current, 256, hasDatabases, sizes, List.of()));
     }
 
     private Decision.Proceed proceed() {

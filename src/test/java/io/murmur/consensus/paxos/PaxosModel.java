@@ -1,5 +1,7 @@
 package io.murmur.consensus.paxos;
 
+import static org.junit.jupiter.api.Assertions.fail;
+
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Planner;
@@ -81,7 +82,9 @@ class AuditTest {
     private AuditReport audit(boolean reads) {
         List<Integer> all = IntStream.range(0, partitions.count()).boxed().toList();
         Audit audit = new Audit(
-                new AuditPlan(partitionMap, all, reads, notAsked), AuditSettings.DEFAULT, new DialogueTable(1).open());
+                new AuditPlan(partitionMap, all, reads, notAsked, LinkedClusters.NONE),
+                AuditSettings.DEFAULT,
+                new DialogueTable(1).open());
         RecordedOutputs<Object> out = new RecordedOutputs<>();
         ArrayDeque<Said> said = new ArrayDeque<>();
         audit.begin(new Now(0, 0), out);

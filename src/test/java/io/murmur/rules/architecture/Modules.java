@@ -148,6 +148,7 @@ final class Modules {
                 "shard.raft",
                 "shard.paxos",
                 "messaging.tracking",
+                "server.http",
                 "server.redis");
         // Users get the client without the server.
         module("client");

@@ -24,6 +24,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
 import io.murmur.server.http.status.FailureDetection;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -594,5 +595,15 @@ public final class FakeNodeView implements NodeView {
     @Override
     public KeyListing keyListing() {
         return listing;
+    }
+
+    @Override
+    public List<LinkStatus> links() {
+        return List.of();
+    }
+
+    @Override
+    public Map<NodeId, String> linkedNames() {
+        return Map.of();
     }
 }

@@ -27,6 +27,7 @@ import io.murmur.server.redis.fixture.ClosedPort;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.MutableView;
+import io.murmur.server.redis.fixture.NoLinks;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
@@ -149,7 +150,8 @@ class LimitsTest {
                         () -> {},
                         new LiveSettings(1 << 20, 100, "info", _ -> {}),
                         null,
-                        null),
+                        null,
+                        new NoLinks()),
                 new Random(1));
         try (RawClient early = new RawClient(server.port())) {
             early.send(RawClient.command(List.of("PING")));

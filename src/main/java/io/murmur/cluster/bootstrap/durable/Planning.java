@@ -81,6 +81,10 @@ public record Planning(List<Change> draft, @Nullable Plan plan, String outcome, 
         LINK,
         UNLINK;
 
+        public boolean isOfLinks() {
+            return this == LINK || this == UNLINK;
+        }
+
         public String lowercaseName() {
             return name().toLowerCase(Locale.ROOT).replace('_', '-');
         }

@@ -34,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 /// @param refusedCommands the commands that leaderless namespaces have refused at this node in the last hour; null if
 ///     there are none
 /// @param tuned the settings that were changed since the node started; null if there are none
+/// @param links the links to other regions; null if there are none
 public record NodeStatus(
         int format,
         Self node,
@@ -56,7 +57,8 @@ public record NodeStatus(
         @Nullable List<SetAsideData> setAside,
         @Nullable FailureDetection failureDetection,
         @Nullable List<Refused> refusedCommands,
-        @Nullable List<TunedSetting> tuned) {
+        @Nullable List<TunedSetting> tuned,
+        @Nullable List<LinkStatus> links) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;
@@ -71,6 +73,7 @@ public record NodeStatus(
         setAside = setAside == null || setAside.isEmpty() ? null : List.copyOf(setAside);
         refusedCommands = refusedCommands == null || refusedCommands.isEmpty() ? null : List.copyOf(refusedCommands);
         tuned = tuned == null || tuned.isEmpty() ? null : List.copyOf(tuned);
+        links = links == null || links.isEmpty() ? null : List.copyOf(links);
     }
 
     /// The node that returned this status.

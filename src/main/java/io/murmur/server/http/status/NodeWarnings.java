@@ -37,6 +37,7 @@ public final class NodeWarnings {
         nodes.forEach(warnings::integrity);
         nodes.forEach(warnings::databases);
         nodes.forEach(warnings::certificates);
+        LinkStatus.combine(nodes).forEach(link -> warnings.messages.addAll(link.warnings()));
         return List.copyOf(warnings.messages);
     }
 

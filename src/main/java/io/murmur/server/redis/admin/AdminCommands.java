@@ -57,7 +57,6 @@ public final class AdminCommands {
         } else {
             registerClusterErrors(registry);
         }
-        new SessionCommands(server.cluster()).registerIn(registry);
     }
 
     /// Lets scripts see the node as the clients of this port see it.

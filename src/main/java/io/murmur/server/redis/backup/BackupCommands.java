@@ -1,6 +1,5 @@
 package io.murmur.server.redis.backup;
 
-import io.murmur.access.rules.User;
 import io.murmur.capacity.SizeLimit;
 import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.namespace.Namespace;
@@ -84,16 +83,8 @@ public final class BackupCommands {
                 }));
     }
 
-    /// Wraps a handler so that only users with access to all keys can execute it.
     private static CommandHandler requireAllKeys(CommandHandler handler) {
-        return call -> {
-            User user = call.session().restrictedUser();
-            if (user == null || user.mayUseAllKeys()) {
-                handler.handle(call);
-            } else {
-                call.answer(NEEDS_ALL_KEYS);
-            }
-        };
+        return CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, handler);
     }
 
     /// Handles `BEGIN task detail`, with which a command announces itself for the audit log. The node could not

@@ -1,8 +1,5 @@
 package io.murmur.server.redis.causal;
 
-import java.util.function.IntUnaryOperator;
-import java.util.List;
-
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -12,8 +9,10 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.shard.SessionIndexes;
 import java.util.Collections;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// The events (leaderless writes) that a client has seen. For each partition, a version vector holds the last event
@@ -41,8 +40,8 @@ public final class CausalSession {
         return localIndexes;
     }
 
-    /// Makes this a local session.
-    public void setLocalIndexes(SessionIndexes indexes) {
+    /// Makes this a local session, or an ordinary one if `indexes` is null.
+    public void setLocalIndexes(@Nullable SessionIndexes indexes) {
         localIndexes = indexes;
     }
 
@@ -89,12 +88,17 @@ public final class CausalSession {
     }
 
     /// Returns the operations that must each count a majority before this session can continue in another
-/// region than the one that has issued its token. A read could otherwise conclude that the missing events are lost.
-public List<ClientOperation.Confirm> arrivals(IntUnaryOperator majorityOf, int waitMillis) {
-return seenEvents.entrySet().stream().filter(_ -> safeguards.has(Safeguard.SESSION_WAITS_FOR_LINK)).map(seen -> new ClientOperation.Confirm(seen.getKey(), seen.getValue(), majorityOf.applyAsInt(seen.getKey()), waitMillis)).toList();
-}
+    /// region than the one that has issued its token. A read could otherwise conclude that the missing events are
+    /// lost.
+    public List<ClientOperation.Confirm> arrivals(IntUnaryOperator majorityOf, int waitMillis) {
+        return seenEvents.entrySet().stream()
+                .filter(_ -> safeguards.has(Safeguard.SESSION_WAITS_FOR_LINK))
+                .map(seen -> new ClientOperation.Confirm(
+                        seen.getKey(), seen.getValue(), majorityOf.applyAsInt(seen.getKey()), waitMillis))
+                .toList();
+    }
 
-Partitions partitions() {
+    Partitions partitions() {
         return partitions;
     }
 

@@ -61,6 +61,13 @@ public final class SessionToken {
         return session;
     }
 
+    /// Returns whether a cluster has issued the token.
+    ///
+    /// @throws MalformedBytes if the token is invalid
+    public static boolean isOf(String clusterId, byte[] token) {
+        return FORMAT.read(token).i64() == hashOf(clusterId);
+    }
+
     private static long hashOf(String clusterId) {
         byte[] bytes = clusterId.getBytes(StandardCharsets.UTF_8);
         return XxHash64.hash(bytes, 0, bytes.length, 0);

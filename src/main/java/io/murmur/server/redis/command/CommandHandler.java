@@ -1,5 +1,8 @@
 package io.murmur.server.redis.command;
 
+import io.murmur.access.rules.User;
+import io.murmur.resp.Reply;
+
 /// Executes one command. For invalid arguments, a handler may throw [io.murmur.resp.CommandError], whose message
 /// becomes the error reply.
 @FunctionalInterface
@@ -11,5 +14,17 @@ public interface CommandHandler {
     /// wait for something before it submits an operation. Later commands could otherwise overtake it.
     default CommandHandler whenAlone() {
         return this;
+    }
+
+    /// Wraps a handler so that only users with access to all keys can execute it.
+    static CommandHandler needingAllKeys(Reply refusal, CommandHandler handler) {
+        return call -> {
+            User user = call.session().restrictedUser();
+            if (user == null || user.mayUseAllKeys()) {
+                handler.handle(call);
+            } else {
+                call.answer(refusal);
+            }
+        };
     }
 }

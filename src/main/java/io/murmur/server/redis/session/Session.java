@@ -22,6 +22,8 @@ import io.murmur.server.redis.cluster.MapReader;
 import io.murmur.shard.SessionIndexes;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /// The state of one connection that its client can see or set, such as the user, the name, the protocol version, the
@@ -66,6 +68,9 @@ public final class Session {
     private boolean isDisconnecting;
     private @Nullable Runnable disconnectHook;
     private volatile @Nullable CausalSession causalSession;
+
+    /// Receives the stream of a linked cluster, if this connection is a link.
+    private @Nullable Consumer<byte[]> linkStream;
     private volatile ReadChoice readChoice = ReadChoice.DEFAULT;
     private @Nullable SessionIndexes staleIndexes;
     private volatile int database;
@@ -694,5 +699,13 @@ public final class Session {
             }
         }
         return text.length() > 256 ? subject + " cannot be longer than 256 characters." : null;
+    }
+
+    /// Returns the receiver of this connection's stream of link messages, which the first call opens.
+    public Consumer<byte[]> linkStream(Supplier<Consumer<byte[]>> opener) {
+        if (linkStream == null) {
+            linkStream = opener.get();
+        }
+        return linkStream;
     }
 }

@@ -6,6 +6,7 @@ import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.link.LinkService;
 
 /// Registers the plain commands on leaderless (`active` and `passive`) keys, such as `GET`, `SET`, `DEL` and `SADD`.
 public final class DataCommands {
@@ -13,12 +14,15 @@ public final class DataCommands {
     private final DataDependencies dependencies;
     private final ShownClusterCache cluster;
     private final WrittenEvents writtenEvents;
+    private final LinkService links;
 
     /// @param writtenEvents the events that were written through this server, which `WAIT` needs
-    public DataCommands(DataDependencies dependencies, ShownClusterCache cluster, WrittenEvents writtenEvents) {
+    public DataCommands(
+            DataDependencies dependencies, ShownClusterCache cluster, WrittenEvents writtenEvents, LinkService links) {
         this.dependencies = dependencies;
         this.cluster = cluster;
         this.writtenEvents = writtenEvents;
+        this.links = links;
     }
 
     /// Registers the handlers of these commands in `registry`.
@@ -53,7 +57,7 @@ public final class DataCommands {
         new CollectionCommands(dependencies, engine).registerIn(registry);
         new HyperLogLogCommands(dependencies).registerIn(registry);
         new ObjectCommands(dependencies).registerIn(registry);
-        new WaitCommand(writtenEvents, cluster).registerIn(registry);
+        new WaitCommand(writtenEvents, cluster, links).registerIn(registry);
     }
 
     private void registerExpiryCommands(CommandRegistry registry, CommandHandler engine) {

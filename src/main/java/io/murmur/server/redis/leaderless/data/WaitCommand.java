@@ -10,6 +10,7 @@ import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.command.FailureReplies;
+import io.murmur.server.redis.link.LinkService;
 import java.util.List;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
@@ -25,9 +26,11 @@ final class WaitCommand {
 
     private final WrittenEvents writtenEvents;
     private final ShownClusterCache cluster;
+    private final LinkService links;
 
     /// @param writtenEvents the events that were written through this server
-    WaitCommand(WrittenEvents writtenEvents, ShownClusterCache cluster) {
+    WaitCommand(WrittenEvents writtenEvents, ShownClusterCache cluster, LinkService links) {
+        this.links = links;
         this.writtenEvents = writtenEvents;
         this.cluster = cluster;
     }
@@ -71,10 +74,14 @@ final class WaitCommand {
         // As in Redis, a timeout of 0 means to wait forever.
         int waitMillis = timeout == 0 ? Integer.MAX_VALUE : timeout;
         int replicaCount = cluster.current().snapshot().replicas().getFirst().size();
+        // The replicas of linked clusters count only if the local ones cannot be enough.
+        int linkedCount = replicas > replicaCount ? links.linkedReplicas() : 0;
         List<Integer> partitions = call.session().writes().unconfirmedPartitions(replicas);
         // A `raft` or `paxos` write is acknowledged once a majority holds it. The other replicas are not queried, so
         // only a majority is known to hold such a write.
-        int replicasMax = call.session().groupOrder().hasWritten() ? Quorums.majorityOf(replicaCount) : replicaCount;
+        int replicasMax = call.session().groupOrder().hasWritten()
+                ? Quorums.majorityOf(replicaCount)
+                : replicaCount + linkedCount;
         CountCollector collector = new CountCollector(call, toReply, replicas, replicasMax, partitions.size());
         if (partitions.isEmpty()) {
             collector.finish();

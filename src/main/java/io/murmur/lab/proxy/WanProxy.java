@@ -1,0 +1,166 @@
+package io.murmur.lab.proxy;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.time.Duration;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+
+/// The way into one region: a wide-area link, followed by a load balancer in front of the region's Redis ports. It
+/// delays all bytes, limits their rate, counts them, and can be cut. Thread-safe.
+public final class WanProxy implements AutoCloseable {
+
+    private static final int READ_BYTES = 16 * 1024;
+    private static final long NANOS_PER_SECOND = 1_000_000_000;
+
+    /// How far ahead of its rate a link accepts bytes, like the buffer of a router.
+    private static final long BUFFER_NANOS = 20_000_000;
+
+    private final ServerSocket listener = new ServerSocket();
+    private final Supplier<List<Integer>> targets;
+    private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
+    private final DelayError delayError = new DelayError();
+    private final AtomicInteger nextTarget = new AtomicInteger();
+    private final LongAdder bytes = new LongAdder();
+    private final long delayNanos;
+    private volatile long bytesPerSecond = Long.MAX_VALUE;
+    private volatile boolean isCut;
+
+    /// When the link has sent all bytes that it has accepted for the region.
+    private long busyUntilNanos = System.nanoTime();
+
+    /// Starts to listen.
+    ///
+    /// @param targets returns the Redis ports of the region's nodes
+    public WanProxy(int port, Supplier<List<Integer>> targets, Duration roundTrip) throws IOException {
+        this.targets = targets;
+        this.delayNanos = roundTrip.toNanos() / 2;
+        try {
+            listener.setReuseAddress(true);
+            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+        } catch (IOException portInUse) {
+            FaultProxy.closeQuietly(listener);
+            throw new IOException(
+                    "the link between the regions cannot listen on port " + port + ": " + portInUse.getMessage(),
+                    portInUse);
+        }
+        FaultProxy.startThread(this::accept);
+    }
+
+    public int port() {
+        return listener.getLocalPort();
+    }
+
+    /// Returns the bytes that have crossed in both directions, without the headers of TCP and IP.
+    public long bytes() {
+        return bytes.sum();
+    }
+
+    /// Limits the rate into the region, for all connections together.
+    public void setRate(long newBytesPerSecond) {
+        bytesPerSecond = newBytesPerSecond;
+    }
+
+    /// Cuts or restores the link. Both end all connections. During a cut, new connections get no answer.
+    public void setCut(boolean cut) {
+        if (cut != isCut) {
+            isCut = cut;
+            closeConnections();
+        }
+    }
+
+    private void accept() {
+        try {
+            while (true) {
+                Socket source = listener.accept();
+                sockets.add(source);
+                FaultProxy.startThread(() -> serve(source));
+            }
+        } catch (IOException _) {
+            closeConnections();
+        }
+    }
+
+    private void serve(Socket source) {
+        try {
+            if (isCut) {
+                source.getInputStream().transferTo(OutputStream.nullOutputStream());
+                close(source);
+                return;
+            }
+            Socket target = connectToAnyNode();
+            source.setTcpNoDelay(true);
+            target.setTcpNoDelay(true);
+            FaultProxy.startThread(() -> forward(target, source, false));
+            forward(source, target, true);
+        } catch (IOException _) {
+            close(source);
+        }
+    }
+
+    private Socket connectToAnyNode() throws IOException {
+        List<Integer> ports = targets.get();
+        int first = nextTarget.getAndIncrement();
+        for (int attempt = 0; attempt < ports.size(); attempt++) {
+            try {
+                Socket target = new Socket(
+                        InetAddress.getLoopbackAddress(), ports.get(Math.floorMod(first + attempt, ports.size())));
+                sockets.add(target);
+                return target;
+            } catch (IOException _) {
+                // That node is down.
+            }
+        }
+        throw new IOException("no node of the region runs");
+    }
+
+    private void forward(Socket source, Socket sink, boolean isLimited) {
+        DelayLine line = new DelayLine(sink, () -> List.of(source, sink).forEach(this::close), delayError);
+        byte[] buffer = new byte[READ_BYTES];
+        try {
+            InputStream in = source.getInputStream();
+            for (int count = in.read(buffer); count > 0 && !isCut; count = in.read(buffer)) {
+                long queuedNanos = isLimited ? occupy(count) : 0;
+                bytes.add(count);
+                line.send(Arrays.copyOf(buffer, count), delayNanos + queuedNanos);
+                LockSupport.parkNanos(queuedNanos - BUFFER_NANOS);
+            }
+        } catch (IOException _) {
+            // The connection has ended.
+        }
+        line.closeAfter(delayNanos);
+    }
+
+    /// Returns how long it takes until the link has sent `count` more bytes.
+    private synchronized long occupy(int count) {
+        long nanos = System.nanoTime();
+        busyUntilNanos = nanos + Math.max(0, busyUntilNanos - nanos) + count * NANOS_PER_SECOND / bytesPerSecond;
+        return busyUntilNanos - nanos;
+    }
+
+    private void close(Socket socket) {
+        FaultProxy.closeQuietly(socket);
+        sockets.remove(socket);
+    }
+
+    private void closeConnections() {
+        List.copyOf(sockets).forEach(this::close);
+    }
+
+    @Override
+    public void close() {
+        FaultProxy.closeQuietly(listener);
+        closeConnections();
+    }
+}

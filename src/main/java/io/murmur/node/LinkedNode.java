@@ -1,0 +1,85 @@
+package io.murmur.node;
+
+import io.murmur.actor.Outbox;
+import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.recovery.Recovery;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.node.linked.LinkHost;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+
+/// This node, as its [LinkHost] sees it. Thread-safe.
+record LinkedNode(NodeContext context, KnownCluster known, LeaderlessModel leaderless) implements LinkHost.Node {
+
+    @Override
+    public Peer self() {
+        return context.actors().routes().localIdentity().self();
+    }
+
+    @Override
+    public Greeting greeting() {
+        FormedCluster formed = known.formed();
+        ClusterState state = cluster();
+        List<Greeting.Node> nodes = formed.members().stream()
+                .map(member -> new Greeting.Node(
+                        member.name(),
+                        member.node(),
+                        new ClusterState.Member(
+                                state.incarnationOf(member.node()),
+                                member.node().equals(context.self()) ? self().boot() : state.processIdOf(member.node()),
+                                state.isReachable(member.node()))))
+                .toList();
+        return new Greeting(
+                formed.cluster(),
+                recovery(),
+                known.features().own().common(),
+                formed.partitionMap(),
+                nodes,
+                List.copyOf(formed.lostNodes()),
+                formed.links(),
+                Greeting.termsOf(
+                        formed.terms().partitions(),
+                        known.cluster().current(),
+                        known.features().has(Feature.DATABASES)));
+    }
+
+    @Override
+    public long recovery() {
+        Recovery recovery = context.recoveries().known();
+        return Math.max(known.formed().stewards().recovery(), recovery == null ? 0 : recovery.number());
+    }
+
+    @Override
+    public ClusterState cluster() {
+        return known.cluster().get();
+    }
+
+    @Override
+    public void setLinked(LinkedClusters linked) {
+        known.cluster().update(linked);
+    }
+
+    @Override
+    public long wallMillis() {
+        return known.tracker().wallMillis();
+    }
+
+    @Override
+    public long spareDiskBytes() {
+        return known.spareDiskBytesOf(context.self()).orElse(0);
+    }
+
+    @Override
+    public CompletionStage<Boolean> hasKeys() {
+        return leaderless.mayHaveKeys();
+    }
+
+    @Override
+    public Outbox newOutbox() {
+        return context.newOutbox();
+    }
+}

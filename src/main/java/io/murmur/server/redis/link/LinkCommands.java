@@ -1,0 +1,56 @@
+package io.murmur.server.redis.link;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.bytes.XxHash64;
+import io.murmur.resp.Replies;
+import io.murmur.resp.Reply;
+import io.murmur.server.redis.cluster.ClusterView;
+import io.murmur.server.redis.command.Call;
+import io.murmur.server.redis.command.CommandHandler;
+import io.murmur.server.redis.command.CommandRegistry;
+
+/// Handles the subcommands of `KV.LINK` (`src/main/java/io/murmur/server/redis/FORMATS.md`, "Links").
+public final class LinkCommands {
+
+    private static final Reply NEEDS_ALL_KEYS = new Reply.Failure(
+            "NOPERM", "a link reads and writes all leaderless keys, so its user needs the rule allkeys");
+
+    private final LinkService service;
+    private final ClusterView cluster;
+
+    public LinkCommands(LinkService service, ClusterView cluster) {
+        this.service = service;
+        this.cluster = cluster;
+    }
+
+    public void registerIn(CommandRegistry registry) {
+        registry.serve("KV.LINK HELLO", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::hello))
+                .serve(
+                        "KV.LINK KEYS",
+                        CommandHandler.needingAllKeys(
+                                NEEDS_ALL_KEYS,
+                                call -> call.await(
+                                        service.hasKeys(), hasKeys -> call.answer(Reply.number(hasKeys ? 1 : 0)))))
+                .serve("KV.LINK DATA", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::data));
+    }
+
+    /// Returns the checksum by which `HELLO` names the greeting that the client has.
+    public static long checksumOf(byte[] greeting) {
+        return XxHash64.hash(greeting, 0, greeting.length, 0);
+    }
+
+    private void hello(Call call) {
+        byte[] greeting = service.greeting();
+        boolean isKnown = call.request().number(2) == checksumOf(greeting);
+        call.answer(Reply.array(Reply.number(cluster.wallMillis()), Reply.bulk(isKnown ? new byte[0] : greeting)));
+    }
+
+    private void data(Call call) {
+        try {
+            call.session().linkStream(service::openStream).accept(call.request().bytesAt(2));
+            call.answer(Replies.OK);
+        } catch (MalformedBytes malformed) {
+            call.answerAndClose(Reply.error(String.valueOf(malformed.getMessage())));
+        }
+    }
+}
