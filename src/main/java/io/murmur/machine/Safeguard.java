@@ -762,5 +762,7 @@ public enum Safeguard {
     /// A new region refuses commands until it has copied the data. Protects: clients do not miss old keys.
     COPY_BEFORE_SERVING,
     /// A session from another region begins when a majority has its events. Protects: monotonic sessions.
-    SESSION_WAITS_FOR_LINK
+    SESSION_WAITS_FOR_LINK,
+    /// A linked cluster converts no heads. Protects: a removal in another region is not undone.
+    CONVERT_UNLINKED
 }

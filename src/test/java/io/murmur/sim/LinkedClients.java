@@ -238,11 +238,14 @@ final class LinkedClients {
         }
         Write write = new Write(region);
         item.changes.add(write);
+        // A write that is still under way may replace the change with its second event.
+        boolean followsCreation = item.creation.isAcknowledged;
         submit(region, put(item.key, mutation), outcome -> {
             write.reply = (outcome instanceof Outcome.Written written ? "existed = " + written.existed() : outcome)
                     + " at " + world.nanos() / World.MILLI + " ms";
             // A change that has not found the item is concurrent with it, or comes too late.
-            write.isAcknowledged = outcome instanceof Outcome.Written written
+            write.isAcknowledged = followsCreation
+                    && outcome instanceof Outcome.Written written
                     && (item.kind == Kind.MEMBER ? written.number() == 1 : written.existed());
         });
     }

@@ -1,7 +1,9 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
 import java.util.List;
@@ -11,6 +13,8 @@ import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /// Runs two and three linked regions under faults ([LinkedRun]).
 @Execution(ExecutionMode.CONCURRENT)
@@ -55,5 +59,18 @@ class LinkedSimulationTest {
                         .map(LinkedRun.Result::report)
                         .collect(Collectors.joining("\n")));
         assertEquals(List.of(), verdicts.tooFew(minimums), verdicts::toString);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"PURGE_ASKS_LINKED, 3", "COPY_BEFORE_SERVING, 1", "SESSION_WAITS_FOR_LINK, 2", "CONVERT_UNLINKED, 1451"
+    })
+    void detectsMissingSafeguard(Safeguard safeguard, long seed) {
+        assertEquals(
+                List.of(),
+                SeedPool.get(() -> LinkedRun.run(seed, Safeguards.ALL)).violations());
+        assertNotEquals(
+                List.of(),
+                SeedPool.get(() -> LinkedRun.run(seed, Safeguards.without(safeguard)))
+                        .violations());
     }
 }

@@ -30,6 +30,9 @@ import org.jspecify.annotations.Nullable;
 /// 1. In a sloppy namespace, all fallback nodes confirm that they do not hold the key.
 /// 2. The coordinator executes the [Step] on the general route, with all replicas as its read and write quorum.
 ///
+/// A linked cluster converts nothing, because the replicas of other regions do not confirm the steps. Its heads stay
+/// small anyway: each region adds at most a head's limit of elements before it starts rows.
+///
 /// The queue is not durable. A key leaves it after some failures, and later commands on any replica add it again.
 public final class Conversions {
     private static final int KEYS_MAX = 32;
@@ -98,6 +101,9 @@ public final class Conversions {
 
     /// Handles a tick. If it returns a step, the coordinator must execute that and then call [#onStepEnded].
     public @Nullable Step tick(ClusterState cluster, Now now, Outputs<?> out) {
+        if (running == null && !cluster.linked().isEmpty() && safeguards.has(Safeguard.CONVERT_UNLINKED)) {
+            keys.clear();
+        }
         if (running == null && !keys.isEmpty()) {
             keys.entrySet().stream()
                     .filter(entry -> now.hasReached(entry.getValue().dueNanos))
