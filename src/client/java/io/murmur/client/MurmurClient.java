@@ -6,6 +6,7 @@ import io.murmur.client.internal.routing.Link;
 import io.murmur.client.internal.routing.Outcome;
 import io.murmur.client.internal.routing.ReadMode;
 import io.murmur.client.internal.routing.Request;
+import io.murmur.client.internal.routing.Topology;
 import io.murmur.client.reply.Reply;
 import java.time.Duration;
 import java.util.List;
@@ -96,6 +97,17 @@ public final class MurmurClient implements Commands, AutoCloseable {
     @Override
     public Reply call(Object... words) {
         return caller.call(Command.of(words).requireStateless(), caller.timeoutNanos());
+    }
+
+    /// Returns whether a command has keys, and all of them are leaderless. Returns null before the first connection.
+    @Nullable
+    Boolean isLeaderless(Command command) {
+        Topology topology = caller.loop().topology();
+        return topology == null
+                ? null
+                : Boolean.valueOf(!command.keys().isEmpty()
+                        && command.keys().stream()
+                                .allMatch(key -> topology.namespaceOf(key).isLeaderless()));
     }
 
     /// Returns the same commands with a different timeout.

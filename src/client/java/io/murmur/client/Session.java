@@ -29,7 +29,11 @@ public final class Session implements Commands {
         this.mode = mode;
         // Validate the token and the user with a read. If a node rejected them, it would execute a write outside the
         // session, whereas this read fails.
-        caller.call(requestOf(Command.of("PING")));
+        Request check = requestOf(Command.of("PING"));
+        Outcome outcome = caller.await(check, caller.deadline());
+        caller.replyOrThrow(check, outcome);
+        // This replaces the token of another region, for which each command would have to wait again.
+        keepToken(outcome);
     }
 
     private Request requestOf(Command command) {
