@@ -46,6 +46,9 @@ tls:
     issuerRef: {}
     duration: 8760h
     renewBefore: 1440h
+links:
+  secret: ""
+  regions: {}
 service:
   type: ClusterIP
   ports: []

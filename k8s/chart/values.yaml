@@ -103,6 +103,14 @@ tls:
     # Murmur warns from 30 days before the expiry, so renew earlier than that.
     renewBefore: 1440h
 
+# Links to the releases in other regions, which share all active and passive namespaces.
+links:
+  # A secret of yours with the same content in all regions. Its key "password" is that of the user "link", which the
+  # chart adds. With TLS, its key "ca.crt" holds the authorities of all regions.
+  secret: ""
+  # The address of each other region, such as {west: "rediss://west.example.com:6379"}. Removing one does not unlink it.
+  regions: {}
+
 # The service for clients.
 service:
   type: ClusterIP

@@ -45,6 +45,13 @@ murmur {
   {{- if and .Values.monitoring.enabled .Values.auth.enabled }}
   access.users.metrics { password = ${METRICS_PASSWORD}, rules = "+info" }
   {{- end }}
+  {{- if and .Values.links.secret .Values.auth.enabled }}
+  access.users.link { password = ${LINK_PASSWORD}, rules = "allkeys +kv.link" }
+  links { user = link, password = ${LINK_PASSWORD} }
+  {{- end }}
+  {{- if and .Values.links.secret .Values.tls.enabled }}
+  links.authorities = "/etc/murmur-links/ca.crt"
+  {{- end }}
 }
 include "extra.conf"
 {{- end }}
@@ -111,4 +118,14 @@ murmur.namespaces {
   }
   {{- end }}
 }
+{{- with .Values.links.regions }}
+{{- if and (or $.Values.auth.enabled $.Values.tls.enabled) (not $.Values.links.secret) }}
+{{- fail "links.regions needs links.secret, with the password of the link and the authorities of the regions" }}
+{{- end }}
+murmur.links.regions = [
+  {{- range $name, $address := . }}
+  {{ toJson (printf "%s=%s" $name $address) }}
+  {{- end }}
+]
+{{- end }}
 {{- end }}

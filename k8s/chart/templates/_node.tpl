@@ -113,6 +113,11 @@ spec:
         - name: data
           mountPath: /data
         {{- include "murmur.mounts" . | trim | nindent 8 }}
+        {{- if and .Values.links.secret .Values.tls.enabled }}
+        - name: links
+          mountPath: /etc/murmur-links
+          readOnly: true
+        {{- end }}
         {{- with .Values.extraVolumeMounts }}
         {{- toYaml . | nindent 8 }}
         {{- end }}
@@ -121,6 +126,15 @@ spec:
     {{- end }}
   volumes:
     {{- include "murmur.volumes" (dict "root" . "config" "-config" "isNode" true) | trim | nindent 4 }}
+    {{- if and .Values.links.secret .Values.tls.enabled }}
+    - name: links
+      secret:
+        secretName: {{ quote .Values.links.secret }}
+        defaultMode: 288 # 0440
+        items:
+          - key: ca.crt
+            path: ca.crt
+    {{- end }}
     {{- with .Values.extraVolumes }}
     {{- toYaml . | nindent 4 }}
     {{- end }}

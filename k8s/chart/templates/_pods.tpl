@@ -105,6 +105,13 @@ the node leaves less than that unused, and the kernel could kill the whole conta
       name: {{ include "murmur.metricsSecret" . | quote }}
       key: password
 {{- end }}
+{{- if and .Values.links.secret .Values.auth.enabled }}
+- name: LINK_PASSWORD
+  valueFrom:
+    secretKeyRef:
+      name: {{ quote .Values.links.secret }}
+      key: password
+{{- end }}
 {{- end }}
 
 {{- define "murmur.mounts" }}

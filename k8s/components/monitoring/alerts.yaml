@@ -64,6 +64,34 @@ spec:
             severity: warning
           annotations:
             summary: "{{ or $labels.pod $labels.instance }} has not finished checking its rows for {{ $value | humanizeDuration }}"
+        - alert: MurmurLinkDown
+          expr: murmur_link_up == 0
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "{{ or $labels.pod $labels.instance }} has no link to the region {{ $labels.link }}. Run bin/murmur status to see why"
+        - alert: MurmurLinkBehind
+          expr: murmur_link_behind_seconds > 60 and murmur_link_up == 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the region {{ $labels.link }} lacks writes of the last {{ $value | humanizeDuration }}"
+        - alert: MurmurCutFillsDisk
+          expr: murmur_link_disk_full_seconds < 6 * 3600
+          for: 15m
+          labels:
+            severity: critical
+          annotations:
+            summary: "without its link to {{ $labels.link }}, {{ or $labels.pod $labels.instance }} fills its disk in {{ $value | humanizeDuration }}"
+        - alert: MurmurRegionClocksDiffer
+          expr: abs(murmur_link_clock_offset_seconds) > 1
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the clocks of the region {{ $labels.link }} differ from this one's by {{ $value | humanizeDuration }}"
         - alert: MurmurReplicasDiffer
           expr: murmur_exchange_agreement_age_seconds > 900
           for: 5m

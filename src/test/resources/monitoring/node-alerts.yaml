@@ -79,6 +79,28 @@ tests:
           - { labels: '{alertname="MurmurCertificateExpires"}', value: 1 }
           - { labels: '{alertname="MurmurCertificateRefused"}', value: 1 }
           - { labels: '{alertname="MurmurClientsRefused"}', value: 1 }
+  - name: a link is cut, and is slow afterwards
+    interval: 1m
+    input_series:
+      - series: 'murmur_link_up{instance="n1",link="west"}'
+        values: '1 0x20 1x20'
+      - series: 'murmur_link_behind_seconds{instance="n1",link="west"}'
+        values: '0+60x42'
+      - series: 'murmur_link_disk_full_seconds{instance="n1",link="west"}'
+        values: 'stale 3600x20 stale'
+      - series: 'murmur_link_clock_offset_seconds{instance="n1",link="west"}'
+        values: '0x21 -2x20'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 20m
+        exp_samples:
+          - { labels: '{alertname="MurmurLinkDown"}', value: 1 }
+          - { labels: '{alertname="MurmurCutFillsDisk"}', value: 1 }
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 40m
+        exp_samples:
+          - { labels: '{alertname="MurmurLinkBehind"}', value: 1 }
+          - { labels: '{alertname="MurmurRegionClocksDiffer"}', value: 1 }
   - name: two nodes refuse a command until the namespace is changed
     interval: 1m
     input_series:

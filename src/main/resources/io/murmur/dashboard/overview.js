@@ -3,6 +3,7 @@
 import { badge, card, html, muted, show, table, tile } from "./dom.js";
 import { age, bytes, count, duration, plural, rate, time } from "./format.js";
 import { historyCharts } from "./history.js";
+import { linkedRegions } from "./linked.js";
 import { dashboardOf, hasPlannedStop } from "./node.js";
 
 /** The history gains a point only every ten seconds, so not every poll asks for it. */
@@ -175,7 +176,7 @@ export function overviewView() {
         latest = { history: cluster.history, node: status.node.name, receivedAt, drawnAt: performance.now() };
       }
       show(figures, tiles(overview, nodes));
-      show(members, [nodeTable(nodes, status), suspicions(status)]);
+      show(members, [nodeTable(nodes, status), linkedRegions(status), suspicions(status)]);
       charts.update(latest);
       show(matrix, links(nodes));
     },

@@ -345,6 +345,7 @@ final class ChartTest {
         service: {loadBalancerSourceRanges: [10.0.0.0/8]}  | needs service.type
         service: {externalTrafficPolicy: Local}            | needs service.type
         tls: {trustBundle: {secret: a, configMap: b}}      | only one of
+        links: {regions: {west: "rediss://west:6379"}}     | needs links.secret
         """)
     void refusesWrongValues(String values, String reason) throws IOException {
         String refusal = Helm.in(folder).refusal(values);
@@ -475,6 +476,16 @@ final class ChartTest {
     void needsAnImage() throws IOException {
         String values = Files.readString(Helm.CHART.resolve("values.yaml"));
         assertTrue(Helm.in(folder).refusal(values).contains("no public image"));
+    }
+
+    @Test
+    void configuresLinksWithoutShowingTheirPassword() throws IOException {
+        Release release = render("links: {secret: shared, regions: {west: 'rediss://west.example.com:6379'}}");
+        String settings = String.join("\n", release.data("ConfigMap/murmur").values());
+        assertTrue(settings.contains("\"west=rediss://west.example.com:6379\""), settings);
+        assertTrue(settings.contains("links { user = link, password = ${LINK_PASSWORD} }"), settings);
+        assertTrue(
+                release.object("StatefulSet/murmur").toString().contains("{\"name\":\"shared\",\"key\":\"password\"}"));
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.murmur.cli.status;
 
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Texts;
@@ -36,6 +37,7 @@ final class StatusText {
         return text.append('\n')
                 .append(cluster(overview))
                 .append(nodes(overview))
+                .append(links(overview))
                 .append(SizeTables.text(overview))
                 .append('\n')
                 .append(reachabilityTable(overview))
@@ -93,6 +95,21 @@ final class StatusText {
         leaders.forEach((namespace, nodes) ->
                 text.append("Namespace " + namespace + " is led by " + String.join(", ", nodes) + "\n"));
         return text.toString();
+    }
+
+    private static String links(ClusterOverview overview) {
+        List<LinkStatus> links = LinkStatus.combine(overview.statuses());
+        TextTable table = new TextTable();
+        table.row(List.of("link", "state", "behind", "round trip", "sent", "uncompressed", "address"));
+        links.forEach(link -> table.row(List.of(
+                link.name(),
+                link.state(),
+                Texts.seconds(link.behindSeconds()),
+                link.problem() == null ? Texts.seconds(link.roundTripSeconds()) : "-",
+                Texts.bytes(link.sentBytes()),
+                Texts.bytes(link.uncompressedBytes()),
+                link.address())));
+        return links.isEmpty() ? "" : "\n" + table.text();
     }
 
     private static String nodes(ClusterOverview overview) {
