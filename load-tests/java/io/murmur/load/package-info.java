@@ -10,6 +10,7 @@
 /// | `cost` | compares the cost of commands at two sizes |
 /// | `crowd`, `latency` | measure small requests beside thousands of clients, and beside bulk work |
 /// | `machine`, `storage` | check the memory and the disk use of nodes |
+/// | `links` | measures and drills linked regions |
 /// | `backup`, `membership`, `regions` | measure backups, failure detection, and latency across regions |
 /// | `delay` | checks the latency breakdown |
 /// | `faults` | injects faults, changes the membership, and checks the guarantees for clients |
