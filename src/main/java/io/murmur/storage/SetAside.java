@@ -39,6 +39,7 @@ public final class SetAside {
             "cuts",
             "features",
             "keyspace-events",
+            "links",
             "last-backup",
             DataDirectory.OLD_COPY_MARKER,
             "superseded",

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.TestNamespace;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedCluster;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.TestCluster;
@@ -33,8 +36,11 @@ import io.murmur.machine.Safeguards;
 import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests purging by inputs and outputs. There are three replicas, and A is the first replica of partition 0.
 class PurgeMachineTest {
@@ -53,6 +59,7 @@ class PurgeMachineTest {
 
     private final TreeSet<NodeId> away = new TreeSet<>();
     private PartitionMap partitionMap = PARTITION_MAP;
+    private LinkedClusters linked = LinkedClusters.NONE;
     private final List<Output<PurgeNotice>> outputs = new ArrayList<>();
     private PurgeMachine machine = machine(Safeguards.ALL);
     private long millis;
@@ -73,7 +80,7 @@ class PurgeMachineTest {
     }
 
     private ClusterState cluster() {
-        return TestCluster.of(A, partitionMap, node -> !away.contains(node));
+        return TestCluster.of(A, partitionMap, node -> !away.contains(node)).withLinked(linked);
     }
 
     private void step(PurgeInput input) {
@@ -431,6 +438,43 @@ class PurgeMachineTest {
                     replica, new ReplicaReply.Stored(order.routing().correlation()))));
         }
         assertEquals(List.of(new PurgeNotice.Retired(0, new ActorId(C, 1))), notices());
+    }
+
+    /// Links a cluster whose only node is D.
+    private void link() {
+        ClusterState other = TestCluster.of(D, TestCluster.map(1, List.of(D), List.of(D)), _ -> true);
+        linked = new LinkedClusters(
+                new ClusterId(0, 1),
+                List.of(new LinkedCluster(new ClusterId(0, 2), other, false, LinkedCluster.UP)),
+                Set.of(),
+                false);
+    }
+
+    /// The new region may have copied the value from a replica that had not voted yet.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void newLinkEndsRunningVote(boolean isGuarded) {
+        machine = machine(isGuarded ? Safeguards.ALL : Safeguards.without(Safeguard.VOTES_OF_SAME_LINKS));
+        dies(0, "k");
+        pass(WAVE);
+        votes(A, true, 5);
+        votes(B, true, 5);
+        link();
+        votes(C, true, 5);
+        assertEquals(isGuarded, sent(ReplicaRequest.Purge.class).isEmpty());
+    }
+
+    /// The writer may have sent its last events to another region only.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void linkedReplicasVoteOnVoidEvents(boolean isGuarded) {
+        link();
+        machine = machine(isGuarded ? Safeguards.ALL : Safeguards.without(Safeguard.VOID_ASKS_LINKED));
+        misses(new ActorId(C, 1));
+        List.of(A, B, C).forEach(this::votesForVoids);
+        assertEquals(isGuarded, sent(ReplicaRequest.FillVoid.class).isEmpty());
+        votesForVoids(D);
+        assertEquals(8, sent(ReplicaRequest.FillVoid.class).size(), "two ranges for four replicas");
     }
 
     @Test

@@ -25,6 +25,7 @@ import io.murmur.leaderless.replica.message.RunRequest;
 import io.murmur.machine.Message;
 import io.murmur.machine.transfer.message.ChunkMessage;
 import io.murmur.transport.wire.message.MessageKind;
+import io.murmur.transport.wire.message.Relayed;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -103,6 +104,7 @@ class FrameRoundTripTest {
                 Heartbeat.class,
                 LinkOffered.class,
                 LinkAt.class,
+                Relayed.class,
                 EpochFrame.class);
         roots.forEach(root -> addLeaves(root, all));
         // These messages never leave their node.

@@ -11,6 +11,7 @@ import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.merkle.Sketch;
+import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
@@ -24,6 +25,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
+import io.murmur.transport.wire.message.Relayed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -99,6 +101,20 @@ final class SyncSamples {
                                 new Flaw(Flaw.Kind.INDEX_UNLIKE_TREE, 1023, null),
                                 new Flaw(Flaw.Kind.OBJECT_UNREADABLE, 1023, Key.of("user:{42}")))));
         addShownKeys(named, object, other);
+        var omissions = List.of(new SyncReply.Omission(0, other, -6));
+        named.put(
+                "link-send-deltas",
+                new SyncRequest.SendDeltas(new SyncRequest.SendMissing(CORRELATION, known, 131_072)));
+        named.put(
+                "link-deltas-sent",
+                new SyncReply.DeltasSent(
+                        new SyncReply.MissingSent(
+                                CORRELATION, objects, List.of(new SyncReply.Looked(255, 0, other, true, false))),
+                        omissions));
+        named.put("link-pull-ended", new SyncMessage.PullEnded(CORRELATION, List.of(3, 255)));
+        named.put(
+                "link-relayed",
+                new Relayed(new NodeId(0xC1), new Envelope.Peer(new NodeId(0xB1), 0xB2, 0xB3), Value.of("body")));
         named.put("sync-declined", new SyncReply.Declined(CORRELATION, Refusal.BOOTSTRAPPING));
         return named;
     }
@@ -142,7 +158,7 @@ final class SyncSamples {
     /// @param object creates random objects
     Message next(Supplier<StoredObject> object) {
         long correlation = random.nextLong();
-        return switch (random.nextInt(23)) {
+        return switch (random.nextInt(27)) {
             case 0 -> new SyncMessage.Announced(correlation, random.nextLong(), random.nextLong());
             case 1 -> new SyncRequest.DescribeHoldings(correlation, scope(), random.nextInt(100));
             case 2 -> new SyncRequest.ShowClocks(correlation, partitions());
@@ -170,6 +186,14 @@ final class SyncSamples {
             case 17 -> new SyncMessage.Pulled(correlation);
             case 18 -> new SyncRequest.ExplainKey(correlation, partition(), Key.of("key" + random.nextInt(100)));
             case 19 -> new SyncReply.KeyExplained(keyShown(correlation, object), arrival());
+            case 23 -> new SyncRequest.SendDeltas(new SyncRequest.SendMissing(correlation, known(), amount()));
+            case 24 -> deltas(correlation, objects(object));
+            case 25 -> new SyncMessage.PullEnded(correlation, partitions());
+            case 26 ->
+                new Relayed(
+                        new NodeId(random.nextLong()),
+                        new Envelope.Peer(new NodeId(random.nextLong()), random.nextLong(), random.nextLong()),
+                        Value.of("body" + amount()));
             case 20 ->
                 new SyncRequest.ShowKeys(
                         correlation,
@@ -276,6 +300,17 @@ final class SyncSamples {
         return clocks().stream()
                 .map(clock -> new ReplicaClock(clock.partition(), clock.epoch(), 0, 0, clock.clock()))
                 .toList();
+    }
+
+    private SyncReply.DeltasSent deltas(long correlation, List<KeyedObject> objects) {
+        List<SyncReply.Looked> lookups = looked().stream()
+                .map(looked -> new SyncReply.Looked(looked.partition(), 0, looked.dots(), looked.complete(), false))
+                .toList();
+        return new SyncReply.DeltasSent(
+                new SyncReply.MissingSent(correlation, objects, lookups),
+                objects.isEmpty()
+                        ? List.of()
+                        : List.of(new SyncReply.Omission(objects.size() - 1, clock(), random.nextLong())));
     }
 
     private List<SyncReply.Looked> looked() {
