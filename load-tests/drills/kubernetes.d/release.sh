@@ -1,10 +1,11 @@
 # shellcheck shell=bash
 # The steps that several parts run on a release of the chart.
 
-# Logs in with the secrets that the chart has generated.
+# Logs in with the secrets that the chart has generated: log_in_to_release [FILE_FOR_THE_AUTHORITY]
+# shellcheck disable=SC2120
 log_in_to_release() {
-  secret murmur-tls ca.crt >authority.pem
-  log_in "$(secret murmur-users password)" authority.pem
+  secret murmur-tls ca.crt >"${1:-authority.pem}"
+  log_in "$(secret murmur-users password)" "${1:-authority.pem}"
 }
 
 # Upgrades the release with the page's command for adding nodes, but with other values: upgrade_with VALUES

@@ -48,8 +48,8 @@ public final class LinkCosts implements Callable<Integer> {
     @Option(names = "--seconds", description = "The length of each measurement (default: ${DEFAULT-VALUE}).")
     private int seconds = 20;
 
-    @Option(names = "--warm-up", description = "Seconds of load before the first (default: ${DEFAULT-VALUE}).")
-    private int warmUpSeconds = 60;
+    @Option(names = "--warm-up", description = "Seconds of load before lag and latency (default: ${DEFAULT-VALUE}).")
+    private int warmUpSeconds = 300;
 
     @Option(names = "--megabytes", description = "The backlog of the catch-up (default: ${DEFAULT-VALUE}).")
     private int megabytes = 200;
@@ -81,16 +81,18 @@ public final class LinkCosts implements Callable<Integer> {
         try (LinkedFleet fleet = new LinkedFleet(
                 options.newFolder().toAbsolutePath(), options.program(), Duration.ofMillis(ROUND_TRIP_MILLIS))) {
             fleet.startAll();
+
             fleet.regions().link();
-            try (var _ = new SteadyWriters(fleet, WRITES_PER_SECOND, SMALL_BYTES)) {
-                var _ = latencies(fleet, warmUpSeconds);
-            }
+
             if (parts.contains(Part.CATCH_UP)) {
                 measureCatchUp(fleet);
             }
             if (parts.contains(Part.COLLECTIONS)) {
                 measureOneWrite(fleet, "HSET", number -> List.of("field" + number, "value-of-twenty-byte"));
                 measureOneWrite(fleet, "RPUSH", number -> List.of("item-%015d".formatted(number)));
+            }
+            try (var _ = new SteadyWriters(fleet, WRITES_PER_SECOND, SMALL_BYTES)) {
+                var _ = latencies(fleet, warmUpSeconds);
             }
             if (parts.contains(Part.LOAD)) {
                 measureLoad(fleet);
@@ -218,6 +220,7 @@ public final class LinkCosts implements Callable<Integer> {
 
     private void measureLatency(LinkedFleet fleet) throws IOException, InterruptedException {
         fleet.awaitAgreement();
+        fleet.separateCores();
         Map<String, Double> linked = latencies(fleet, seconds);
         fleet.regions().cut();
         Map<String, Double> cut = latencies(fleet, seconds);

@@ -6,6 +6,7 @@ import io.murmur.lab.local.FreePorts;
 import io.murmur.lab.local.LocalCluster;
 import io.murmur.lab.probe.Inspector;
 import io.murmur.lab.probe.Waits;
+import io.murmur.load.scene.Commands;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.storage.Directories;
@@ -18,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 
 /// Two regions of three nodes with one `active` namespace. East has the nodes 0 to 2, and west has 3 to 5.
@@ -44,6 +46,7 @@ final class LinkedFleet implements AutoCloseable {
                 Files.writeString(node.config(), "murmur.node.memory = 1 GiB\n" + node.settings(region, REGION_SIZE));
             }
         }
+
         this.processes = new LocalCluster(nodes, List.of(program.toString()), System.getenv(), false);
         this.inspector = new Inspector(nodes);
         this.regions = new TwoRegions(
@@ -66,6 +69,17 @@ final class LinkedFleet implements AutoCloseable {
                     ? null
                     : nodes.get(node).name() + " is not ready; see "
                             + nodes.get(node).log());
+        }
+    }
+
+    /// Gives each region its own half of the cores, because real regions share none.
+    void separateCores() throws IOException {
+        int half = Runtime.getRuntime().availableProcessors() / 2;
+        for (int node = 0; node < nodes.size() && half > 0; node++) {
+            int first = node / REGION_SIZE * half;
+            long pid = Objects.requireNonNull(processes.child(node)).pid();
+            Commands.succeed(
+                    List.of("taskset", "-a", "-c", "-p", first + "-" + (first + half - 1), Long.toString(pid)));
         }
     }
 

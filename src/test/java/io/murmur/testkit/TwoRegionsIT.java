@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
+import io.murmur.client.Commands;
 import io.murmur.client.NotExecutedException;
 import io.murmur.client.RegionalClient;
-import io.murmur.load.scene.Commands;
 import java.nio.file.Path;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
