@@ -65,7 +65,7 @@ public final class LinkCosts implements Callable<Integer> {
     private Set<Part> parts = EnumSet.allOf(Part.class);
 
     @Mixin
-    private final DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/links.md");
+    private final DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/links.txt");
 
     private final List<String> lines =
             new ArrayList<>(List.of("| two regions of three nodes, 60 ms apart | measured | limit |", "|---|--:|--:|"));

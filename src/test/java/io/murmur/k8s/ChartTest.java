@@ -481,7 +481,8 @@ final class ChartTest {
     @Test
     void configuresLinksWithoutShowingTheirPassword() throws IOException {
         Release release = render("links: {secret: shared, regions: {west: 'rediss://west.example.com:6379'}}");
-        String settings = String.join("\n", release.data("ConfigMap/murmur").values());
+        String settings =
+                String.join("\n", release.data("ConfigMap/murmur-config").values());
         assertTrue(settings.contains("\"west=rediss://west.example.com:6379\""), settings);
         assertTrue(settings.contains("links { user = link, password = ${LINK_PASSWORD} }"), settings);
         assertTrue(

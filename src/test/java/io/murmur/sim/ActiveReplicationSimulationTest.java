@@ -343,6 +343,7 @@ class ActiveReplicationSimulationTest {
                     REFUSE_UNREPAIRABLE_WRITE,
                     SALVAGE_ACCOUNTS_FOR_GAPS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
+                    CONVERT_UNLINKED,
                     PURGE_ASKS_LINKED,
                     VOID_ASKS_LINKED,
                     VOTES_OF_SAME_LINKS,

@@ -6,6 +6,7 @@ import io.murmur.lab.dev.TwoRegions;
 import io.murmur.lab.local.DevNode;
 import io.murmur.lab.playground.PlaygroundServer;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
@@ -21,7 +22,7 @@ final class RegionControl implements AutoCloseable {
 
     RegionControl(TwoRegions regions, int port) throws IOException {
         this.regions = regions;
-        this.server = HttpServer.create(new InetSocketAddress(DevNode.HOST, port), 0);
+        this.server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(DevNode.HOST), port), 0);
         server.createContext(PlaygroundServer.PATH_PREFIX, this::handle);
         server.setExecutor(Thread::startVirtualThread);
         server.start();

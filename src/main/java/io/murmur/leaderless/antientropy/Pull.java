@@ -6,7 +6,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -67,7 +67,7 @@ public final class Pull {
     }
 
     private void compareKeys(Now now, Outputs<ExchangeNotice> out) {
-        SortedMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>(catchUp.replicaEpochs());
+        NavigableMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>(catchUp.replicaEpochs());
         suspects.keySet().retainAll(catchUp.caughtUp());
         catchUp.inSync().forEach(suspects::remove);
         if (!suspects.isEmpty()) {

@@ -17,6 +17,7 @@ import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
@@ -48,7 +49,7 @@ final class LinkConnection {
 
     /// Receives the results of the connection, on its threads.
     interface Listener {
-        /// @return whether the link works
+        /// Returns whether the link works with this greeting.
         boolean onGreeting(LinkConnection source, Greeting greeting);
 
         void onFailure(LinkConnection source, String reason);
@@ -63,7 +64,7 @@ final class LinkConnection {
     private final AtomicLong sentBytes = new AtomicLong();
     private final AtomicLong uncompressedBytes = new AtomicLong();
     private volatile @Nullable RedisConnection open;
-    private volatile boolean isClosed;
+    private final CountDownLatch closed = new CountDownLatch(1);
     private volatile double roundTripSeconds;
     private volatile double clockOffsetSeconds;
 
@@ -94,7 +95,7 @@ final class LinkConnection {
     private void run() {
         long pauseMillis = RECONNECT_MILLIS;
         try {
-            while (!isClosed) {
+            for (long waitMillis = 0; !closed.await(waitMillis, TimeUnit.MILLISECONDS); waitMillis = pauseMillis) {
                 try (RedisConnection connection = dialer.connect(link.address())) {
                     open = connection;
                     pauseMillis = new Session(connection).run()
@@ -110,7 +111,6 @@ final class LinkConnection {
                 while (take(0) != null) {
                     // The protocols repeat what is still needed.
                 }
-                Thread.sleep(pauseMillis);
             }
         } catch (InterruptedException _) {
             Thread.currentThread().interrupt();
@@ -150,7 +150,7 @@ final class LinkConnection {
                     .name("murmur-link-" + link.name() + "-replies")
                     .start(this::read);
             try (LinkStreamWriter stream = new LinkStreamWriter()) {
-                while (!isClosed && reader.isAlive()) {
+                while (closed.getCount() > 0 && reader.isAlive()) {
                     greetIfDue();
                     List<Relayed> batch = nextBatch();
                     if (!batch.isEmpty()) {
@@ -245,7 +245,7 @@ final class LinkConnection {
     }
 
     void close() {
-        isClosed = true;
+        closed.countDown();
         RedisConnection current = open;
         if (current != null) {
             current.close();

@@ -14,7 +14,7 @@ import io.murmur.machine.Outputs;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
-import java.util.SortedSet;
+import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -31,8 +31,8 @@ final class Fetch {
     private final long peerProcess;
     private final long announcement;
     private final boolean comparesKeys;
-    private final SortedSet<Integer> waiting;
-    private final SortedSet<Integer> failed = new TreeSet<>();
+    private final NavigableSet<Integer> waiting;
+    private final NavigableSet<Integer> failed = new TreeSet<>();
     private List<Integer> pulled = List.of();
     private @Nullable Pull pull;
 

@@ -14,8 +14,8 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
@@ -32,7 +32,7 @@ final class FirstCopy {
 
     private final Correlations correlations;
     private final long pollMillis;
-    private final SortedSet<Integer> remaining = new TreeSet<>();
+    private final NavigableSet<Integer> remaining = new TreeSet<>();
     private final Map<Integer, PartitionClock> targets = new TreeMap<>();
     private final Map<Integer, Set<NodeId>> covering = new TreeMap<>();
 

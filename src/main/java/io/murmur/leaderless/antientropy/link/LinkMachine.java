@@ -23,9 +23,9 @@ import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
-import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -47,9 +47,9 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         private final Announcements announcements;
 
         /// The partitions that this node must fetch without an announcement.
-        private final SortedSet<Integer> unfetched = new TreeSet<>();
+        private final NavigableSet<Integer> unfetched = new TreeSet<>();
 
-        private final SortedSet<Integer> uncompared = new TreeSet<>();
+        private final NavigableSet<Integer> uncompared = new TreeSet<>();
         private long nextFetchNanos;
         private long nextComparisonNanos;
 
@@ -210,7 +210,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
 
     /// Turns partitions into tasks. Those without a reachable gateway stay in the set.
     private void addFetches(
-            SortedSet<Integer> partitions,
+            NavigableSet<Integer> partitions,
             int tasksMax,
             boolean comparesKeys,
             LinkedCluster linked,
