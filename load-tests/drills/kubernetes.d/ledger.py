@@ -15,7 +15,7 @@ import ssl
 import sys
 import time
 
-SERVICE_NAME = "murmur.prod"
+SERVICE_NAME = os.environ.get("SERVICE_NAME", "murmur.prod")
 SECONDS_BETWEEN_WRITES = 0.1
 # A new connection lets the service choose another pod.
 WRITES_PER_CONNECTION = 50

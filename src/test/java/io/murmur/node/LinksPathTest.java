@@ -150,7 +150,7 @@ final class LinksPathTest {
         assertEquals("2", west.ask(1, "INCRBY", "counter", "2"));
         assertEquals("1", west.ask(1, "DEL", "old"));
         assertTrue(west.ask(1, "KV.SESSION", "BEGIN", token).contains("TRYAGAIN"));
-        west.run(new VerifyCommand(Map.of()), 1, "").assertIs(1, "east/n2");
+        west.run(new VerifyCommand(Map.of()), 1, "").assertIs(1, "while its link is down");
 
         double downSeconds = west.node(1).view().links().getFirst().downSeconds();
         west.stop(1);
@@ -178,6 +178,8 @@ final class LinksPathTest {
     }
 
     private static void rebuildWest(OperatedNodes east, OperatedNodes west, Path folder) throws Exception {
+        east.plan(1, "namespace extra protocol=passive").assertIs(0, "Make the same change in all regions");
+        east.plan(1, "abort").assertIs(0, "");
         east.plan(1, "unlink west --lost").assertIs(0, "never returns");
         east.plan(1, "commit").assertIs(0, "");
         awaitValue(

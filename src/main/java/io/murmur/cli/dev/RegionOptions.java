@@ -26,7 +26,7 @@ final class RegionOptions {
     @Option(
             names = "--two-regions",
             description = "Run two linked clusters, east and west. --nodes is the size of each. Their directory is"
-                    + " ./murmur-regions.")
+                    + " murmur-regions.")
     boolean isOn;
 
     @Option(

@@ -130,7 +130,11 @@ final class VerificationText {
             case Verification.AGREED -> "All replicas agree.";
             case Verification.INCOMPLETE ->
                 "The replicas that were checked agree. Start the nodes that are down, or check fewer partitions"
-                        + " at a time (--range), and verify again.";
+                        + " at a time (--range), and verify again."
+                        + (result.silent().stream().anyMatch(node -> node.contains("/"))
+                                ? " The nodes of another region do not answer while its link is down; see murmur"
+                                        + " status."
+                                : "");
             case "unsettled" ->
                 "Only recently written keys differ, but some partitions were written to continuously; verify"
                         + " again when there are fewer writes.";

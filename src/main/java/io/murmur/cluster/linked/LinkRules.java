@@ -53,7 +53,10 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         if (conflict != null) {
             return conflict;
         } else if (back == null) {
-            return link.name() + " has not linked this cluster yet; run murmur plan link and murmur plan commit there";
+            return link.name()
+                    + " has not linked this cluster yet; run murmur plan link and murmur plan commit there. If that is"
+                    + " refused, run murmur plan unlink "
+                    + link.name() + " here";
         }
         return peer.hasMajority()
                 ? null

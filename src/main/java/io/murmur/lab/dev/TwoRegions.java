@@ -68,6 +68,7 @@ public final class TwoRegions implements AutoCloseable {
     }
 
     public void cut() throws IOException, InterruptedException {
+        requireLinks();
         entrances.forEach(entrance -> entrance.setCut(true));
         awaitState(LinkStatus.DOWN);
     }
@@ -75,7 +76,17 @@ public final class TwoRegions implements AutoCloseable {
     /// Restores the link. At least a majority of each region must run.
     public void heal() throws IOException, InterruptedException {
         entrances.forEach(entrance -> entrance.setCut(false));
+        requireLinks();
         awaitState(LinkStatus.UP);
+    }
+
+    private void requireLinks() throws IOException, InterruptedException {
+        for (int node = 0; node < nodes.size(); node++) {
+            if (inspector.isReady(node) && linksOf(node).isEmpty()) {
+                throw new IOException(nodes.get(node).name()
+                        + " has unlinked the other region; delete the directory of the regions to start again");
+            }
+        }
     }
 
     private List<LinkStatus> linksOf(int node) throws IOException, InterruptedException {

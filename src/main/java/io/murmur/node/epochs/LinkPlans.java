@@ -4,6 +4,7 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.linked.LinkRules;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
@@ -112,7 +113,7 @@ public final class LinkPlans {
     }
 
     /// Returns what an operator should know before a draft is committed.
-    static List<String> notesOf(FormedCluster formed) {
+    static List<String> notesOf(FormedCluster formed, FormedCluster preview) {
         List<String> notes = new ArrayList<>();
         for (Planning.Change change : linkChangesOf(formed.planning().draft())) {
             if (change.kind() == Planning.Kind.UNLINK) {
@@ -123,6 +124,16 @@ public final class LinkPlans {
                 notes.add(LinkRules.describeLocalData(ClusterRules.namespacesOf(formed.rules())));
             }
         }
+        Planning.Plan plan = preview.planning().plan();
+        if (!formed.links().current().isEmpty()
+                && !termsOf(formed.rules()).equals(termsOf(plan == null ? preview.rules() : plan.rules()))) {
+            notes.add("No data crosses a link while its regions have different namespaces. Make the same change in all"
+                    + " regions, before clients use it.");
+        }
         return notes.stream().distinct().toList();
+    }
+
+    private static List<String> termsOf(FormedCluster.Rules rules) {
+        return Greeting.termsOf(0, ClusterRules.namespacesOf(rules), false);
     }
 }

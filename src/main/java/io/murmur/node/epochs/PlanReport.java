@@ -88,7 +88,7 @@ final class PlanReport {
                                 PreferredLeaders.warningsOf(preview),
                                 diskWarningsOf(preview),
                                 pauseWarnings(),
-                                LinkPlans.notesOf(formed))
+                                LinkPlans.notesOf(formed, preview))
                         .flatMap(List::stream)
                         .toList(),
                 formed.rules().settings());

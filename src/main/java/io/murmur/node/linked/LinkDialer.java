@@ -55,7 +55,8 @@ record LinkDialer(LinkLogin login) {
                     greeting,
                     !requireSuccess(connection.call("KV.LINK", "KEYS")).equals(Reply.number(0)));
         } catch (IOException | MalformedBytes failed) {
-            throw new PlanRefused(explain(url, failed));
+            throw new PlanRefused(explain(url, failed) + ". A link needs the other cluster's murmur.ports.single"
+                    + (url.startsWith("rediss") ? "" : ", and rediss:// if that requires TLS"));
         }
     }
 
@@ -89,7 +90,7 @@ record LinkDialer(LinkLogin login) {
                         case "NOPERM" -> "the user of murmur.links.user needs the rules allkeys and +kv.link there";
                         default ->
                             failure.text().contains("unknown command")
-                                    ? "it is not a Murmur cluster of version 0.7 or later"
+                                    ? "it does not know KV.LINK, which needs Murmur 0.7 or later"
                                     : "it has replied " + failure.text();
                     });
         }
@@ -108,9 +109,7 @@ record LinkDialer(LinkLogin login) {
                 "TLS has failed (" + failure.getMessage()
                         + "); check that this port uses TLS, that its certificate names this host, and that"
                         + " murmur.links.authorities has its authority";
-            case EOFException _ ->
-                "it has closed the connection"
-                        + (url.startsWith("rediss") ? "" : "; if it requires TLS, use rediss://");
+            case EOFException _ -> "it has closed the connection";
             default -> String.valueOf(failure.getMessage());
         };
         // The other side has chosen a part of this text.
