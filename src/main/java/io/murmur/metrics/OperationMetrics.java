@@ -68,8 +68,10 @@ public final class OperationMetrics {
         return "kind=\"" + kind.label() + "\",result=\"" + result + "\"";
     }
 
+    /// A region that still copies counts as `try_again`, like its reply. Each name costs a histogram for every kind
+    /// of operation.
     private static String nameOf(Failure failure) {
-        return failure.name().toLowerCase(Locale.ROOT);
+        return (failure == Failure.COPYING ? Failure.TRY_AGAIN : failure).name().toLowerCase(Locale.ROOT);
     }
 
     /// Records that an operation has started.

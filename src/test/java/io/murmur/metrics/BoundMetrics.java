@@ -18,6 +18,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.shard.hosting.CommitCounts;
 import io.murmur.shard.paxos.PaxosStatistics;
@@ -51,6 +52,8 @@ final class BoundMetrics {
         metrics.bindTuning(() -> List.of(new TunedSetting(TunedSetting.REPAIR_RATE, "89", "1024")), () -> 89);
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
+        metrics.bindLinks(() -> List.of(new LinkStatus(
+                "west", "redis://west:7378", "id", LinkStatus.DOWN, "cut", 111, 112, 113, 114, 115, 116, 117.0)));
         metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
         metrics.bindBackup(() -> 86);

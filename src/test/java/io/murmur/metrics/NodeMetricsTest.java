@@ -15,6 +15,7 @@ import io.murmur.cluster.namespace.Remedy;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -152,13 +153,16 @@ final class NodeMetricsTest {
     @Test
     void showsEachFailureReasonFromTheStart() {
         String failed = "murmur_operations_failed_total";
-        for (Failure failure : Failure.values()) {
+        for (Failure failure : EnumSet.complementOf(EnumSet.of(Failure.COPYING))) {
             String tag = "{reason=\"" + failure.name().toLowerCase(Locale.ROOT) + "\"}";
             assertEquals(0, page().sample(failed, failed + tag));
             metrics.operations().recordStart();
             metrics.operations().recordEnd(OperationKind.PUT, new Outcome.Failed(failure), 1_000);
             assertEquals(1, page().sample(failed, failed + tag));
         }
+        metrics.operations().recordStart();
+        metrics.operations().recordEnd(OperationKind.PUT, new Outcome.Failed(Failure.COPYING), 1_000);
+        assertEquals(2, page().sample(failed, failed + "{reason=\"try_again\"}"));
         assertEquals(1, page().sample(OPERATION, OPERATION + "_count{kind=\"put\",result=\"too_few_owners\"}"));
         assertSample("murmur_operations_in_flight", 0);
     }
@@ -210,9 +214,29 @@ final class NodeMetricsTest {
     }
 
     @Test
+    void showsEachLinkedRegion() {
+        Map<String, Integer> expected = Map.of(
+                "up",
+                0,
+                "behind_seconds",
+                112,
+                "clock_offset_seconds",
+                114,
+                "sent_bytes_total",
+                115,
+                "uncompressed_bytes_total",
+                116,
+                "disk_full_seconds",
+                117);
+        expected.forEach((suffix, value) -> assertEquals(
+                value.doubleValue(),
+                page().sample("murmur_link_" + suffix, "murmur_link_" + suffix + "{link=\"west\"}")));
+    }
+
+    @Test
     void hasOneSeriesForEachMeasuredLink() {
         metrics.setLinkTimes(Map.of("b", 0.012, "c", 0.073));
-        assertEquals(2, seriesOf(family -> family.startsWith("murmur_link_")));
+        assertEquals(2, seriesOf(family -> family.startsWith("murmur_link_round_trip")));
         String name = "murmur_link_round_trip_seconds";
         assertEquals(0.012, page().sample(name, name + "{peer=\"b\"}"));
         metrics.setLinkTimes(Map.of("c", 0.073));

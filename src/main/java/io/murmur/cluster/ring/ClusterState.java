@@ -290,7 +290,7 @@ public final class ClusterState {
     }
 
     /// Like [#incarnationDigestOf], but without the linked clusters.
-    public long ownIncarnationDigestOf(int partition) {
+    private long ownIncarnationDigestOf(int partition) {
         List<NodeId> replicas = replicasOf(partition).nodes();
         BytesWriter out = new BytesWriter(2 * Long.BYTES * replicas.size());
         for (NodeId replica : replicas) {

@@ -124,9 +124,10 @@ public final class LinkPlans {
                 notes.add(LinkRules.describeLocalData(ClusterRules.namespacesOf(formed.rules())));
             }
         }
-        Planning.Plan plan = preview.planning().plan();
+
         if (!formed.links().current().isEmpty()
-                && !termsOf(formed.rules()).equals(termsOf(plan == null ? preview.rules() : plan.rules()))) {
+                && !termsOf(formed.rules())
+                        .equals(termsOf(Objects.requireNonNullElse(preview.nextRules(), preview.rules())))) {
             notes.add("No data crosses a link while its regions have different namespaces. Make the same change in all"
                     + " regions, before clients use it.");
         }

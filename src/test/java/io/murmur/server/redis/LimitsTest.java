@@ -373,6 +373,7 @@ class LimitsTest {
             for (Failure failure : Failure.values()) {
                 String code = switch (failure) {
                     case TOO_FEW_OWNERS -> "CLUSTERDOWN";
+                    case COPYING -> "TRYAGAIN";
                     case NOT_A_NUMBER, OUT_OF_RANGE -> "ERR";
                     case WRONG_TYPE -> "WRONGTYPE";
                     case TOO_MANY_ELEMENTS -> "TOOMANYELEMENTS";
