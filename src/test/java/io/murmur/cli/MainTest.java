@@ -85,7 +85,8 @@ final class MainTest {
     @CsvSource({
         "--isolate 0, 2, it must be from 1 to 3",
         "--isolate 4, 2, it must be from 1 to 3",
-        "--isolate 1 --heal, 2, give only one of --isolate and --heal",
+        "--isolate 1 --heal, 2, give only one of --isolate",
+        "--cut --heal, 2, give only one of --isolate",
         "--heal --temporary, 2, no other option but --base-port",
         "--isolate 1, 1, no playground answers",
         "--heal, 1, no playground answers"

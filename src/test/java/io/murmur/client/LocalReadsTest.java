@@ -76,12 +76,12 @@ final class LocalReadsTest {
                 session.get("k50");
                 reads.forEach(CompletableFuture::join);
 
-                // The first BEGIN only validates the token.
+                // The first BEGIN validates the token, and exchanges it for one of this cluster.
                 assertEquals("imported", seen.removeFirst());
                 assertEquals(
                         IntStream.rangeClosed(0, 50)
                                 .boxed()
-                                .flatMap(i -> Stream.of(i == 0 ? "imported" : "t" + i, "k" + i))
+                                .flatMap(i -> Stream.of("t" + i, "k" + i))
                                 .toList(),
                         seen);
                 assertEquals("t51", session.token());

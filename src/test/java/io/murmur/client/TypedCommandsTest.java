@@ -406,7 +406,7 @@ final class TypedCommandsTest {
                 .matcher(pages)
                 .results()
                 .map(block -> block.group(1))
-                .filter(example -> !example.contains("MurmurClient.connect(") && !example.startsWith("@Bean"))
+                .filter(example -> !example.contains("Client.connect(") && !example.startsWith("@Bean"))
                 .map(example -> example.replaceAll("(?m)(\\w+)( = .*;) +// is (.*)$", "$1$2 check($1, \"$3\");"))
                 .toList();
         assertTrue(examples.size() > 10 && String.join("", examples).contains("check("));
