@@ -393,7 +393,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         boolean isWaiting = request.isBeforeChanges();
         if (ticket == null
                 || !(isWaiting || request instanceof ForwardMachine)
-                || !ticket.isOwnWriteOverdue(now)
+                || !ticket.isOwnWriteOverdue(targets.cluster()::isReachable, now)
                 || !ticket.hasTimeLeft(now)) {
             return false;
         }
@@ -516,9 +516,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             return new Submission(target, ticket, seenBySession(operation));
         }
         VersionVector awaited = ownWrites.awaitedHere(operation.key(), targets, now);
-        if (!awaited.isEmpty()) {
-            ticket.awaitOwnWrite(now);
-        }
+        ticket.awaitOwnWrites(awaited, now);
         return new Submission(target, ticket, awaited);
     }
 
@@ -707,9 +705,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
         ClientOperation bound = ownWrites.bind(operation, route.replicas().getFirst(), targets, now);
-        if (bound instanceof ClientOperation.InSession && !(operation instanceof ClientOperation.InSession)) {
-            ticket.awaitOwnWrite(now);
-        }
+        if (bound instanceof ClientOperation.InSession(_, var events) && !(operation instanceof ClientOperation.InSession)) { ticket.awaitOwnWrites(events, now); }
         var message =
                 forwards.newMessage(target.correlation(), bound, ticket.trace().isDetailed());
         start(
@@ -760,7 +756,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                     ? executed.context()
                     : result.outcome().writtenContext();
             if (written != null && machine.operation() instanceof ClientOperation.OfKey write) {
-                ownWrites.recordForwarded(write.key(), from, written, targets, now);
+                ownWrites.recordForwarded(write.key(), from, written, targets, now, machine.ticket().deadlineNanos());
             }
             // If the epoch has changed, this node may no longer be a replica, so select the replicas again.
             if (machine.shouldExecuteLocally()
@@ -890,7 +886,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     private void recordOwnWrite(Key key, @Nullable Dot event, Ticket ticket, Now now) {
         if (event != null && !ticket.isForwarded() && !ticket.isInternal()) {
-            ownWrites.recordLocal(key, event, targets, now);
+            ownWrites.recordLocal(key, event, targets, now, ticket.deadlineNanos());
         }
     }
 

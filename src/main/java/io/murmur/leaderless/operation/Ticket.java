@@ -1,5 +1,8 @@
 package io.murmur.leaderless.operation;
 
+import io.murmur.leaderless.version.VersionVector;
+import java.util.function.Predicate;
+
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -22,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 final class Ticket {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    private static final int OWN_WRITE_MILLIS_MAX = 1_000;
+    
 
     /// The request id of an operation that the coordinator has started by itself. Its outcome is not sent.
     static final long INTERNAL = Long.MIN_VALUE;
@@ -39,8 +42,10 @@ final class Ticket {
     private @Nullable Outcome answer;
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
-    /// When the request stops waiting for an earlier write of this node, or null if it waits for none.
-    private @Nullable Long ownWriteDeadlineNanos;
+    /// The earlier writes of this node's clients that the request waits for, and when it stops waiting.
+private VersionVector ownWrites = VersionVector.EMPTY;
+
+private long ownWritesDeadlineNanos;
 
     /// Creates the ticket of a client's operation.
     ///
@@ -70,7 +75,7 @@ final class Ticket {
     /// Stores the operation, so that it can be submitted again.
     void setOperation(ClientOperation current) {
         operation = current;
-        ownWriteDeadlineNanos = null;
+        ownWrites = VersionVector.EMPTY;
     }
 
     ClientOperation operation() {
@@ -86,18 +91,21 @@ final class Ticket {
         return Objects.requireNonNull(target);
     }
 
-    /// Notes that the request may wait for an earlier write of this node, for a second or half of its time.
-    void awaitOwnWrite(Now now) {
-        ownWriteDeadlineNanos = now.nanosAfterMillis(Math.min(OWN_WRITE_MILLIS_MAX, remainingMillis(now) / 2));
-    }
+    /// Notes that the request may wait for earlier writes of this node's clients, for half of its time.
+void awaitOwnWrites(VersionVector events, Now now) {
+ownWrites = events;
+ownWritesDeadlineNanos = now.nanosAfterMillis(remainingMillis(now) / 2);
+}
 
-    boolean awaitsOwnWrite() {
-        return ownWriteDeadlineNanos != null;
-    }
+boolean awaitsOwnWrite() { return !ownWrites.isEmpty(); }
 
-    boolean isOwnWriteOverdue(Now now) {
-        return ownWriteDeadlineNanos != null && now.hasReached(ownWriteDeadlineNanos);
-    }
+/// Returns whether the wait for these writes is over. A node that is only slow is waited for.
+boolean isOwnWriteOverdue(Predicate<NodeId> isReachable, Now now) {
+for (int i = 0; i < ownWrites.size(); i++) {
+if (now.hasReached(ownWritesDeadlineNanos) || !isReachable.test(ownWrites.actorAt(i).node())) { return true; }
+}
+return false;
+}
 
     /// Returns whether another node has forwarded the operation to this node.
     boolean isForwarded() {

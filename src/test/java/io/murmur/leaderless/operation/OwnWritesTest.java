@@ -1,5 +1,8 @@
 package io.murmur.leaderless.operation;
 
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
 import static io.murmur.leaderless.operation.OperationHarness.A;
 import static io.murmur.leaderless.operation.OperationHarness.B;
 import static io.murmur.leaderless.operation.OperationHarness.C;
@@ -48,6 +51,7 @@ class OwnWritesTest {
     private ClusterState cluster = reaching(A, B, C);
     private CoordinatorMachine coordinator = new CoordinatorMachine(cluster, NAMESPACES, OperationHarness.SETTINGS, 5);
     private long millis;
+private int timeoutMillis = 5_000;
 
     private static ClusterState reaching(NodeId... nodes) {
         return TestCluster.of(A, TestCluster.map(70, List.of(C, B, A)), List.of(nodes)::contains);
@@ -75,7 +79,7 @@ class OwnWritesTest {
     }
 
     private List<Output<Outcome>> submit(ClientOperation operation) {
-        return tell(new CoordinatorInput.Submitted(1, operation, 5_000, OperationHarness.trace()));
+        return tell(new CoordinatorInput.Submitted(1, operation, timeoutMillis, OperationHarness.trace()));
     }
 
     private List<Output<Outcome>> reply(ReplicaReply reply) {
@@ -205,14 +209,39 @@ class OwnWritesTest {
         assertEquals(VersionVector.EMPTY, deleteAt(B, KEY));
     }
 
-    @Test
-    void givesUpOnASilentNodeAfterASecond() {
+    @Test void waitsForANodeThatIsOnlySlow() {
+deleteAt(C, KEY);
+long correlation = correlation(ReplicaRequest.ReadAfter.class, get());
+reply(new ReplicaReply.HeldBehind(correlation, StoredObject.ABSENT));
+millis += 2_400;
+tell(new CoordinatorInput.Ticked());
+
+var written = OperationHarness.object(C, 7, "v");
+List<Output<Outcome>> outputs = tell(new CoordinatorInput.Replied(C, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
+if (outputs.stream().noneMatch(Output.Answer.class::isInstance)) {
+outputs = tell(new CoordinatorInput.Replied(B, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
+}
+
+assertEquals(new Outcome.Read(written), assertInstanceOf(Output.Answer.class, outputs.getLast()).answer());
+}
+
+@Test void remembersAWriteAsLongAsACommandMayTake() {
+timeoutMillis = 60_000;
+deleteAt(C, KEY);
+millis += 59_000;
+first(ReplicaRequest.ReadAfter.class, get());
+millis += 1_000;
+first(ReplicaRequest.Read.class, get());
+}
+
+@ParameterizedTest
+@ValueSource(booleans = {false, true})
+void givesUpOnAnUnreachableNodeOrAfterHalfOfTheTime(boolean isReachable) {
         deleteAt(C, KEY);
         reply(new ReplicaReply.HeldBehind(correlation(ReplicaRequest.ReadAfter.class, get()), StoredObject.ABSENT));
         reply(new ReplicaReply.HeldBehind(
                 correlation(ReplicaRequest.ReadAfter.class, submit(set())), StoredObject.ABSENT));
-        millis += 1_000;
-        List<Output<Outcome>> outputs = tell(new CoordinatorInput.Ticked());
+        millis += isReachable ? 2_500 : 10; cluster = isReachable ? cluster : reaching(A, B); List<Output<Outcome>> outputs = tell(new CoordinatorInput.Ticked());
         assertEquals(List.of(A, A), OperationHarness.receivers(outputs));
         first(ReplicaRequest.Read.class, outputs);
         first(ReplicaRequest.CreateEvent.class, outputs.reversed());
@@ -224,8 +253,7 @@ class OwnWritesTest {
         assertInstanceOf(
                 ClientOperation.InSession.class,
                 first(PeerMessage.Forward.class, submit(delete(KEY))).operation());
-        millis += 1_000;
-        tell(new CoordinatorInput.Ticked());
+        millis += 2_500; tell(new CoordinatorInput.Ticked());
         assertEquals(VersionVector.EMPTY, deleteAt(C, KEY));
     }
 

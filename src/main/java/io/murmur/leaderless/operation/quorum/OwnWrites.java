@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 /// The keys of a slot share an entry, which bounds the memory. This class is mutable and belongs to one coordinator.
 public final class OwnWrites {
 
-    /// How long a write is remembered while all replicas can fetch it.
+    /// How long a write is remembered while all replicas can fetch it. If commands may take longer, because the cluster
+/// is expected to be slow, it is remembered until its own deadline.
     private static final long KEEP_NANOS = 5_000_000_000L;
 
-    private record Entry(VersionVector events, long writtenNanos) {}
+    private record Entry(VersionVector events, long endNanos) {}
 
     /// The events that this node has created, by slot. The arrays are empty until the first write.
     private @Nullable Entry[] local = {};
@@ -55,20 +56,20 @@ public final class OwnWrites {
     }
 
     /// Records a write that this node has executed.
-    public void recordLocal(Key key, Dot event, Targets targets, Now now) {
+    public void recordLocal(Key key, Dot event, Targets targets, Now now, long deadlineNanos) {
         if (isPassive(key, targets) && isReplica(targets.cluster().self(), key, targets.cluster())) {
-            add(true, key, VersionVector.of(event), now);
+            add(true, key, VersionVector.of(event), now, deadlineNanos);
         }
     }
 
     /// Records a write that another node has executed.
     ///
     /// @param context the context of the key at that node after the write
-    public void recordForwarded(Key key, NodeId executor, VersionVector context, Targets targets, Now now) {
+    public void recordForwarded(Key key, NodeId executor, VersionVector context, Targets targets, Now now, long deadlineNanos) {
         if (isPassive(key, targets) && isReplica(executor, key, targets.cluster())) {
             // The executor has all events of its current incarnation, but may lack some of any other.
             var writer = new ActorId(executor, targets.cluster().incarnationOf(executor));
-            add(false, key, ofWriters(context, writer::hasSameIncarnationAs), now);
+            add(false, key, ofWriters(context, writer::hasSameIncarnationAs), now, deadlineNanos);
         }
     }
 
@@ -82,13 +83,12 @@ public final class OwnWrites {
                 && targets.safeguards().has(Safeguard.FOLLOW_OWN_WRITES);
     }
 
-    private void add(boolean isLocal, Key key, VersionVector events, Now now) {
-        if (local.length == 0) {
+    private void add(boolean isLocal, Key key, VersionVector events, Now now, long deadlineNanos) { if (local.length == 0) {
             local = new Entry[SlotHash.SLOTS];
             forwarded = new Entry[SlotHash.SLOTS];
         }
         @Nullable Entry[] entries = isLocal ? local : forwarded;
-        entries[key.slot()] = new Entry(recent(entries, key, now).merge(events), now.nanos());
+        long endNanos = now.nanos() + Math.max(KEEP_NANOS, deadlineNanos - now.nanos()); entries[key.slot()] = new Entry(recent(entries, key, now).merge(events), endNanos);
     }
 
     private VersionVector recent(@Nullable Entry[] entries, Key key, Now now) {
@@ -97,7 +97,7 @@ public final class OwnWrites {
             return VersionVector.EMPTY;
         }
         boolean mayBeLacking = isNodeMissing
-                || now.nanos() - entry.writtenNanos < KEEP_NANOS
+                || !now.hasReached(entry.endNanos)
                 || (completeSinceNanos != null && now.nanos() - completeSinceNanos < KEEP_NANOS);
         return mayBeLacking ? entry.events : VersionVector.EMPTY;
     }
