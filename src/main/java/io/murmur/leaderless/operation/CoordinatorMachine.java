@@ -705,7 +705,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void forward(
             Target target, Ticket ticket, ForwardMachine.Route route, ClientOperation.OfKey operation, Now now) {
         ClientOperation bound = ownWrites.bind(operation, route.replicas().getFirst(), targets, now);
-        if (bound instanceof ClientOperation.InSession(_, var events) && !(operation instanceof ClientOperation.InSession)) { ticket.awaitOwnWrites(events, now); }
+        if (bound instanceof ClientOperation.InSession(_, var events)
+                && !(operation instanceof ClientOperation.InSession)) {
+            ticket.awaitOwnWrites(events, now);
+        }
         var message =
                 forwards.newMessage(target.correlation(), bound, ticket.trace().isDetailed());
         start(
@@ -756,7 +759,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                     ? executed.context()
                     : result.outcome().writtenContext();
             if (written != null && machine.operation() instanceof ClientOperation.OfKey write) {
-                ownWrites.recordForwarded(write.key(), from, written, targets, now, machine.ticket().deadlineNanos());
+                ownWrites.recordForwarded(
+                        write.key(),
+                        from,
+                        written,
+                        targets,
+                        now,
+                        machine.ticket().deadlineNanos());
             }
             // If the epoch has changed, this node may no longer be a replica, so select the replicas again.
             if (machine.shouldExecuteLocally()

@@ -1,8 +1,5 @@
 package io.murmur.leaderless.operation;
 
-import io.murmur.leaderless.version.VersionVector;
-import java.util.function.Predicate;
-
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -11,12 +8,14 @@ import io.murmur.leaderless.operation.quorum.Target;
 import io.murmur.leaderless.replica.message.ExtendedTime;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.value.change.WriteResult;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.trace.OperationTrace;
 import java.util.Objects;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// The return address and the deadline of a request. The outcome goes to a client of this node, to the node that
@@ -25,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 final class Ticket {
 
     private static final long NANOS_PER_MILLI = 1_000_000;
-    
 
     /// The request id of an operation that the coordinator has started by itself. Its outcome is not sent.
     static final long INTERNAL = Long.MIN_VALUE;
@@ -43,9 +41,9 @@ final class Ticket {
     private @Nullable ClientOperation operation;
     private @Nullable Target target;
     /// The earlier writes of this node's clients that the request waits for, and when it stops waiting.
-private VersionVector ownWrites = VersionVector.EMPTY;
+    private VersionVector ownWrites = VersionVector.EMPTY;
 
-private long ownWritesDeadlineNanos;
+    private long ownWritesDeadlineNanos;
 
     /// Creates the ticket of a client's operation.
     ///
@@ -92,20 +90,25 @@ private long ownWritesDeadlineNanos;
     }
 
     /// Notes that the request may wait for earlier writes of this node's clients, for half of its time.
-void awaitOwnWrites(VersionVector events, Now now) {
-ownWrites = events;
-ownWritesDeadlineNanos = now.nanosAfterMillis(remainingMillis(now) / 2);
-}
+    void awaitOwnWrites(VersionVector events, Now now) {
+        ownWrites = events;
+        ownWritesDeadlineNanos = now.nanosAfterMillis(remainingMillis(now) / 2);
+    }
 
-boolean awaitsOwnWrite() { return !ownWrites.isEmpty(); }
+    boolean awaitsOwnWrite() {
+        return !ownWrites.isEmpty();
+    }
 
-/// Returns whether the wait for these writes is over. A node that is only slow is waited for.
-boolean isOwnWriteOverdue(Predicate<NodeId> isReachable, Now now) {
-for (int i = 0; i < ownWrites.size(); i++) {
-if (now.hasReached(ownWritesDeadlineNanos) || !isReachable.test(ownWrites.actorAt(i).node())) { return true; }
-}
-return false;
-}
+    /// Returns whether the wait for these writes is over. A node that is only slow is waited for.
+    boolean isOwnWriteOverdue(Predicate<NodeId> isReachable, Now now) {
+        for (int i = 0; i < ownWrites.size(); i++) {
+            if (now.hasReached(ownWritesDeadlineNanos)
+                    || !isReachable.test(ownWrites.actorAt(i).node())) {
+                return true;
+            }
+        }
+        return false;
+    }
 
     /// Returns whether another node has forwarded the operation to this node.
     boolean isForwarded() {

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class OwnWrites {
 
     /// How long a write is remembered while all replicas can fetch it. If commands may take longer, because the cluster
-/// is expected to be slow, it is remembered until its own deadline.
+    /// is expected to be slow, it is remembered until its own deadline.
     private static final long KEEP_NANOS = 5_000_000_000L;
 
     private record Entry(VersionVector events, long endNanos) {}
@@ -65,7 +65,8 @@ public final class OwnWrites {
     /// Records a write that another node has executed.
     ///
     /// @param context the context of the key at that node after the write
-    public void recordForwarded(Key key, NodeId executor, VersionVector context, Targets targets, Now now, long deadlineNanos) {
+    public void recordForwarded(
+            Key key, NodeId executor, VersionVector context, Targets targets, Now now, long deadlineNanos) {
         if (isPassive(key, targets) && isReplica(executor, key, targets.cluster())) {
             // The executor has all events of its current incarnation, but may lack some of any other.
             var writer = new ActorId(executor, targets.cluster().incarnationOf(executor));
@@ -83,12 +84,14 @@ public final class OwnWrites {
                 && targets.safeguards().has(Safeguard.FOLLOW_OWN_WRITES);
     }
 
-    private void add(boolean isLocal, Key key, VersionVector events, Now now, long deadlineNanos) { if (local.length == 0) {
+    private void add(boolean isLocal, Key key, VersionVector events, Now now, long deadlineNanos) {
+        if (local.length == 0) {
             local = new Entry[SlotHash.SLOTS];
             forwarded = new Entry[SlotHash.SLOTS];
         }
         @Nullable Entry[] entries = isLocal ? local : forwarded;
-        long endNanos = now.nanos() + Math.max(KEEP_NANOS, deadlineNanos - now.nanos()); entries[key.slot()] = new Entry(recent(entries, key, now).merge(events), endNanos);
+        long endNanos = now.nanos() + Math.max(KEEP_NANOS, deadlineNanos - now.nanos());
+        entries[key.slot()] = new Entry(recent(entries, key, now).merge(events), endNanos);
     }
 
     private VersionVector recent(@Nullable Entry[] entries, Key key, Now now) {
