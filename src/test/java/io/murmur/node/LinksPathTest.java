@@ -9,11 +9,13 @@ import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.lab.proxy.WanProxy;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -192,6 +194,68 @@ final class LinksPathTest {
             link(rebuilt, "east", urlOf(east));
             awaitReply(rebuilt, "\"7\"", "GET", "counter");
             assertEquals("2001", rebuilt.ask(1, "LLEN", "list"));
+        }
+    }
+
+    @Test
+    @Full
+    void threeRegionsOutliveTheRecoveryOfOne(@TempDir Path folder) throws Exception {
+        try (OperatedNodes east = new OperatedNodes(folder.resolve("east"), NAMESPACES).form(1, "");
+                OperatedNodes north = new OperatedNodes(folder.resolve("north"), NAMESPACES).form(1, "");
+                OperatedNodes west = new OperatedNodes(folder.resolve("west"), NAMESPACES).form(3, "")) {
+            awaitReply(east, "1", "INCR", "visits");
+            awaitReply(east, "OK", "SET", "old", "1");
+            link(west, "east", urlOf(east));
+            link(east, "west", urlOf(west));
+            awaitLinks(west, 1, LinkStatus.UP);
+            link(north, "east", urlOf(east));
+            link(north, "west", urlOf(west));
+            link(east, "north", urlOf(north));
+            link(west, "north", urlOf(north));
+            awaitLinks(north, 1, LinkStatus.UP);
+            assertEquals("\"1\"", north.ask(1, "GET", "old"));
+            north.ask(1, "INCRBY", "visits", "10");
+            west.ask(2, "INCRBY", "visits", "100");
+            for (OperatedNodes region : List.of(east, north, west)) {
+                awaitReply(region, "\"111\"", "GET", "visits");
+            }
+            await(
+                    "the regions agree",
+                    () -> north.run(new VerifyCommand(Map.of()), 1, "").exitCode() == 0);
+
+            west.stop(2, 3);
+            west.wipe(2);
+            west.wipe(3);
+            west.start(2, 3);
+            west.awaitSaid(2, "blank");
+            west.awaitSaid(3, "blank");
+            await(
+                    "the loss is known",
+                    () -> west.recover(1, "--nodes n1").output().contains("add --accept-loss"));
+            var recovered = CompletableFuture.supplyAsync(
+                    () -> west.recover(1, "--nodes n1 --accept-loss"), Thread::startVirtualThread);
+            west.restartInPlaceOfLost(2);
+            west.restartInPlaceOfLost(3);
+            recovered.get().assertIs(0, "");
+            for (OperatedNodes region : List.of(east, north, west)) {
+                awaitValue(
+                        "the cause",
+                        () -> region.status(1).output(),
+                        output -> output.contains("has run murmur recover"));
+            }
+            awaitReply(west, "OK", "SET", "late", "1");
+            assertEquals("1", east.ask(1, "DEL", "old"));
+            for (OperatedNodes region : List.of(east, north)) {
+                region.plan(1, "unlink west").assertIs(0, "never returns");
+                region.plan(1, "commit").assertIs(0, "");
+            }
+
+            awaitReply(north, "nil", "GET", "old");
+            await("the delete is purged", () -> tombstonesOf(north) == 0 && tombstonesOf(east) == 0);
+            assertEquals("\"1\"", west.ask(1, "GET", "old"));
+            for (OperatedNodes region : List.of(east, north)) {
+                assertEquals("[nil, nil, \"111\"]", region.ask(1, "MGET", "old", "late", "visits"));
+            }
         }
     }
 

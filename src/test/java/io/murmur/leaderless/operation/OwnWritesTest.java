@@ -1,8 +1,5 @@
 package io.murmur.leaderless.operation;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-
 import static io.murmur.leaderless.operation.OperationHarness.A;
 import static io.murmur.leaderless.operation.OperationHarness.B;
 import static io.murmur.leaderless.operation.OperationHarness.C;
@@ -37,6 +34,8 @@ import io.murmur.machine.Value;
 import io.murmur.machine.trace.ServiceTime;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests that the operations of a `passive` namespace follow the earlier writes of their node. The coordinator runs on
 /// node A, and the order of the replicas is C, B, A.
@@ -51,7 +50,7 @@ class OwnWritesTest {
     private ClusterState cluster = reaching(A, B, C);
     private CoordinatorMachine coordinator = new CoordinatorMachine(cluster, NAMESPACES, OperationHarness.SETTINGS, 5);
     private long millis;
-private int timeoutMillis = 5_000;
+    private int timeoutMillis = 5_000;
 
     private static ClusterState reaching(NodeId... nodes) {
         return TestCluster.of(A, TestCluster.map(70, List.of(C, B, A)), List.of(nodes)::contains);
@@ -209,39 +208,47 @@ private int timeoutMillis = 5_000;
         assertEquals(VersionVector.EMPTY, deleteAt(B, KEY));
     }
 
-    @Test void waitsForANodeThatIsOnlySlow() {
-deleteAt(C, KEY);
-long correlation = correlation(ReplicaRequest.ReadAfter.class, get());
-reply(new ReplicaReply.HeldBehind(correlation, StoredObject.ABSENT));
-millis += 2_400;
-tell(new CoordinatorInput.Ticked());
+    @Test
+    void waitsForANodeThatIsOnlySlow() {
+        deleteAt(C, KEY);
+        long correlation = correlation(ReplicaRequest.ReadAfter.class, get());
+        reply(new ReplicaReply.HeldBehind(correlation, StoredObject.ABSENT));
+        millis += 2_400;
+        tell(new CoordinatorInput.Ticked());
 
-var written = OperationHarness.object(C, 7, "v");
-List<Output<Outcome>> outputs = tell(new CoordinatorInput.Replied(C, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
-if (outputs.stream().noneMatch(Output.Answer.class::isInstance)) {
-outputs = tell(new CoordinatorInput.Replied(B, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
-}
+        var written = OperationHarness.object(C, 7, "v");
+        List<Output<Outcome>> outputs = tell(
+                new CoordinatorInput.Replied(C, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
+        if (outputs.stream().noneMatch(Output.Answer.class::isInstance)) {
+            outputs = tell(new CoordinatorInput.Replied(
+                    B, new ReplicaReply.Held(correlation, written), ServiceTime.unknown(0)));
+        }
 
-assertEquals(new Outcome.Read(written), assertInstanceOf(Output.Answer.class, outputs.getLast()).answer());
-}
+        assertEquals(
+                new Outcome.Read(written),
+                assertInstanceOf(Output.Answer.class, outputs.getLast()).answer());
+    }
 
-@Test void remembersAWriteAsLongAsACommandMayTake() {
-timeoutMillis = 60_000;
-deleteAt(C, KEY);
-millis += 59_000;
-first(ReplicaRequest.ReadAfter.class, get());
-millis += 1_000;
-first(ReplicaRequest.Read.class, get());
-}
+    @Test
+    void remembersAWriteAsLongAsACommandMayTake() {
+        timeoutMillis = 60_000;
+        deleteAt(C, KEY);
+        millis += 59_000;
+        first(ReplicaRequest.ReadAfter.class, get());
+        millis += 1_000;
+        first(ReplicaRequest.Read.class, get());
+    }
 
-@ParameterizedTest
-@ValueSource(booleans = {false, true})
-void givesUpOnAnUnreachableNodeOrAfterHalfOfTheTime(boolean isReachable) {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void givesUpOnAnUnreachableNodeOrAfterHalfOfTheTime(boolean isReachable) {
         deleteAt(C, KEY);
         reply(new ReplicaReply.HeldBehind(correlation(ReplicaRequest.ReadAfter.class, get()), StoredObject.ABSENT));
         reply(new ReplicaReply.HeldBehind(
                 correlation(ReplicaRequest.ReadAfter.class, submit(set())), StoredObject.ABSENT));
-        millis += isReachable ? 2_500 : 10; cluster = isReachable ? cluster : reaching(A, B); List<Output<Outcome>> outputs = tell(new CoordinatorInput.Ticked());
+        millis += isReachable ? 2_500 : 10;
+        cluster = isReachable ? cluster : reaching(A, B);
+        List<Output<Outcome>> outputs = tell(new CoordinatorInput.Ticked());
         assertEquals(List.of(A, A), OperationHarness.receivers(outputs));
         first(ReplicaRequest.Read.class, outputs);
         first(ReplicaRequest.CreateEvent.class, outputs.reversed());
@@ -253,7 +260,8 @@ void givesUpOnAnUnreachableNodeOrAfterHalfOfTheTime(boolean isReachable) {
         assertInstanceOf(
                 ClientOperation.InSession.class,
                 first(PeerMessage.Forward.class, submit(delete(KEY))).operation());
-        millis += 2_500; tell(new CoordinatorInput.Ticked());
+        millis += 2_500;
+        tell(new CoordinatorInput.Ticked());
         assertEquals(VersionVector.EMPTY, deleteAt(C, KEY));
     }
 

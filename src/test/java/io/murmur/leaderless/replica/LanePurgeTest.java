@@ -6,6 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedCluster;
+import io.murmur.cluster.ring.LinkedClusters;
+import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.replica.event.Recorded;
 import io.murmur.leaderless.replica.event.ReplicaEvent;
 import io.murmur.leaderless.replica.event.ReplicaNotice;
@@ -20,12 +25,17 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Decision;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests how a lane handles deleted keys: when it votes for a purge, what a purge removes, and what is refused
 /// afterwards.
@@ -149,6 +159,26 @@ class LanePurgeTest {
         var order = new ReplicaRequest.Purge(lane.routing(), Key.of("k"), digest("k"));
         assertEquals(Refusal.BOOTSTRAPPING, refusal(lane.decide(Refusal.BOOTSTRAPPING, voteFor("k"))));
         assertEquals(Refusal.BOOTSTRAPPING, refusal(lane.decide(Refusal.BOOTSTRAPPING, order)));
+    }
+
+    /// A purge needs equal digests in all votes. It must fail if a voter has linked a region that was not asked.
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void voteNamesTheLinkedClusters(boolean isGuarded) {
+        var voter = new TestLane(0xA, isGuarded ? Safeguards.ALL : Safeguards.without(Safeguard.VOTES_OF_SAME_LINKS));
+        List<LinkedCluster> regions = new ArrayList<>();
+        Set<Long> digests = new TreeSet<>();
+        for (int region = 2; region <= 3; region++) {
+            var node = new NodeId(region);
+            ClusterState state = TestCluster.of(node, TestCluster.map(1, List.of(node), List.of(node)), _ -> true);
+            regions.add(new LinkedCluster(new ClusterId(0, region), state, false, LinkedCluster.UP));
+            voter.setLinked(new LinkedClusters(new ClusterId(0, 1), regions, Set.of(), false));
+            var vote = new ReplicaRequest.PurgeVote(voter.routing(), Key.of("k"), 0);
+            digests.add(assertInstanceOf(ReplicaReply.PurgeVoted.class, lastReply(voter.handle(vote)))
+                    .incarnations());
+        }
+
+        assertEquals(isGuarded ? 2 : 1, digests.size());
     }
 
     /// Purging frees space, so it must work on a full disk.

@@ -9,6 +9,7 @@ import io.murmur.cluster.namespace.ReadRepair;
 import io.murmur.cluster.namespace.ReplicationProtocol;
 import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.replica.event.JournalRecord;
@@ -92,7 +93,7 @@ final class TestLane {
     /// @param snapshot the newest snapshot, or empty
     record Disk(List<byte[]> snapshot, List<byte[]> journal, TreeMap<Key, StoredObject> rows) {}
 
-    private final ClusterState cluster;
+    private ClusterState cluster;
     private final LaneDecider decider;
     private Disk disk = blank();
     private LaneState state;
@@ -158,6 +159,10 @@ final class TestLane {
 
     StoredObject row(String key) {
         return disk.rows().getOrDefault(Key.of(key), StoredObject.ABSENT);
+    }
+
+    void setLinked(LinkedClusters linked) {
+        cluster = cluster.withLinked(linked);
     }
 
     /// Sets the node from which later requests come.
