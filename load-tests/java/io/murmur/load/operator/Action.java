@@ -24,6 +24,7 @@ enum Action {
     RECOVER(true),
     ONLINE_BACKUP(true),
     INTERRUPTED_BACKUP(true),
+    LINK_REGION(true),
 
     // The actions from here on need self-repair.
     EMPTY_DISK(true),
@@ -39,7 +40,7 @@ enum Action {
     FULL_DISK(true);
 
     /// The actions of a run without self-repair.
-    static final List<Action> ORDINARY = List.copyOf(EnumSet.range(KILL, INTERRUPTED_BACKUP));
+    static final List<Action> ORDINARY = List.copyOf(EnumSet.range(KILL, LINK_REGION));
 
     /// The actions of a run with self-repair, unless it is mixed. `full-disk` is omitted because it takes long.
     static final List<Action> SELF_REPAIR = List.copyOf(EnumSet.range(EMPTY_DISK, TOO_FEW_NODES));

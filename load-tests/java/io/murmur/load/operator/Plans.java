@@ -21,6 +21,9 @@ final class Plans {
     /// A `paxos` namespace of [Cluster#SETTINGS] that has no keys between steps.
     private static final String CHANGING = "changing";
 
+    /// The prefix of the namespaces that steps add.
+    static final String ADDED = "added";
+
     private final Cluster cluster;
     private final Inspection inspection;
     private int namespaces;
@@ -123,7 +126,7 @@ final class Plans {
 
     /// Adds a namespace, which gets one write through each member and then stays idle.
     private void addNamespace(RandomGenerator random) throws IOException {
-        String name = "added" + namespaces++;
+        String name = ADDED + namespaces++;
         String protocol = CONSENSUS_PROTOCOLS.get(random.nextInt(CONSENSUS_PROTOCOLS.size()));
         cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "namespace", name, "protocol=" + protocol);
         commit(Cluster.REPLICAS, random);

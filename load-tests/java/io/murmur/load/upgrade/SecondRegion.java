@@ -35,7 +35,8 @@ final class SecondRegion {
                 east.program(),
                 folder,
                 MurmurFleet.SHORT_LIVED,
-                plan.settings() + login + "murmur.ports.single = " + ports.getFirst() + "\n")) {
+                plan.settings() + login + "murmur.cluster.replicas = 1\nmurmur.ports.single = " + ports.getFirst()
+                        + "\n")) {
             AdminClient west = new AdminClient(fleet, east.program(), ports, east.login(), east.limitMillis());
             fleet.start(0);
             west.awaitReady(0);
