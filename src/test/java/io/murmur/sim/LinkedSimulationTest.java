@@ -62,7 +62,7 @@ class LinkedSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PURGE_ASKS_LINKED, 2", "COPY_BEFORE_SERVING, 1", "SESSION_WAITS_FOR_LINK, 2", "CONVERT_UNLINKED, 1137"
+    @CsvSource({"PURGE_ASKS_LINKED, 3", "COPY_BEFORE_SERVING, 1", "SESSION_WAITS_FOR_LINK, 2", "CONVERT_UNLINKED, 1451"
     })
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
         assertEquals(

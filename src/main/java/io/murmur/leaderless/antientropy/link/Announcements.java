@@ -20,15 +20,15 @@ import java.util.stream.Stream;
 /// Tracks the partitions in which one linked cluster lacks writes of this node, and announces them to its gateways.
 /// Mutable, owned by one [LinkMachine].
 ///
-/// A partition is announced again while its last announcement is pending. The gateway can then begin the next pull as
-/// soon as one ends, which saves a round trip. Few announcements may be pending, so a busy link gets large batches.
+/// A partition is in at most one pending announcement. Writes that happen meanwhile wait for the next, so a busy link
+/// gets large batches. Announcing it again at once did not shorten the lag, and slowed down the catch-up after a cut.
 final class Announcements {
 
     /// The most partitions in one announcement. A long backlog therefore becomes several pulls, which run side by side.
     static final int PARTITIONS_MAX = 32;
 
     /// The most pending announcements to one node. With more, writes cross sooner, but need more bytes.
-    private static final int PENDING_MAX = 3;
+    private static final int PENDING_MAX = 4;
 
     /// @param sinceMillis the time of the oldest write in each announced partition
     private record Pending(NodeId to, SortedMap<Integer, Long> sinceMillis, long resendNanos) {}
@@ -41,7 +41,9 @@ final class Announcements {
 
     private final SortedMap<Long, Pending> pending = new TreeMap<>();
 
-    /// The partitions that pause after a failed pull.
+    /// The partitions that are pending, or that pause after a failed pull.
+    private final BitSet blocked = new BitSet();
+
     private final BitSet paused = new BitSet();
     private long pauseEndNanos;
 
@@ -61,7 +63,7 @@ final class Announcements {
         Map<NodeId, List<Integer>> due = new TreeMap<>();
         // The oldest go first, so that busy partitions cannot starve the others.
         unannounced.entrySet().stream()
-                .filter(entry -> !paused.get(entry.getKey()))
+                .filter(entry -> !blocked.get(entry.getKey()))
                 .sorted(Map.Entry.comparingByValue())
                 .map(Map.Entry::getKey)
                 .forEach(partition -> {
@@ -89,6 +91,7 @@ final class Announcements {
         SortedMap<Integer, Long> sinceMillis = new TreeMap<>();
         for (int partition : partitions) {
             sinceMillis.put(partition, unannounced.remove(partition));
+            blocked.set(partition);
         }
         transmit(ids.next(), gateway, sinceMillis, now, out);
     }
@@ -101,7 +104,7 @@ final class Announcements {
     /// Resends announcements, and takes back those whose receiver is no longer the gateway.
     void tick(LinkedCluster link, ClusterState cluster, Now now, Outputs<?> out) {
         if (now.hasReached(pauseEndNanos)) {
-
+            blocked.andNot(paused);
             paused.clear();
         }
         for (long id : List.copyOf(pending.keySet())) {
@@ -110,7 +113,7 @@ final class Announcements {
                     .allMatch(partition -> sent.to().equals(link.gatewayOf(partition)))) {
                 pending.remove(id);
                 sent.sinceMillis().forEach(this::add);
-
+                sent.sinceMillis().keySet().forEach(blocked::clear);
             } else if (now.hasReached(sent.resendNanos())) {
                 transmit(id, sent.to(), sent.sinceMillis(), now, out);
             }
@@ -129,6 +132,8 @@ final class Announcements {
                 add(partition, sinceMillis);
                 pauseEndNanos = paused.isEmpty() ? now.nanosAfterMillis(resendMillis / 4) : pauseEndNanos;
                 paused.set(partition);
+            } else {
+                blocked.clear(partition);
             }
         });
     }

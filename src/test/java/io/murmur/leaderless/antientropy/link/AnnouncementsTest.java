@@ -45,11 +45,10 @@ final class AnnouncementsTest {
     }
 
     @Test
-    void busyPartitionIsAnnouncedAgainBeforeItsPullHasEnded() {
+    void writesDuringAPullWaitForTheNextAnnouncement() {
         long first = write(100).getFirst();
-        assertEquals(1, write(200).size());
-        assertEquals(1, write(300).size());
-        assertEquals(List.of(), write(400));
+        assertEquals(List.of(), write(200));
+        assertEquals(List.of(), write(300));
         assertEquals(900, announcements.behindMillis(NOW));
 
         announcements.onEnded(new SyncMessage.PullEnded(first, List.of()), NOW);
