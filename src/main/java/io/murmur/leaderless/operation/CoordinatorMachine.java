@@ -465,6 +465,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     private void submit(Ticket ticket, ClientOperation operation, Now now) {
         beginTraceStep(ticket);
         ticket.setOperation(operation);
+        ticket.beginAttempt(now);
         ticket.extendIfLarge(now);
 
         Target target = switch (operation) {

@@ -43,8 +43,9 @@ final class ForwardMachine implements RequestMachine {
     private long askedProcessId;
     private boolean mustExecuteLocally;
 
-    /// Whether all nodes have been asked and the last one replied "try again" while a replica was moving. The nodes
-    /// may not be replicas any more, so the operation must be submitted again.
+    /// Whether all nodes have been asked, the last one replied "try again", and the operation must be submitted again.
+    /// While a replica moves, the nodes may not be replicas any more. After a slow attempt, each of them may have
+    /// been fetching the rows of a large collection from another one ([RowSync#CATCH_UP_MILLIS_MAX]).
     private boolean needsResubmit;
 
     /// Creates the request. Nothing is sent until [#begin] is called.
@@ -90,7 +91,9 @@ final class ForwardMachine implements RequestMachine {
             forwardToNextReplica(now, out);
         } else if (mayTryOtherNode && route.fallsBackToLocal()) {
             mustExecuteLocally = true;
-        } else if (mayTryOtherNode && isMoving && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))) {
+        } else if (mayTryOtherNode
+                && outcome.equals(new Outcome.Failed(Failure.TRY_AGAIN))
+                && (isMoving || ticket.attemptMillis(now) >= RowSync.CATCH_UP_MILLIS_MAX)) {
             needsResubmit = true;
         } else {
             ticket.answer(outcome, out);

@@ -36,6 +36,7 @@ final class Ticket {
     private long deadlineNanos;
     private final OperationTrace trace;
     private final @Nullable KeyOfParent parent;
+    private long attemptNanos;
     private @Nullable ExtendedTime extension;
     private @Nullable Outcome answer;
     private @Nullable ClientOperation operation;
@@ -58,6 +59,7 @@ final class Ticket {
         this.deadlineNanos = deadlineNanos;
         this.trace = trace;
         this.parent = null;
+        this.attemptNanos = trace.arrivedNanos();
     }
 
     /// Creates the ticket of a request for one key. It shares the deadline and the trace of its parent.
@@ -74,6 +76,16 @@ final class Ticket {
     void setOperation(ClientOperation current) {
         operation = current;
         ownWrites = VersionVector.EMPTY;
+    }
+
+    /// Notes that the replicas are selected for the first time, or again.
+    void beginAttempt(Now now) {
+        attemptNanos = now.nanos();
+    }
+
+    /// Returns the time since [#beginAttempt].
+    long attemptMillis(Now now) {
+        return (now.nanos() - attemptNanos) / NANOS_PER_MILLI;
     }
 
     ClientOperation operation() {

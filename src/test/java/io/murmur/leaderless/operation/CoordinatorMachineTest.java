@@ -306,6 +306,28 @@ class CoordinatorMachineTest {
     }
 
     @Test
+    void asksAgainIfAllReplicasWereCatchingUp() {
+        List<Output<Outcome>> outputs = submit(put(ELSEWHERE));
+        millis += RowSync.CATCH_UP_MILLIS_MAX;
+        assertEquals(List.of(), refuseAtAllReplicas(outputs));
+
+        // This attempt fails at once, so waiting does not help.
+        outputs = tell(new CoordinatorInput.Ticked());
+        assertEquals(List.of(failed(1, Failure.TRY_AGAIN)), refuseAtAllReplicas(outputs));
+    }
+
+    private List<Output<Outcome>> refuseAtAllReplicas(List<Output<Outcome>> forwarded) {
+        List<Output<Outcome>> outputs = forwarded;
+        for (int asked = 0; asked < 3; asked++) {
+            long correlation =
+                    message(PeerMessage.Forward.class, outputs.getFirst()).correlation();
+            var refusal = new PeerMessage.Forwarded(correlation, new Outcome.Failed(Failure.TRY_AGAIN));
+            outputs = spoke(receivers(outputs).getFirst(), refusal);
+        }
+        return outputs;
+    }
+
+    @Test
     void looksUpForwardedWriteAndRepliesToForwarder() {
         List<Output<Outcome>> outputs = spoke(D, new PeerMessage.Forward(9, serial(), put(KEY), 500));
         assertEquals(List.of(C, A, B), receivers(outputs));
