@@ -71,7 +71,7 @@ final class Dialogue {
         return new RedisConnection("127.0.0.1", port, RedisLogin.NONE, TIMEOUT);
     }
 
-    private static String textOf(Reply reply) {
+    static String textOf(Reply reply) {
         return switch (reply) {
             case Reply.Simple(String text) -> text;
             case Reply.Int(long value) -> Long.toString(value);

@@ -43,6 +43,10 @@ final class GoldenDataDirectoryIT {
     private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");
     private static final Duration LIMIT = Duration.ofMinutes(2);
 
+    /// Several clusters start at once on few cores, so a node may pause for seconds. No node fails in these tests.
+    private static final String PATIENT =
+            "murmur { redis.command-timeout = 50 s, membership.unreachable-after = 20 s }\n";
+
     /// The directories whose leaderless replicas differ. Reads with R = 1 must wait until they are repaired.
     private static final Set<String> DIVERGED = Set.of("4-limits", "5-expiry");
 
@@ -178,6 +182,7 @@ final class GoldenDataDirectoryIT {
                     """.formatted(index, plainPorts.get(index), addresses, count);
                 String configuration = Files.readString(GOLDEN.resolve(settings))
                         + members.get(index).configuration()
+                        + PATIENT
                         + own;
                 nodes.start("n" + index, nodes.configure("n" + index, configuration));
             }

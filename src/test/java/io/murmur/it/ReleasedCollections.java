@@ -2,7 +2,9 @@ package io.murmur.it;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.murmur.resp.Reply;
 import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.util.HashMap;
@@ -52,8 +54,9 @@ final class ReleasedCollections {
     }
 
     private static Map<String, String> read(RedisConnection client, String key, Commands commands) throws IOException {
-        List<String> lines =
-                Dialogue.ask(client, commands.read().replace("@", key)).lines().toList();
+        Reply reply = client.call(commands.read().replace("@", key).split(" ", -1));
+        assertInstanceOf(Reply.Array.class, reply, () -> key + ": " + reply);
+        List<String> lines = Dialogue.textOf(reply).lines().toList();
         Map<String, String> elements = new HashMap<>();
         for (int index = 0; index < lines.size(); index += commands.hasValues() ? 2 : 1) {
             elements.put(lines.get(index), commands.hasValues() ? lines.get(index + 1) : "");
