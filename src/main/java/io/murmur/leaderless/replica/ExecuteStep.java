@@ -139,7 +139,11 @@ final class ExecuteStep {
                             ? new ReplicaReply.Refused(correlation, Refusal.BEHIND)
                             : new ReplicaReply.Postponed(correlation);
                 }
-                if (collection.local().isHidingParts() && request.isLocal()) {
+                // Lost rows would hide the other changes until they are void, so the program first fetches what is
+                // left.
+                if (collection.local().isHidingParts()
+                        && request.isLocal()
+                        && !collection.wholeWrites().awaitsOnlyLostRows()) {
                     continue;
                 }
                 if (request.needsWholeWrites() && collection.wholeWrites().awaitsRows()) {

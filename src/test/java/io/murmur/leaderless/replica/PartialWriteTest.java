@@ -173,6 +173,23 @@ class PartialWriteTest {
         assertEquals("2 1", read(reader, ACTIVE, "c d"));
     }
 
+    /// The hidden rows may include other writers' changes, which must not wait until the lost rows are void.
+    @Test
+    void passiveReadAsksOtherReplicasForAWriteWhoseNodeHasLostItsDisk() {
+        shareLargeHash(PASSIVE);
+        runAlone(writer, PASSIVE, "HSET KEY c 2 d 2");
+        deliver(PASSIVE, "c");
+        Value program = TestRunners.programOf(requestsOf(PASSIVE, "HLEN KEY")).encode();
+        var firstTry = new ReplicaRequest.Execute(
+                RowLane.ROUTING, List.of(PASSIVE), program, OperationId.NONE, true, new PartitionClock(), false, true);
+        assertInstanceOf(ReplicaReply.Executed.class, reader.handle(firstTry));
+
+        reader.learnOfNewDisks(_ -> true);
+
+        assertInstanceOf(ReplicaReply.NeedsRows.class, reader.handle(firstTry));
+        assertEquals("2 1", read(reader, PASSIVE, "c d"));
+    }
+
     /// No row changes at that moment, but a client may have cached the earlier elements.
     @Test
     void reportsAChangeWhenHiddenElementsShow() {
