@@ -2,7 +2,6 @@ package io.murmur.actor.background;
 
 import io.murmur.actor.Inbox;
 import io.murmur.actor.Outbox;
-import io.murmur.actor.ThreadPriority;
 import io.murmur.leaderless.antientropy.answer.SurveyAnswer;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
@@ -95,7 +94,6 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     public static Behavior<Command> create(Jobs jobs, JobContext jobContext, Inbox<Command> inbox) {
         return Behaviors.setup(context -> Behaviors.withTimers(timers -> {
-            ThreadPriority.lowerForCurrentThread();
             timers.startSingleTimer(new TickDue(), TICK);
             inbox.attach(() -> context.getSelf().tell(new Command.Drain()));
             return new BackgroundActor(context, jobs, jobContext, inbox, timers);

@@ -26,7 +26,8 @@ public final class PekkoSettings {
     /// The dispatcher of membership: one thread, so that a busy lane delays no heartbeat.
     public static final String MEMBERSHIP_DISPATCHER = "murmur.dispatchers.membership";
 
-    /// The dispatcher for anti-entropy and scrubbing: one thread with low priority.
+    /// The dispatcher for anti-entropy and scrubbing: one thread. It has normal priority, because it also carries
+    /// the writes of `passive` namespaces and of links. Its other jobs pace themselves.
     public static final String BACKGROUND_DISPATCHER = "murmur.dispatchers.background";
 
     /// The space that a message reserves for the header that Artery writes before a frame: two actor paths and a

@@ -28,10 +28,18 @@ final class Announcements {
     static final int PARTITIONS_MAX = 32;
 
     /// The most pending announcements to one node. With more, writes cross sooner, but need more bytes.
-    private static final int PENDING_MAX = 4;
+    private static final int PENDING_MAX = 6;
+
+    /// The least time between pending announcements to one node, unless they are full. Without it, a few writes use up
+    /// all of them at once, and the following writes wait for a whole pull.
+    private static final long SPACING_MILLIS = 25;
 
     /// @param sinceMillis the time of the oldest write in each announced partition
-    private record Pending(NodeId to, SortedMap<Integer, Long> sinceMillis, long resendNanos) {}
+    private record Pending(NodeId to, SortedMap<Integer, Long> sinceMillis, Now sent) {
+        boolean isOlderThan(long millis, Now now) {
+            return now.hasReached(sent.nanosAfterMillis(millis));
+        }
+    }
 
     private final Correlations ids;
     private final long resendMillis;
@@ -73,10 +81,11 @@ final class Announcements {
                     }
                 });
         due.forEach((gateway, partitions) -> {
-            long free = PENDING_MAX
-                    - pending.values().stream()
-                            .filter(sent -> sent.to().equals(gateway))
-                            .count();
+            List<Pending> running = pending.values().stream()
+                    .filter(sent -> sent.to().equals(gateway))
+                    .toList();
+            boolean isEarly = running.stream().anyMatch(earlier -> !earlier.isOlderThan(SPACING_MILLIS, now));
+            int free = isEarly && partitions.size() < PARTITIONS_MAX ? 0 : PENDING_MAX - running.size();
             for (int from = 0; from < partitions.size() && free > 0; from += PARTITIONS_MAX, free--) {
                 announce(
                         gateway,
@@ -97,7 +106,7 @@ final class Announcements {
     }
 
     private void transmit(long id, NodeId to, SortedMap<Integer, Long> sinceMillis, Now now, Outputs<?> out) {
-        pending.put(id, new Pending(to, sinceMillis, now.nanosAfterMillis(resendMillis)));
+        pending.put(id, new Pending(to, sinceMillis, now));
         out.send(to, new SyncMessage.Unpushed(id, List.copyOf(sinceMillis.keySet())));
     }
 
@@ -114,7 +123,7 @@ final class Announcements {
                 pending.remove(id);
                 sent.sinceMillis().forEach(this::add);
                 sent.sinceMillis().keySet().forEach(blocked::clear);
-            } else if (now.hasReached(sent.resendNanos())) {
+            } else if (sent.isOlderThan(resendMillis, now)) {
                 transmit(id, sent.to(), sent.sinceMillis(), now, out);
             }
         }

@@ -22,21 +22,25 @@ final class AnnouncementsTest {
     private static final Now NOW = new Now(0, 1_000);
     private static final LinkedCluster LINK = new LinkedCluster(
             new ClusterId(0, 2),
-            TestCluster.of(REMOTE, TestCluster.map(1, List.of(REMOTE)), _ -> true),
+            TestCluster.of(REMOTE, TestCluster.map(1, List.of(REMOTE), List.of(REMOTE)), _ -> true),
             false,
             LinkedCluster.UP);
 
     private final Announcements announcements = new Announcements(new DialogueTable(7).openPermanent(), 1_000);
 
-    /// Writes to the only partition, and returns the ids of the announcements that this causes.
+    /// Writes to the first partition, and returns the ids of the announcements that this causes.
     private List<Long> write(long wallMillis) {
         announcements.add(0, wallMillis);
         return send();
     }
 
     private List<Long> send() {
+        return send(NOW);
+    }
+
+    private List<Long> send(Now now) {
         var out = new RecordedOutputs<LinkNotice>();
-        announcements.send(LINK, NOW, out);
+        announcements.send(LINK, now, out);
         return out.drain().stream()
                 .map(output -> assertInstanceOf(Output.Send.class, output).message())
                 .map(message ->
@@ -55,6 +59,16 @@ final class AnnouncementsTest {
 
         assertEquals(1, send().size());
         assertEquals(800, announcements.behindMillis(NOW));
+    }
+
+    @Test
+    void spreadsPendingAnnouncementsOverTime() {
+        assertEquals(1, write(100).size());
+        announcements.add(1, 100);
+
+        assertEquals(List.of(), send());
+        assertEquals(
+                1, send(new Now(NOW.nanosAfterMillis(25), NOW.wallMillis())).size());
     }
 
     @Test
