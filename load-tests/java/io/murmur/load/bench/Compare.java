@@ -290,7 +290,12 @@ public final class Compare implements Callable<Integer> {
     }
 
     private List<String> names() {
-        if (!targetNames.isEmpty()) {
+        if (before != null
+                && !targetNames.isEmpty()
+                && targetNames.stream().noneMatch(name -> name.endsWith("before"))) {
+            throw new ParameterException(
+                    spec.commandLine(), "--before has no effect, because no target in --targets uses it");
+        } else if (!targetNames.isEmpty()) {
             return targetNames;
         }
         if (before != null) {
