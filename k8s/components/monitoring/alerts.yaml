@@ -282,6 +282,14 @@ spec:
           annotations:
             summary: "the last complete backup is {{ $value | humanizeDuration }} old"
             runbook: src/docs/operate/backup.md#watch-the-age-of-the-last-backup
+        - alert: MurmurContinuousBackupBehind
+          expr: min by (namespace) (murmur_backup_newest_moment_age_seconds) > 60
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the newest moment that can be restored is {{ $value | humanizeDuration }} old"
+            runbook: src/docs/operate/point-in-time.md#watch-it
         - alert: MurmurBackupMissing
           expr: count by (namespace) (murmur_ready) unless count by (namespace) (murmur_backup_age_seconds)
           for: 1d

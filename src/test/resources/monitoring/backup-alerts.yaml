@@ -18,6 +18,19 @@ tests:
         eval_time: 90m
         exp_samples:
           - { labels: '{alertname="MurmurBackupOld"}', value: 1 }
+  - name: the continuous backup stops
+    interval: 1m
+    input_series:
+      - series: 'murmur_backup_newest_moment_age_seconds{instance="n1"}'
+        values: '4x30 64+60x30'
+    promql_expr_test:
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 30m
+        exp_samples: []
+      - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
+        eval_time: 60m
+        exp_samples:
+          - { labels: '{alertname="MurmurContinuousBackupBehind"}', value: 1 }
   - name: a cluster without any backup
     interval: 1m
     input_series:

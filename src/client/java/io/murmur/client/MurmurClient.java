@@ -194,6 +194,16 @@ public final class MurmurClient implements Commands, AutoCloseable {
         return JobQueue.open(caller, name, codec);
     }
 
+    /// Follows the change feed of a namespace from now on.
+    public ChangeFeed changes(String namespace) {
+        return new ChangeFeed(this, namespace, null);
+    }
+
+    /// Follows the change feed of a namespace after a [ChangeFeed#position], or from [ChangeFeed#OLDEST].
+    public ChangeFeed changes(String namespace, String position) {
+        return new ChangeFeed(this, namespace, Objects.requireNonNull(position));
+    }
+
     /// Starts a new [Session].
     public Session session() {
         return session("");

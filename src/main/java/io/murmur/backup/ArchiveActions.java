@@ -3,14 +3,18 @@ package io.murmur.backup;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.DamagedFile;
+import io.murmur.backup.archive.FeedFiles;
+import io.murmur.backup.archive.FeedSegment;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.Pruning;
+import io.murmur.backup.changes.Moments;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.TextTable;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +46,12 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             }
         }
         out.print(names.isEmpty() ? archive.location() + " has no complete backup\n" : table.text());
+        for (FeedFiles.Period period :
+                FeedFiles.periodsOf(archive.backupsWithFeeds(), archive.feeds().list())) {
+            out.println("Every moment from " + Moments.describe(period.fromMillis(), ZoneId.systemDefault()) + " to "
+                    + Moments.describe(period.untilMillis(), ZoneId.systemDefault()) + " can be restored: "
+                    + String.join(", ", period.namespaces()) + " of cluster " + period.clusterId() + ".");
+        }
         out.flush();
         if (!damageMessages.isEmpty()) {
             throw new CommandFailed(ExitCode.REFUSED, String.join("\n", damageMessages));
@@ -82,6 +92,40 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
             throw new CommandFailed(
                     ExitCode.REFUSED,
                     damaged + " of " + KeyNames.count(names.size(), "backup") + " cannot be restored");
+        } else if (name == null) {
+            verifyChanges();
+        }
+    }
+
+    private void verifyChanges() throws IOException, CommandFailed {
+        FeedFiles files = archive.feeds();
+        List<FeedSegment> segments = files.list();
+        long count = 0;
+        for (int i = 0; i < segments.size(); i++) {
+            FeedSegment segment = segments.get(i);
+            FeedSegment previous = i == 0 ? segment : segments.get(i - 1);
+            if (previous.chain().equals(segment.chain()) && previous.readMillis() < segment.sinceMillis()) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "the changes after " + Moments.describe(previous.completeMillis(), ZoneId.systemDefault())
+                                + " are missing; make a new backup");
+            }
+            try {
+                count += files.read(segment).stream()
+                        .mapToLong(page -> page.entries().size())
+                        .sum();
+            } catch (DamagedFile damaged) {
+                if (files.exists(segment)) {
+                    throw new CommandFailed(
+                            ExitCode.REFUSED,
+                            damaged.getMessage() + ". The moments after "
+                                    + Moments.describe(previous.completeMillis(), ZoneId.systemDefault())
+                                    + " need a newer backup");
+                }
+            }
+        }
+        if (!segments.isEmpty()) {
+            out.println("The change feeds are intact: " + KeyNames.count(count, "change") + ".");
         }
     }
 

@@ -54,8 +54,8 @@ public final class OnlineBackup implements KeySink {
                                     .toList(),
                             cluster.isSkipped(namespace)))
                     .toList();
-            Manifest backup = writer.commit(
-                    new ClusterState(startedAt, namespaces, users, scripts, cluster.fencingTokens(), libraries));
+            Manifest backup = writer.commit(new ClusterState(
+                    startedAt, namespaces, users, scripts, cluster.fencingTokens(), libraries, cluster.feeds()));
             cluster.reportBackup();
             return backup;
         }

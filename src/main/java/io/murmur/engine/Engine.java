@@ -2,6 +2,7 @@ package io.murmur.engine;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.bits.BitCommands;
+import io.murmur.engine.feed.OwnEffects;
 import io.murmur.engine.geo.GeoCommands;
 import io.murmur.engine.hash.HashCommands;
 import io.murmur.engine.keys.KeyCommands;
@@ -77,6 +78,7 @@ public final class Engine {
         GeoCommands.addTo(commands);
         KeylessCommands.addTo(commands);
         ContextCommands.addTo(commands);
+        OwnEffects.wrap(commands);
         commands.put(OnceCommand.NAME, new OnceCommand(commands));
         sequencedReplies.addTo(commands, this);
         extension.addTo(commands, this);

@@ -764,5 +764,11 @@ public enum Safeguard {
     /// A session from another region begins when a majority has its events. Protects: monotonic sessions.
     SESSION_WAITS_FOR_LINK,
     /// A linked cluster converts no heads. Protects: a removal in another region is not undone.
-    CONVERT_UNLINKED
+    CONVERT_UNLINKED,
+    /// A backup and a reader first wait for the effects of the open batch. Protects: a backup plus the feed is exact.
+    APPEND_BEFORE_FEED_IS_READ,
+    /// A transaction's entries have its time in all groups. Protects: a restore to any time has whole transactions.
+    FEED_HAS_TRANSACTION_TIME,
+    /// The complete time of a feed stays before every open transaction. Protects: no earlier entry follows.
+    TRANSACTIONS_HOLD_COMPLETE_TIME
 }

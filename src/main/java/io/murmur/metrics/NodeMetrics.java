@@ -293,6 +293,18 @@ public final class NodeMetrics implements AutoCloseable {
                 "murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
     }
 
+    /// Registers the period in which a continuous backup can restore every moment.
+    public void bindRestorable(DoubleSupplier oldestSeconds, DoubleSupplier newestSeconds) {
+        bindings.secondsGauge(
+                "murmur.backup.oldest.moment.age",
+                "Age of the oldest moment that the continuous backup can restore",
+                oldestSeconds);
+        bindings.secondsGauge(
+                "murmur.backup.newest.moment.age",
+                "Age of the newest moment that the continuous backup can restore",
+                newestSeconds);
+    }
+
     /// Registers the metrics that indicate that the time of the whole cluster is or was wrong.
     public void bindClockWatch(DoubleSupplier jumpedSeconds, DoubleSupplier writtenAheadSeconds) {
         bindings.secondsGauge(

@@ -10,6 +10,8 @@ import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.FeedSettings;
+import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.lock.LockCommands;
@@ -31,6 +33,7 @@ import io.murmur.shard.context.ShardContext;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
 
 /// Gives the shard access to the rest of the node while it executes commands of `raft` and `paxos` namespaces. This
 /// covers scripts, locks, subscribers, client tracking, feature levels, and the mapping of keys to groups.
@@ -129,7 +132,13 @@ public record ConsensusContext(
 
             @Override
             public void onKeyChanged(Key key, long writer) {
-                tracking.changed(key, writer);
+                FeedSettings feed = key.equals(HiddenKeys.FEED) ? feed() : null;
+                tracking.changed(feed == null ? key : Key.of(feed.stream()), writer);
+            }
+
+            @Override
+            public @Nullable FeedSettings feed() {
+                return plan.get().feedOf(group);
             }
 
             @Override

@@ -4,6 +4,8 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.metrics.NodeMetrics;
+import io.murmur.server.http.status.ClusterDocument;
+import io.murmur.server.redis.backup.BackupListener;
 import io.murmur.storage.DurableFile;
 import io.murmur.storage.StateFile;
 import java.util.function.LongSupplier;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /// Records when the last backup of the cluster was complete. `bin/murmur backup` notifies the nodes that it reaches,
 /// and the others learn the time from them. Thread-safe.
-final class LastBackup {
+final class LastBackup implements BackupListener {
 
     static final String FILE = "last-backup";
 
@@ -23,6 +25,11 @@ final class LastBackup {
     private final NodeMetrics metrics;
     private final LongSupplier wallMillis;
     private volatile long lastMillis = NEVER;
+
+    /// The period that `backup follow` has reported. It is not stored, because it is reported every few seconds.
+    private volatile long restorableFromMillis = NEVER;
+
+    private volatile long restorableUntilMillis = NEVER;
 
     /// @param wallMillis provides the cluster's time
     LastBackup(DurableFile stored, NodeMetrics metrics, LongSupplier wallMillis) {
@@ -47,8 +54,30 @@ final class LastBackup {
     }
 
     /// Records that a backup has just been completed.
-    void recordCompletion() {
+    @Override
+    public void onBackupComplete() {
         store(wallMillis.getAsLong());
+    }
+
+    @Override
+    public synchronized void onRestorable(long fromMillis, long untilMillis) {
+        if (fromMillis <= NEVER || untilMillis < fromMillis) {
+            return;
+        }
+        boolean isFirst = restorableUntilMillis == NEVER;
+        restorableFromMillis = fromMillis;
+        restorableUntilMillis = untilMillis;
+        if (isFirst) {
+            metrics.bindRestorable(() -> secondsSince(restorableFromMillis), () -> secondsSince(restorableUntilMillis));
+        }
+    }
+
+    /// Returns the period that can be restored, or null if no continuous backup has reported one.
+    ClusterDocument.@Nullable Restorable restorable() {
+        return restorableUntilMillis == NEVER
+                ? null
+                : new ClusterDocument.Restorable(
+                        secondsSince(restorableFromMillis), secondsSince(restorableUntilMillis));
     }
 
     /// Adopts the time that another node knows, if it is later. A time in the future comes from a wrong clock. It is

@@ -164,7 +164,8 @@ final class NodeFigures {
                 .forEach((node, name) -> levels.put(name, known.features().supportedBy(node)));
         levels.values().removeIf(level -> level == 0);
         levels.put(settings.place().name(), Feature.ownLevel());
-        return new NodeView.ClusterFigures(load.snapshot(wantsSamples), levels, lastBackup.ageSeconds());
+        return new NodeView.ClusterFigures(
+                load.snapshot(wantsSamples), levels, lastBackup.ageSeconds(), lastBackup.restorable());
     }
 
     private SizeSummary sizeSummary() {

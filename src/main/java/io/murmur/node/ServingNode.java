@@ -217,7 +217,7 @@ final class ServingNode implements AutoCloseable {
                                 replicas.capacityHost()::findIdleTime,
                                 actors.statistics()::bytesIn,
                                 actors.statistics()::bytesOut),
-                        figures.lastBackup()::recordCompletion,
+                        figures.lastBackup(),
                         live,
                         context.tls(),
                         consensusServices(),

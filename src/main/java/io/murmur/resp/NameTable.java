@@ -1,6 +1,8 @@
 package io.murmur.resp;
 
 import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /// A case-insensitive map from ASCII names to values. It looks up a name given as raw bytes, without allocating
@@ -41,7 +43,13 @@ public final class NameTable<T> {
     }
 
     /// Returns the value for `name`, or null if there is none.
-    @SuppressWarnings("unchecked") // Only put() writes, and it writes values of type T.
+    /// Replaces the value of a name that exists.
+    public void replace(String name, UnaryOperator<T> change) {
+        byte[] bytes = name.getBytes(StandardCharsets.US_ASCII);
+        values[findSlot(bytes)] = change.apply(Objects.requireNonNull(get(bytes)));
+    }
+
+    @SuppressWarnings("unchecked") // Only values of type T are written.
     public @Nullable T get(byte[] name) {
         return (T) values[findSlot(name)];
     }

@@ -2,6 +2,7 @@ package io.murmur.resp;
 
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.List;
 
 /// One command as it was received: its name, followed by its arguments. Not thread-safe.
 ///
@@ -39,6 +40,24 @@ public final class Request {
             bytes += argument.length;
         }
         return new Request(arguments, bytes);
+    }
+
+    /// Builds a request from words. A byte array stays as it is, and any other object becomes its text.
+    public static Request ofWords(List<?> words) {
+        byte[][] arguments = new byte[words.size()][];
+        for (int i = 0; i < arguments.length; i++) {
+            arguments[i] = switch (words.get(i)) {
+                case byte[] bytes -> bytes;
+
+                case Object other -> other.toString().getBytes(StandardCharsets.UTF_8);
+            };
+        }
+        return ofBytes(arguments);
+    }
+
+    /// See [#ofWords(List)].
+    public static Request ofWords(Object... words) {
+        return ofWords(Arrays.asList(words));
     }
 
     /// Returns the number of arguments, including the command name.

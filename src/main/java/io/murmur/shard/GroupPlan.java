@@ -8,8 +8,11 @@ import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.cluster.ring.Replicas;
 import io.murmur.consensus.group.message.GroupId;
+import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.machine.Key;
+import io.murmur.machine.LookupTable;
 import io.murmur.machine.NodeId;
+import io.murmur.resp.FeedNames;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -34,6 +37,8 @@ public final class GroupPlan {
     /// The placeholder for the namespace of a group that was dropped because the namespace changed its protocol.
     private static final Namespace DROPPED = Namespace.raft("(dropped)", 1, true);
 
+    private static final long FEED_BYTES_MIN = 64 << 10;
+
     private final Namespaces namespaces;
 
     /// The namespace of each range of group numbers.
@@ -46,6 +51,7 @@ public final class GroupPlan {
     private final List<NodeId> nodes;
     private final NavigableMap<GroupId, Replicas> replicas = new TreeMap<>();
     private final boolean isReplicated;
+    private final LookupTable<GroupId, FeedSettings> feeds = new LookupTable<>();
 
     /// Creates the plan for a cluster in which every node has replicas, and leaders are spread.
     public GroupPlan(Namespaces namespaces, PartitionMap map) {
@@ -71,6 +77,9 @@ public final class GroupPlan {
             Namespace namespace = namespaces.all().get(namespaceIndex);
             UnaryOperator<List<NodeId>> leaderOrder = leaderOrders.apply(namespace);
             groupsByNamespace.add(groupsAt(namespaceIndex));
+            if (namespace.changes().isOn()) {
+                addFeeds(namespace, groupsByNamespace.getLast());
+            }
             for (int home : homesOf(namespaceIndex)) {
                 int range = namespaces.groupRangeAt(namespaceIndex);
                 while (namespacesByGroupRange.size() <= range) {
@@ -99,6 +108,29 @@ public final class GroupPlan {
                 together ? List.of(homeOfSingleGroup(namespaces.homeIndexAt(namespaceIndex), partitions)) : allHomes();
             case NamespaceKind.Paxos _ -> allHomes();
         };
+    }
+
+    /// The stream of a group has the lowest number as its tag whose slot is in that group.
+    private void addFeeds(Namespace namespace, List<GroupId> groups) {
+        long bytesMax = Math.max(FEED_BYTES_MIN, namespace.changes().bytesMax() / groups.size());
+        for (int tag = 0, named = 0; named < groups.size(); tag++) {
+            String stream = namespace.together()
+                    ? FeedNames.streamOf(namespace.name())
+                    : FeedNames.streamOf(namespace.name(), tag);
+            GroupId group = groups.get(groups.size() == 1 ? 0 : partitions.of(Key.of(stream)));
+            if (!feeds.contains(group)) {
+                feeds.put(
+                        group,
+                        new FeedSettings(
+                                namespace.name(), stream, namespace.changes().millis(), bytesMax));
+                named++;
+            }
+        }
+    }
+
+    /// Returns the change feed of a group, or null if it has none.
+    public @Nullable FeedSettings feedOf(GroupId group) {
+        return feeds.get(group);
     }
 
     private List<Integer> allHomes() {

@@ -40,6 +40,10 @@ function keysTile({ sizes, keys, node }) {
 }
 
 function backupTile(cluster) {
+  if (cluster?.restorable) {
+    const { oldestAgeSeconds, newestAgeSeconds } = cluster.restorable;
+    return tile("Restorable", `${age(oldestAgeSeconds)} back`, `until ${age(newestAgeSeconds)} ago`);
+  }
   const seconds = cluster?.lastBackupAgeSeconds;
   if (seconds === undefined) return tile("Last backup", cluster ? "none" : "?", cluster ? "on record" : "not known");
   return tile("Last backup", age(seconds), `ago, at ${time(Date.now() - 1000 * seconds).slice(0, -3)}`);

@@ -57,6 +57,7 @@ final class BoundMetrics {
         metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
         metrics.bindBackup(() -> 86);
+        metrics.bindRestorable(() -> 87, () -> 88);
         metrics.bindSelfRepair(
                 () -> new SelfRepairStatus(
                         SelfRepairStatus.State.NEEDS_OPERATOR,

@@ -54,7 +54,7 @@ final class LastBackupTest {
         backup.learn(200 * HOUR);
         assertNull(backup.ageSeconds());
 
-        backup.recordCompletion();
+        backup.onBackupComplete();
         awaitStored(100 * HOUR);
         nowMillis = 50 * HOUR;
         assertNull(backup.ageSeconds());

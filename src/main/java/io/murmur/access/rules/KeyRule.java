@@ -22,6 +22,15 @@ record KeyRule(String pattern, boolean mayRead, boolean mayWrite, GlobPattern gl
         return (mayRead || !use.reads()) && (mayWrite || !use.writes()) && glob.matches(key);
     }
 
+    /// Returns whether this rule is a literal text and `*`, and lets a user read all keys that begin with `prefix`.
+    boolean readsAllWithPrefix(String prefix) {
+        String literal = pattern.replaceFirst("\\*+$", "");
+        return mayRead
+                && literal.length() < pattern.length()
+                && prefix.startsWith(literal)
+                && literal.chars().noneMatch(letter -> "*?[\\".indexOf(letter) >= 0);
+    }
+
     /// Returns the rule in the syntax of `ACL SETUSER`.
     @Override
     public String toString() {

@@ -2,6 +2,7 @@ package io.murmur.access.rules;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.resp.CommandFacts;
+import io.murmur.resp.FeedNames;
 import io.murmur.resp.GlobPattern;
 import io.murmur.resp.KeyPositions;
 import io.murmur.resp.Request;
@@ -118,7 +119,8 @@ public record User(
         for (int i = 0; i < positions.size(); i++) {
             KeyPositions.Use use = useOfKey.apply(i);
             if (!mayUse(request.bytesAt(positions.get(i)), use)) {
-                return keyDenied(request.text(positions.get(i), KEY_BYTES_SHOWN), use);
+                String key = request.text(positions.get(i), KEY_BYTES_SHOWN);
+                return mayOpenFeed(request.bytesAt(positions.get(i))) ? keyDenied(key, use) : feedDenied(key);
             }
         }
         return null;
@@ -189,10 +191,24 @@ public record User(
     private boolean mayUse(byte[] key, KeyPositions.Use use) {
         for (KeyRule rule : keys) {
             if (rule.allows(key, use)) {
-                return true;
+                return mayOpenFeed(key);
             }
         }
         return false;
+    }
+
+    /// A change feed shows all keys of its namespace, so its reader needs one rule that covers them all.
+    private boolean mayOpenFeed(byte[] key) {
+        String prefix = FeedNames.prefixIn(key);
+        return prefix == null || keys.stream().anyMatch(rule -> rule.readsAllWithPrefix(prefix));
+    }
+
+    private Refusal feedDenied(String key) {
+        return new Refusal(
+                Refusal.Reason.KEY,
+                key,
+                "No permissions to access a key: user " + name
+                        + " may not read all keys of the namespace, which the change feed '" + key + "' shows");
     }
 
     /// Returns the rules that define this user, as `ACL LIST` shows them after the name.

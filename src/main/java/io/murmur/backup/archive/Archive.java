@@ -13,6 +13,7 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -176,6 +177,25 @@ public final class Archive implements AutoCloseable {
 
     private KeyReader reader(Manifest manifest, List<Manifest.Part> parts) {
         return new KeyReader(files, manifestFile(manifest.name()), parts);
+    }
+
+    public FeedFiles feeds() {
+        return new FeedFiles(files);
+    }
+
+    /// Returns the backups that have positions in change feeds, oldest first. Damaged ones are left out.
+    public List<Manifest> backupsWithFeeds() throws IOException {
+        List<Manifest> backups = new ArrayList<>();
+        for (String name : backupNames()) {
+            try {
+                Optional.of(manifest(name))
+                        .filter(backup -> !backup.state().feeds().isEmpty())
+                        .ifPresent(backups::add);
+            } catch (DamagedFile _) {
+                // `backup list` and `backup verify` report it.
+            }
+        }
+        return backups;
     }
 
     /// Deletes all but the newest `keep` backups of each cluster, and the chunks that no backup needs.

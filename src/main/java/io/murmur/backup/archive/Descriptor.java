@@ -38,7 +38,10 @@ final class Descriptor {
     /// would take its chunks for damaged ones.
     private static final int FORMAT_WITH_SIBLING_EXPIRIES = 4;
 
-    private static final int FORMAT_MAX = FORMAT_WITH_SIBLING_EXPIRIES;
+    /// The format of a target with the positions or entries of change feeds.
+    private static final int FORMAT_WITH_FEEDS = 5;
+
+    private static final int FORMAT_MAX = FORMAT_WITH_FEEDS;
 
     private Descriptor() {}
 
@@ -48,7 +51,9 @@ final class Descriptor {
 
     /// Raises the format version to what a backup needs. Must be called before its manifest is written.
     static void allow(Manifest manifest, Store store, @Nullable ArchiveKey key) throws IOException {
-        if (!manifest.state().libraries().isEmpty()) {
+        if (!manifest.state().feeds().isEmpty()) {
+            raise(FORMAT_WITH_FEEDS, store, key);
+        } else if (!manifest.state().libraries().isEmpty()) {
             raise(FORMAT_WITH_LIBRARIES, store, key);
         } else if (manifest.fences() > 0) {
             raise(FORMAT_WITH_FENCES, store, key);

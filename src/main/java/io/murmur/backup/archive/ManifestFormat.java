@@ -38,8 +38,16 @@ final class ManifestFormat {
         state(out, manifest.state());
         list(out, manifest.parts(), part -> part(out, part));
         // Without libraries, earlier releases can read the manifest.
-        if (!manifest.state().libraries().isEmpty()) {
+        List<FeedPosition> feeds = manifest.state().feeds();
+        if (!manifest.state().libraries().isEmpty() || !feeds.isEmpty()) {
             list(out, manifest.state().libraries(), source -> out.bytes(source.bytes()));
+        }
+        if (!feeds.isEmpty()) {
+            list(out, feeds, feed -> {
+                text(text(text(out, feed.namespace()), feed.stream()), feed.position())
+                        .i64(feed.millis());
+                list(out, feed.included(), transaction -> text(out, transaction));
+            });
         }
         return out.toByteArray();
     }
@@ -54,8 +62,20 @@ final class ManifestFormat {
             ClusterState state = state(in);
             List<Manifest.Part> parts = list(in, ManifestFormat::part);
             List<Value> libraries = in.isAtEnd() ? List.of() : list(in, _ -> Value.ofOwned(in.bytes()));
+            List<FeedPosition> feeds = in.isAtEnd()
+                    ? List.of()
+                    : list(
+                            in,
+                            _ -> new FeedPosition(
+                                    text(in), text(in), text(in), in.i64(), list(in, ManifestFormat::text)));
             in.expectEnd();
-            return new Manifest(backupName, clusterId, sequence, state.withLibraries(libraries), uploadedBytes, parts);
+            return new Manifest(
+                    backupName,
+                    clusterId,
+                    sequence,
+                    state.withLibraries(libraries).withFeeds(feeds),
+                    uploadedBytes,
+                    parts);
         } catch (MalformedBytes | IllegalArgumentException malformed) {
             throw files.damaged(name, "is not a valid manifest: " + malformed.getMessage());
         }
@@ -116,20 +136,20 @@ final class ManifestFormat {
         return new Manifest.Layer(in.varint(), list(in, _ -> HexFormat.of().formatHex(in.raw(HASH_BYTES))));
     }
 
-    private static BytesWriter text(BytesWriter out, String text) {
+    static BytesWriter text(BytesWriter out, String text) {
         return out.bytes(text.getBytes(StandardCharsets.UTF_8));
     }
 
-    private static String text(BytesReader in) {
+    static String text(BytesReader in) {
         return new String(in.bytes(), StandardCharsets.UTF_8);
     }
 
-    private static <T> void list(BytesWriter out, Collection<T> elements, Consumer<T> writer) {
+    static <T> void list(BytesWriter out, Collection<T> elements, Consumer<T> writer) {
         out.varint(elements.size());
         elements.forEach(writer);
     }
 
-    private static <T> List<T> list(BytesReader in, Function<BytesReader, T> reader) {
+    static <T> List<T> list(BytesReader in, Function<BytesReader, T> reader) {
         List<T> elements = new ArrayList<>();
         // Each element takes at least one byte, so a valid count cannot exceed the remaining bytes.
         for (int remaining = in.count(in.remaining()); remaining > 0; remaining--) {

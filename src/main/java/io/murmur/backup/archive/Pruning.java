@@ -68,6 +68,7 @@ public final class Pruning {
         Map<String, Set<String>> lackingByCluster = new HashMap<>();
         Map<String, List<String>> namespacesByOldBackup = new HashMap<>();
         Set<String> prunedClusters = new HashSet<>();
+        Map<String, Long> firstCutByCluster = new HashMap<>();
         for (String name : names.reversed()) {
             Manifest manifest = manifest(name);
             boolean isNewestWithKeys = manifest.keys() > 0 && clustersWithKeys.add(manifest.clusterId());
@@ -80,6 +81,7 @@ public final class Pruning {
                 prunedClusters.add(manifest.clusterId());
             } else {
                 manifest.chunkFiles().forEach(neededChunks::add);
+                firstCutByCluster.merge(manifest.clusterId(), manifest.state().firstCutMillis(), Math::min);
             }
             if (isProtected) {
                 protectedBackups.add(manifest);
@@ -89,6 +91,7 @@ public final class Pruning {
             }
         }
         List<Store.FileInfo> unusedChunks = findUnusedChunks(neededChunks);
+        unusedChunks.addAll(findOldSegments(firstCutByCluster));
         // Before a cluster loses a backup, check that its protected backups can be restored.
         for (Manifest backup : protectedBackups) {
             if (prunedClusters.contains(backup.clusterId())) {
@@ -173,6 +176,18 @@ public final class Pruning {
                 }
             });
         }
+    }
+
+    /// Returns the entries of change feeds that precede the oldest backup that stays.
+    private List<Store.FileInfo> findOldSegments(Map<String, Long> firstCutByCluster) throws IOException {
+        List<Store.FileInfo> old = new ArrayList<>();
+        store.list(FeedSegment.PREFIX, file -> {
+            FeedSegment segment = FeedSegment.parse(file.name());
+            if (segment != null && segment.readMillis() < firstCutByCluster.getOrDefault(segment.clusterId(), 0L)) {
+                old.add(file);
+            }
+        });
+        return old;
     }
 
     private Transfer<String> startDeleting(String name) {

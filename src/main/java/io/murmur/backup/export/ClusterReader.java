@@ -1,5 +1,6 @@
 package io.murmur.backup.export;
 
+import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.load.LibraryLoader;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetSession;
@@ -18,6 +19,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Reads all keys of a running cluster, one namespace after the other, for a backup or an export. The result includes
@@ -38,6 +41,8 @@ public final class ClusterReader implements AutoCloseable {
     private final Set<String> skippedNames = new LinkedHashSet<>();
     private final Map<String, Long> lastTokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
+    private final AtomicBoolean isReporting = new AtomicBoolean();
+    private final List<FeedPosition> feeds = new ArrayList<>();
 
     /// The reader for fences; null if only keys are read.
     private @Nullable FenceReader fenceReader;
@@ -185,6 +190,43 @@ public final class ClusterReader implements AutoCloseable {
         for (List<Long> groups : cuts) {
             lastTokens.merge(namespace.name(), readCut(namespace, groups, sink), Math::max);
         }
+        // A feed that is being switched on or off has positions in only some groups.
+        Predicate<FeedPosition> isOwn = feed -> feed.namespace().equals(namespace.name());
+        if (feeds.stream().filter(isOwn).count() < namespace.groups().size()) {
+            feeds.removeIf(isOwn);
+        }
+    }
+
+    /// Returns where the change feeds were cut. Call this after reading.
+    public List<FeedPosition> feeds() {
+        return List.copyOf(feeds);
+    }
+
+    public TargetSession session() {
+        return session;
+    }
+
+    /// Returns the namespaces that have a change feed now, and are not skipped.
+    public List<String> namespacesWithFeeds() throws CommandFailed, InterruptedException {
+        return Layout.parse(calls.send("LAYOUT")).namespaces().stream()
+                .filter(namespace -> !isSkipped(namespace)
+                        && namespace.limit().stream().anyMatch(setting -> setting.startsWith("changes=")))
+                .map(Layout.Namespace::name)
+                .toList();
+    }
+
+    /// Tells the nodes which period a continuous backup can restore. One that is not reached learns it next time.
+    public void reportRestorable(long fromMillis, long untilMillis) {
+        if (isReporting.compareAndSet(false, true)) {
+            // A silent node must not delay the copying.
+            Thread.startVirtualThread(() -> {
+                try {
+                    var _ = tellAllNodes("COVERS", fromMillis, untilMillis);
+                } finally {
+                    isReporting.set(false);
+                }
+            });
+        }
     }
 
     /// Reads a consistent cut of the groups, and starts over if the cut is lost. Returns the last fencing token
@@ -194,7 +236,10 @@ public final class ClusterReader implements AutoCloseable {
         sink.mark();
         for (int cuts = 0; cuts < CUT_ATTEMPTS_MAX; cuts++) {
             try {
-                return new CutReader(calls, namespace, groups, throttle).read(sink, fenceReader);
+                CutReader reader = new CutReader(calls, namespace, groups, throttle);
+                long lastToken = reader.read(sink, fenceReader);
+                feeds.addAll(reader.positions());
+                return lastToken;
             } catch (BackupCalls.CutLost lost) {
                 sink.rewind();
                 // Back off, because leaders often change in bursts, for example during a restart or a plan.
@@ -235,13 +280,21 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Notifies each reachable node that a backup is complete.
     public void reportBackup() {
+        tellAllNodes("DONE")
+                .forEach(refusal -> warnings.add("A node could not be notified of this backup: " + refusal));
+    }
+
+    /// Returns the reasons for which nodes have refused the connection.
+    private List<String> tellAllNodes(Object... arguments) {
+        List<String> refusals = new ArrayList<>();
         for (TargetSession node : cluster.sessionPerNode()) {
             try (node) {
-                var _ = new BackupCalls(node).sendOnce("DONE");
+                var _ = new BackupCalls(node).sendOnce(arguments);
             } catch (CommandFailed refused) {
-                warnings.add("A node could not be notified of this backup: " + refused.getMessage());
+                refusals.add(String.valueOf(refused.getMessage()));
             }
         }
+        return refusals;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.murmur.backup.export;
 
+import io.murmur.backup.archive.FeedPosition;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.consensus.group.message.CutStep;
@@ -20,6 +21,7 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,7 @@ final class CutReader {
     private final List<Long> groups;
     private final ReadThrottle throttle;
     private final String cutId = UUID.randomUUID().toString();
+    private final List<FeedPosition> positions = new ArrayList<>();
     private long lastRenewalNanos = System.nanoTime();
 
     CutReader(BackupCalls calls, Layout.Namespace namespace, List<Long> groups, ReadThrottle throttle) {
@@ -106,8 +109,22 @@ final class CutReader {
                 sendStepWithArgument(
                         groups.get(i), CutStep.COMMIT, commits.get(i).bytes());
             }
+            FrozenGroup group = frozen.get(i);
+            if (!group.stream().isEmpty()) {
+                positions.add(new FeedPosition(
+                        namespace.name(),
+                        group.stream(),
+                        group.position(),
+                        group.wallMillis(),
+                        FrozenGroup.namesIn(commits.get(i))));
+            }
         }
         return frozen;
+    }
+
+    /// Returns where [#read] has cut the streams of the namespace's change feed.
+    List<FeedPosition> positions() {
+        return positions;
     }
 
     private void readGroup(long group, long wallMillis, KeySink sink)

@@ -1,5 +1,6 @@
 package io.murmur.backup.export;
 
+import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.LibraryLoader;
 import io.murmur.machine.Key;
@@ -37,6 +38,12 @@ public record RdbExport(@Nullable String streamFormat) {
         if (counts.conflicts() > 0) {
             lines.add(KeyNames.count(counts.conflicts())
                     + " had concurrent values. The file has the one that GET returns.");
+        }
+        for (FeedPosition feed : cluster.feeds()) {
+            lines.add("Later changes follow " + feed.position() + " in the stream " + feed.stream()
+                    + (feed.included().isEmpty()
+                            ? "."
+                            : ", except the transactions " + String.join(", ", feed.included()) + "."));
         }
         lines.addAll(cluster.warnings());
         return String.join("\n", lines) + "\n";

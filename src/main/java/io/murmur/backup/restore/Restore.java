@@ -48,6 +48,12 @@ public record Restore(
     ///
     /// @param isSameCluster whether the backup was made from the cluster that it is restored into
     public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
+        run(isSameCluster, null);
+    }
+
+    /// Restores like [#run(boolean)], and then deletes the keys that it has not written, unless `surplus` is null.
+    public void run(boolean isSameCluster, @Nullable SurplusKeys surplus)
+            throws IOException, CommandFailed, InterruptedException {
         Selection selection = selectedKeys.selection();
         ClusterState state = selectedKeys.backup().state();
         reportSkippedNamespaces();
@@ -59,7 +65,7 @@ public record Restore(
                                 .anyMatch(part -> part.belongsTo(namespace.name())))
                         .toList());
             }
-            Survey survey = survey(session);
+            Survey survey = survey(session, surplus);
             List<ClusterState.Namespace> sources =
                     selectedKeys.namespaces().stream().filter(survey::hasKeysOf).toList();
             failIfNamespacesMissing(sources);
@@ -78,6 +84,7 @@ public record Restore(
                     ? TokenRestore.prepare(state, isSameCluster, cluster, session, out)
                     : TokenRestore.NONE;
             if (settings.isDryRun()) {
+                deleteSurplus(surplus, session);
                 out.println("This was a dry run; nothing was written.");
             } else {
                 session.announce(
@@ -85,7 +92,15 @@ public record Restore(
                         "backup " + selectedKeys.backup().name() + (settings.replaces() ? " with --replace" : ""));
                 tokenRestore.apply(isSameCluster, cluster, session, out);
                 write(session, scripts, libraries, survey, userRestore);
+                deleteSurplus(surplus, session);
             }
+        }
+    }
+
+    private void deleteSurplus(@Nullable SurplusKeys surplus, TargetSession session)
+            throws CommandFailed, InterruptedException {
+        if (surplus != null) {
+            surplus.delete(session, settings, out::println);
         }
     }
 
@@ -133,7 +148,8 @@ public record Restore(
 
     /// Reads and checks all selected keys, and prints what the restore would do with them. A dry run also compares
     /// them with the existing keys.
-    private Survey survey(TargetSession session) throws IOException, CommandFailed, InterruptedException {
+    private Survey survey(TargetSession session, @Nullable SurplusKeys surplus)
+            throws IOException, CommandFailed, InterruptedException {
         // The `true` lets keys go to any namespace.
         FitReport report = new FitReport(
                 new Fit(cluster, session, true), SizeCheck.of(cluster, session), settings.fit(), progress::printLine);
@@ -144,6 +160,9 @@ public record Restore(
             selectedKeys.forEach((source, key) -> {
                 if (survey.add(source, key) && settings.isDryRun()) {
                     dryRun.add(key);
+                }
+                if (surplus != null) {
+                    surplus.keep(key);
                 }
                 checked.incrementAndGet();
             });

@@ -4,6 +4,7 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.KeyReader;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.changes.ReplayedKeys;
 import io.murmur.backup.load.Fence;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.engine.keyspace.HiddenKeys;
@@ -11,10 +12,21 @@ import io.murmur.machine.Key;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the keys and fences of a backup that match a [Selection]. A fence is the highest fencing token that a key
 /// has seen.
-public record SelectedKeys(Archive archive, Manifest backup, Selection selection) {
+///
+/// @param replay the keys that have changed between the backup and the moment to restore, or null
+public record SelectedKeys(
+        Archive archive,
+        Manifest backup,
+        Selection selection,
+        @Nullable ReplayedKeys replay) {
+
+    public SelectedKeys(Archive archive, Manifest backup, Selection selection) {
+        this(archive, backup, selection, null);
+    }
 
     /// Receives each selected key under its new name, together with its namespace in the backup.
     interface Visitor {
@@ -32,6 +44,7 @@ public record SelectedKeys(Archive archive, Manifest backup, Selection selection
     void forEach(Visitor visitor) throws IOException, CommandFailed, InterruptedException {
         for (ClusterState.Namespace namespace : namespaces()) {
             visit(namespace, archive.read(backup, namespace.name()), visitor);
+            visitChanged(namespace, false, visitor);
         }
     }
 
@@ -45,10 +58,27 @@ public record SelectedKeys(Archive archive, Manifest backup, Selection selection
                 Key key = HiddenKeys.isHidden(stored.key()) ? HiddenKeys.keyOfFence(stored.key()) : stored.key();
                 DumpedKey fence =
                         selection.apply(new Fence(key, Fence.fromEntry(stored).token()).toEntry());
-                if (fence != null) {
+                if (fence != null && !isOutdated(namespace, HiddenKeys.fence(key))) {
                     visitor.visit(namespace, fence);
                 }
             }
+            visitChanged(namespace, true, visitor);
+        }
+    }
+
+    private boolean isOutdated(ClusterState.Namespace namespace, Key key) {
+        return replay != null && replay.replaces(namespace.name(), key);
+    }
+
+    private void visitChanged(ClusterState.Namespace namespace, boolean visitsFences, Visitor visitor)
+            throws CommandFailed, InterruptedException {
+        if (replay != null) {
+            replay.forEach(namespace.name(), visitsFences, changed -> {
+                DumpedKey key = selection.apply(changed);
+                if (key != null) {
+                    visitor.visit(namespace, key);
+                }
+            });
         }
     }
 
@@ -56,7 +86,7 @@ public record SelectedKeys(Archive archive, Manifest backup, Selection selection
             throws IOException, CommandFailed, InterruptedException {
         for (DumpedKey stored = keys.next(); stored != null; stored = keys.next()) {
             DumpedKey key = selection.apply(stored);
-            if (key != null) {
+            if (key != null && !isOutdated(namespace, stored.key())) {
                 visitor.visit(namespace, key);
             }
         }

@@ -92,6 +92,7 @@ public final class BackupCommand implements Callable<Integer> {
         // In `backup --verify copy`, the last word is the name of a directory, not the subcommand.
         command.setAllowSubcommandsAsOptionParameters(true);
         return command.addSubcommand(new CreateSubcommand(environment, isTerminal))
+                .addSubcommand(new FollowSubcommand(environment))
                 .addSubcommand(new ListSubcommand(environment))
                 .addSubcommand(new VerifySubcommand(environment))
                 .addSubcommand(new PruneSubcommand(environment))
@@ -142,6 +143,6 @@ public final class BackupCommand implements Callable<Integer> {
 
     private ParameterException usageError() {
         return new ParameterException(
-                spec.commandLine(), "Give one of the commands create, list, verify, prune and copy.");
+                spec.commandLine(), "Give one of the commands create, follow, list, verify, prune and copy.");
     }
 }

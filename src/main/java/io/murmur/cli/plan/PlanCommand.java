@@ -61,6 +61,8 @@ import picocli.CommandLine.Spec;
             "  namespace NAME expendable=on let self-repair give up writes with one copy",
             "  namespace NAME conditions=best-effort",
             "                               allow SET NX, pops and scripts without a leader",
+            "  namespace NAME changes=24h   keep a change feed (raft only); off removes it",
+            "    changes-max=2GiB           limit the size of the feed",
             "  remove-namespace NAME        remove a namespace that has no keys",
             "  database NUMBER KEY=VALUE... set size-max and when-full of a database",
             "  link NAME URL                share leaderless data with another cluster",

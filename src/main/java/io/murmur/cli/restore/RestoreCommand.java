@@ -3,12 +3,18 @@ package io.murmur.cli.restore;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.changes.LiveFeed;
+import io.murmur.backup.changes.MomentSearch;
+import io.murmur.backup.changes.Scratch;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
+import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.restore.DefaultBackup;
 import io.murmur.backup.restore.Restore;
 import io.murmur.backup.restore.RestoreSettings;
 import io.murmur.backup.restore.SelectedKeys;
+import io.murmur.backup.restore.Selection;
+import io.murmur.backup.restore.SurplusKeys;
 import io.murmur.cli.backup.ArchiveOptions;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.server.http.status.NodeStatus;
@@ -17,7 +23,9 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeClient;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -42,6 +50,7 @@ import picocli.CommandLine.Spec;
         mixinStandardHelpOptions = true,
         description = {
             "Loads an online backup into a running cluster: all keys, fences, scripts and functions, or some keys.",
+            "With a change feed, --at and --before-flush restore a moment after the backup.",
             "Users are restored into another cluster, or with --users.",
             "It checks the backup and the cluster before it writes, and overwrites nothing without --replace."
         })
@@ -65,6 +74,9 @@ public final class RestoreCommand implements Callable<Integer> {
 
     @Mixin
     private final SelectionOptions selectionOptions = new SelectionOptions();
+
+    @Mixin
+    private final MomentOptions momentOptions = new MomentOptions();
 
     @Mixin
     private final RestoreOptions options = new RestoreOptions();
@@ -93,29 +105,67 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--users cannot be combined with --skip-users, or with a selection of keys.");
         }
+        if (options.isExact() && !selectionOptions.namesKeys()) {
+            throw new ParameterException(
+                    spec.commandLine(), "--exact deletes keys, so it needs --namespace, --prefix or --key.");
+        }
+        momentOptions.validate(spec.commandLine());
         PrintWriter out = spec.commandLine().getOut();
         try (Archive archive = archiveOptions.opener().open(target);
-                NodeClient node = nodeOptions.connect()) {
+                NodeClient node = nodeOptions.connect();
+                Scratch scratch = momentOptions.isGiven() || options.isExact() ? momentOptions.openScratch() : null) {
             NodeStatus.Cluster cluster = node.status().cluster();
             String clusterId = cluster == null ? "" : cluster.id();
-            Manifest backup = backupName == null ? DefaultBackup.choose(archive, clusterId) : archive.find(backupName);
-            out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
-                    + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
-            if (backupName == null) {
-                // Name the backup. Before the user runs the restore again, a scheduled backup may save the
-                // half-restored cluster, and would then be chosen as the newest backup.
-                out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
-            }
-            out.flush();
-            SelectedKeys selectedKeys = new SelectedKeys(archive, backup, selectionOptions.toSelection(backup.state()));
             ProgressLine progress = new ProgressLine(out, isTerminal);
-            new Restore(selectedKeys, TargetCluster.discover(node, progress::printLine), settings, out, progress)
-                    .run(clusterId.equals(backup.clusterId()));
+            SelectedKeys keys = scratch != null && momentOptions.isGiven()
+                    ? selectMoment(archive, node, clusterId, scratch, out)
+                    : selectBackup(archive, clusterId, out);
+            out.flush();
+            TargetCluster into = TargetCluster.discover(node, progress::printLine);
+            new Restore(keys, into, settings, out, progress)
+                    .run(
+                            clusterId.equals(keys.backup().clusterId()),
+                            scratch != null && options.isExact() ? new SurplusKeys(keys, into, scratch) : null);
             return ExitCode.OK;
+        } catch (UncheckedIOException failure) {
+            throw failure.getCause();
         } catch (DamagedFile damaged) {
             throw new CommandFailed(ExitCode.REFUSED, damaged.getMessage() + "; choose another backup with --backup");
         } finally {
             out.flush();
         }
+    }
+
+    private SelectedKeys selectBackup(Archive archive, String clusterId, PrintWriter out)
+            throws IOException, CommandFailed {
+        Manifest backup = backupName == null ? DefaultBackup.choose(archive, clusterId) : archive.find(backupName);
+        describe(backup, out);
+        if (backupName == null) {
+            out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
+        }
+        out.flush();
+        return new SelectedKeys(archive, backup, selectionOptions.toSelection(backup.state()));
+    }
+
+    private SelectedKeys selectMoment(
+            Archive archive, NodeClient node, String clusterId, Scratch scratch, PrintWriter out)
+            throws IOException, CommandFailed, InterruptedException {
+        List<Manifest> backups = MomentOptions.candidates(archive, backupName, clusterId);
+        Selection selection = selectionOptions.toSelection(backups.getLast().state());
+        try (TargetSession session = TargetCluster.discover(node, _ -> {}).session()) {
+            LiveFeed live = clusterId.equals(backups.getLast().clusterId()) ? new LiveFeed(session) : null;
+            MomentSearch.Found found = momentOptions.find(archive, backups, selection, live, scratch, out);
+            describe(found.backup(), out);
+            return new SelectedKeys(
+                    archive,
+                    found.backup(),
+                    selectionOptions.toSelection(found.backup().state()),
+                    found.replay());
+        }
+    }
+
+    private static void describe(Manifest backup, PrintWriter out) {
+        out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
+                + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
     }
 }

@@ -12,6 +12,12 @@ final class RestoreOptions {
             description = "Overwrite keys that exist, and users if they are restored. Nothing else is deleted.")
     private boolean replaces;
 
+    @Option(
+            names = "--exact",
+            description =
+                    "Overwrite keys, and delete those that did not exist then. Needs --namespace, --prefix or --key.")
+    private boolean isExact;
+
     @Option(names = "--dry-run", description = "Check the backup and the cluster, and write nothing.")
     private boolean isDryRun;
 
@@ -37,9 +43,13 @@ final class RestoreOptions {
             description = "Do not make sure that new fencing tokens exceed those in the backup.")
     private boolean allowsLowerTokens;
 
+    boolean isExact() {
+        return isExact;
+    }
+
     RestoreSettings settings() {
         return new RestoreSettings(
-                replaces,
+                replaces || isExact,
                 isDryRun,
                 forcesUsers,
                 skipsUsers,

@@ -44,6 +44,10 @@ final class SelectionOptions {
         return Stream.of(namespace, prefix, key, database).allMatch(Objects::isNull);
     }
 
+    boolean namesKeys() {
+        return namespace != null || prefix != null || key != null;
+    }
+
     /// Rejects invalid values and combinations of these options.
     void validate(CommandLine command) {
         long selectorCount =

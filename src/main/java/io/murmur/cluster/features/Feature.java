@@ -154,7 +154,10 @@ public enum Feature {
     /// A data directory can hold leaderless writes that are only in the log of its database.
     BATCH_LOG(19),
     /// An epoch can name linked clusters, and nodes relay their messages.
-    LINKS(19);
+    LINKS(19),
+
+    /// A Raft group can have a change feed, and prepared transactions can hold its entries.
+    CHANGE_FEEDS(19);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 19;

@@ -22,6 +22,7 @@ import java.util.List;
 /// @param limit the settings `size-max` and `when-full`
 /// @param hasBestEffortConditions whether a leaderless namespace serves the commands that decide on a value that they
 ///     have read (`conditions = best-effort`)
+/// @param changes the settings `changes` and `changes-max`
 public record Namespace(
         String name,
         int writeQuorum,
@@ -35,7 +36,8 @@ public record Namespace(
         CommitProtocol commit,
         Locality locality,
         SizeLimit limit,
-        boolean hasBestEffortConditions) {
+        boolean hasBestEffortConditions,
+        Retention changes) {
 
     /// Creates a namespace with `conditions = off`.
     public Namespace(
@@ -64,7 +66,8 @@ public record Namespace(
                 commit,
                 locality,
                 limit,
-                false);
+                false,
+                Retention.OFF);
     }
 
     /// Creates a namespace with automatic placement, linearizable reads and no size limit.
@@ -157,7 +160,8 @@ public record Namespace(
                 commit,
                 next,
                 limit,
-                hasBestEffortConditions);
+                hasBestEffortConditions,
+                changes);
     }
 
     /// Returns a copy with another size limit.
@@ -175,7 +179,8 @@ public record Namespace(
                 commit,
                 locality,
                 next,
-                hasBestEffortConditions);
+                hasBestEffortConditions,
+                changes);
     }
 
     /// Returns a copy with `conditions = best-effort` if `allowed`, and otherwise with `conditions = off`.
@@ -193,7 +198,26 @@ public record Namespace(
                 commit,
                 locality,
                 limit,
-                allowed);
+                allowed,
+                changes);
+    }
+
+    public Namespace withChanges(Retention next) {
+        return new Namespace(
+                name,
+                writeQuorum,
+                readQuorum,
+                conflict,
+                synced,
+                protocol,
+                repair,
+                sloppy,
+                together,
+                commit,
+                locality,
+                limit,
+                hasBestEffortConditions,
+                next);
     }
 
     /// Returns the zones or node names that should lead or propose, best first. Empty if the cluster chooses.

@@ -75,6 +75,7 @@ public final class FlushCoordinator {
     private FlushStep.Kind kind = FlushStep.Kind.BEGIN;
     private int inFlight;
     private int attempts;
+    private long id;
     private boolean hasFailed;
     private long deletedKeys;
     private boolean hasMarked;
@@ -96,7 +97,9 @@ public final class FlushCoordinator {
         this.host = host;
     }
 
-    public void begin() {
+    /// Starts an attempt. The id identifies the flush in change feeds.
+    public void begin(long flushId) {
+        id = flushId;
         attempts++;
         tokens.clear();
         startStep(FlushStep.Kind.BEGIN, groups, databases);
@@ -165,12 +168,12 @@ public final class FlushCoordinator {
     private void startNextStep() {
         switch (kind) {
             case BEGIN -> startStep(FlushStep.Kind.HOLD, transactionalGroups, 0);
-            case HOLD -> startStep(FlushStep.Kind.MARK, groups, 0);
+            case HOLD -> startStep(FlushStep.Kind.MARK, groups, id);
             case MARK -> startStep(FlushStep.Kind.PAGE, groups, 0);
             case PAGE -> host.ended(Outcome.COMPLETE, deletedKeys, hasMarked);
             case END -> {
                 if (finalOutcome == null && attempts < ATTEMPTS_MAX && host.isAwaited()) {
-                    begin();
+                    begin(id);
                 } else {
                     host.ended(Objects.requireNonNullElse(finalOutcome, Outcome.FAILED), deletedKeys, hasMarked);
                 }

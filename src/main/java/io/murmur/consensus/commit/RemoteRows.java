@@ -6,8 +6,11 @@ import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.consensus.group.state.LockedRows;
 import io.murmur.consensus.group.state.StagedChanges;
+import io.murmur.engine.feed.Effects;
+import io.murmur.engine.feed.FeedRecorder;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Notice;
@@ -73,6 +76,9 @@ final class RemoteRows implements StoredKeys {
     private final LookupTable<Key, Location> locations = new LookupTable<>();
     private final LookupTable<Key, Integer> fetchCountByOwner = new LookupTable<>();
     private final SortedMap<GroupId, Long> lastPageNumbers = new TreeMap<>();
+    /// Whether a participant has a change feed.
+    private boolean recordsEffects;
+
     private long wallMillis;
     private long fetchedBytes;
     private int fetchCount;
@@ -114,6 +120,11 @@ final class RemoteRows implements StoredKeys {
     }
 
     @Override
+    public EffectLog effects() {
+        return recordsEffects ? new FeedRecorder() : EffectLog.NONE;
+    }
+
+    @Override
     public boolean isAcrossGroups() {
         return true;
     }
@@ -137,6 +148,7 @@ final class RemoteRows implements StoredKeys {
     /// Adds the rows that a group has sent.
     void add(GroupId group, LockedRows locked) {
         wallMillis = Math.max(wallMillis, locked.wallMillis());
+        recordsEffects |= locked.rows().containsKey(HiddenKeys.FEED);
         locked.rows().forEach((key, item) -> {
             // This row holds the last page number that the group has assigned.
             boolean isCounter = key.equals(HiddenKeys.LAST_PAGE);
@@ -211,9 +223,17 @@ final class RemoteRows implements StoredKeys {
             GroupId group = notice instanceof Notice.KeyEvent event ? groupOf(event.key()) : home;
             notices.computeIfAbsent(group, _ -> new ArrayList<>()).add(notice);
         }
+        Effects all = FeedRecorder.effectsOf(workspace);
         return group -> StagedChanges.of(
                 changes.getOrDefault(group, Collections.emptyMap()),
                 notices.getOrDefault(group, List.of()),
+                all == null
+                        ? null
+                        : new Effects(
+                                all.millis(),
+                                all.list().stream()
+                                        .filter(effect -> groupOf(effect.key()).equals(group))
+                                        .toList()),
                 key -> rows.get(key) != null);
     }
 }

@@ -520,6 +520,9 @@ public final class GroupReplica {
             leaderTerm.limits().run(step);
             advance(step);
         }
+        if (leaderTerm != null && leaderTerm.keepFeed(step)) {
+            advance(step);
+        }
     }
 
     /// Returns the bit mask of the databases in which this leader should evict, but has no key that may be evicted.

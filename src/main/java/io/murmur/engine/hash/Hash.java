@@ -142,14 +142,20 @@ public final class Hash {
 
     /// Stores the result of an increment. The field keeps its expiry time.
     void add(byte[] name, long amount, long sum) {
-        store(name, Value.of(Long.toString(sum)).bytes(), expiryOf(name));
+        storeSum(name, Value.of(Long.toString(sum)).bytes());
         elements.effects().addToField(elements.key(), name, amount);
     }
 
     /// Like [#add], for a fractional increment.
     void addFraction(byte[] name, byte[] sum) {
-        store(name, sum, expiryOf(name));
+        storeSum(name, sum);
         elements.effects().addFractionToField(elements.key(), name, sum);
+    }
+
+    private void storeSum(byte[] name, byte[] sum) {
+        long expiresAt = expiryOf(name);
+        store(name, sum, expiresAt);
+        elements.effects().changeField(elements.key(), name, sum, expiresAt);
     }
 
     /// Changes the expiry time of an existing field.

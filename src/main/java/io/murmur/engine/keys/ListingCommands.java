@@ -2,6 +2,7 @@ package io.murmur.engine.keys;
 
 import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.Command;
 import io.murmur.engine.keyspace.FlushPermit;
 import io.murmur.engine.keyspace.Invocation;
@@ -104,7 +105,14 @@ public final class ListingCommands {
             return found.add(key);
         });
         FlushPermit.require(call.workspace(), databaseMask);
-        found.forEach(call.workspace()::delete);
+        Workspace workspace = call.workspace();
+        workspace.effects().onFlush(workspace, databaseMask, workspace.random().nextLong());
+        for (Key key : found) {
+            Item item = workspace.find(key);
+            if (item != null) {
+                workspace.discard(key, item, Cause.FLUSHED);
+            }
+        }
         return Replies.OK;
     }
 
@@ -112,13 +120,16 @@ public final class ListingCommands {
         Workspace keys = call.workspace();
         var page = keys.pageAfter(
                 1 << call.database(), Key.beforeHash(call.request().number(1)), PAGE_ROWS);
+        if (call.request().number(1) == 0 && call.request().size() > 2) {
+            keys.effects().onFlush(keys, 1 << call.database(), call.request().number(2));
+        }
         long deleted = 0;
         long nextCursor = 0;
         for (var row : page.entrySet()) {
             // A null item stands for a row that this workspace has already deleted.
             Item item = row.getValue();
             if (item != null && !keys.environment().isReserved(row.getKey())) {
-                keys.discard(row.getKey(), item);
+                keys.discard(row.getKey(), item, Cause.FLUSHED);
                 deleted++;
             }
             nextCursor = row.getKey().hash() + 1;

@@ -204,6 +204,11 @@ public interface CommandEnvironment {
         return 0;
     }
 
+    /// Returns the settings of the change feed, or null if the namespace has none.
+    default @Nullable FeedSettings feed() {
+        return null;
+    }
+
     /// Returns the limits and sizes of this partition's namespace.
     default NamespaceCapacity capacity() {
         return NamespaceCapacity.UNLIMITED;

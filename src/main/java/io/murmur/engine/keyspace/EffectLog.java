@@ -3,11 +3,13 @@ package io.murmur.engine.keyspace;
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.hyperloglog.HyperLogLog;
 import io.murmur.machine.Key;
+import io.murmur.resp.Request;
+import java.util.List;
 import java.util.function.Supplier;
 
-/// Receives what commands mean, for a protocol that merges concurrent changes. The changed rows do not show that: a
-/// counter that has gone from 1 to 2 may have been set or incremented, and a field that was set to its old value has
-/// not changed at all.
+/// Receives what commands mean, for a protocol that merges concurrent changes, or for a change feed. The changed rows
+/// do not show that: a counter that has gone from 1 to 2 may have been set or incremented, and a field that was set to
+/// its old value has not changed at all.
 ///
 /// A command reports an effect once it cannot fail any more. A key that it writes without reporting an effect is
 /// replaced as a whole. The byte arrays must not be modified.
@@ -70,4 +72,45 @@ public interface EffectLog {
 
     /// Reports that the elements of a list from index `from` to `to`, exclusive, were removed. The range may be empty.
     default void removeItems(Key key, long from, long to) {}
+
+    // Only a change feed needs the rest.
+
+    /// Returns whether an expired key must be reported even if a command only overwrites it.
+    default boolean needsRemovals() {
+        return false;
+    }
+
+    /// Reports that a key was deleted without a client's command for that key.
+    default void onRemoved(Workspace workspace, Key key, Item item, Cause cause) {}
+
+    /// Reports the removal of expired fields, by their names in the hash's [Elements].
+    default void onFieldsExpired(Workspace workspace, Key key, List<byte[]> elementNames) {}
+
+    /// Reports the start of a flush. The deletions follow.
+    ///
+    /// @param id the same number in all groups and attempts of this flush
+    default void onFlush(Workspace workspace, int databaseMask, long id) {}
+
+    /// Reports that a key gets a new item, which is not derived from its old one.
+    default void onPut(Key key) {}
+
+    /// Reports that a key was renamed or copied within its group.
+    default void onCopied(Key from, Key to, boolean isMove) {}
+
+    /// Reports that the running command describes its whole change of a key, because it depends only on that key.
+    default void asCommand(Key key, Request command) {}
+
+    /// Reports one step of a change of a stream as a command. A word is a text, a number or an array of bytes.
+    default void changeStream(Key key, Supplier<List<Object>> words) {}
+
+    /// Reports that a stream was saved. Its changes are those reported, even if there are none.
+    default void onStreamSaved(Key key) {}
+
+    /// Reports the result of an increment of a field.
+    default void changeField(Key key, byte[] field, byte[] value, long expiresAt) {}
+
+    /// Offers the removal of a range of a sorted set. If this returns false, each member is reported.
+    default boolean removeRanks(Key key, long from, long to) {
+        return false;
+    }
 }

@@ -98,7 +98,7 @@ public final class ExpiryIndex {
     ///
     /// @param bytesMax the approximate limit on the bytes to read and change
     /// @return the approximate number of bytes that were read and changed
-    long removeExpired(long wallMillis, long bytesMax) {
+    long removeExpired(long wallMillis, long bytesMax, List<byte[]> removedNames) {
         List<byte[]> entries = namesOf(0, Math.min(countExpired(wallMillis), REMOVED_MAX), bytesMax);
         int removed = 0;
         long bytes = 0;
@@ -107,6 +107,7 @@ public final class ExpiryIndex {
             byte[] name = Arrays.copyOfRange(entry, NAME_OFFSET, entry.length);
             bytes += entry.length + Objects.requireNonNull(elements.get(name)).length;
             elements.remove(name);
+            removedNames.add(name);
         } while (removed < entries.size() && bytes + elements.unsavedBytes() < bytesMax);
         // The loop has removed the fields. Their index entries are the first elements of the tree.
         elements.remove(0, removed);

@@ -24,6 +24,7 @@ public final class HiddenKeys {
     private static final int LAST_OPERATIONS = STORED_REPLIES + 9;
     private static final int REGISTERS = STORED_REPLIES + 10;
     private static final int GROUP_SIZES = STORED_REPLIES + 11;
+    private static final int FEEDS = STORED_REPLIES + 12;
 
     /// The bit mask of the databases that contain the rows of [#transaction] and [#refusedTransactions].
     public static final int TRANSACTION_DATABASES = (1 << TRANSACTIONS) | (1 << REFUSED_TRANSACTIONS);
@@ -52,6 +53,9 @@ public final class HiddenKeys {
 
     /// The row that stores the sizes of a Raft group's limited databases. It exists only while there are any.
     public static final Key SIZES = numberedKey(GROUP_SIZES, 0);
+
+    /// The stream of a Raft group's change feed. It exists only while the feed is on.
+    public static final Key FEED = numberedKey(FEEDS, 0);
 
     private HiddenKeys() {}
 

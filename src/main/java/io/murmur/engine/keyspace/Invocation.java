@@ -59,7 +59,7 @@ public record Invocation(Request request, Workspace workspace, Client client, in
             workspace.refuseTransaction(new Aborted("CROSSSLOT", reason + "; nothing was done"));
             throw new CommandError("CROSSSLOT", reason);
         }
-        return key;
+        return FeedAccess.rowOf(key, name, this);
     }
 
     private String describeForeignKey(Key key) {

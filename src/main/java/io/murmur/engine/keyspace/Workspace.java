@@ -151,7 +151,7 @@ public final class Workspace {
         Item found = changes.containsKey(key) ? changes.get(key) : stored.find(key);
         if (found != null && stored.isFlushed(key) && !changes.containsKey(key)) {
             // A flush is in progress and has not reached this key yet. Clients must already see the key as deleted.
-            discard(key, found);
+            discard(key, found, Cause.FLUSHED);
             found = null;
         }
         boolean hasEnded = found != null && found.hasEndedAt(wallMillis);
@@ -162,7 +162,7 @@ public final class Workspace {
             validUntilMillis = Math.min(validUntilMillis, found.dueAt());
             return found.dueAt() <= wallMillis ? removeExpiredFields(key, found) : found;
         }
-        discard(key, found);
+        discard(key, found, Cause.EXPIRED);
         // The events depend on what came first: the expiry of the key itself, or that of the last field of a hash.
         if (found.expiresAt() <= found.fieldExpiry().latest()) {
             lookups.expired(key);
@@ -184,8 +184,10 @@ public final class Workspace {
         if (remainingBytes <= 0 || changes.containsKey(key) || !stored.mayRemoveFields()) {
             return item;
         }
+        List<byte[]> names = new ArrayList<>();
         fieldRemovalBytes += new ExpiryIndex(Elements.of(this, key, CollectionType.HASH, item))
-                .removeExpired(wallMillis, remainingBytes);
+                .removeExpired(wallMillis, remainingBytes, names);
+        effects.onFieldsExpired(this, key, names);
         lookups.recordExpiredFields();
         return changes.get(key);
     }
@@ -256,11 +258,13 @@ public final class Workspace {
         // Reading the old item may cost a disk access. It is needed only to free its pages or to publish an event.
         boolean needsOldItem = stored.mayHavePages(key)
                 || changes.containsKey(key)
+                || effects.needsRemovals()
                 || environment.wantsEvents(Notice.EXPIRED)
                 || environment.wantsEvents(Notice.NEW);
         if (needsOldItem && !delete(key)) {
             emitEvent(Notice.NEW, "new", key);
         }
+        effects.onPut(key);
         write(key, item);
     }
 
@@ -277,6 +281,7 @@ public final class Workspace {
             write(from, null);
             delete(to);
             put(to, item);
+            effects.onCopied(from, to, true);
         } else {
             putCopy(from, to, item);
             discard(from, item);
@@ -287,6 +292,9 @@ public final class Workspace {
     public void putCopy(Key from, Key to, Item item) {
         delete(to);
         put(to, new Pages(this, from).copy(item, new Pages(this, to)));
+        if (new Pages(this, from).isInSameGroupAs(new Pages(this, to))) {
+            effects.onCopied(from, to, false);
+        }
     }
 
     /// Deletes a key.
@@ -315,6 +323,18 @@ public final class Workspace {
     public void discard(Key key, Item item) {
         write(key, null);
         new Pages(this, key).free(item);
+    }
+
+    /// Deletes a key like [#discard(Key, Item)], although no client has named it.
+    public void discard(Key key, Item item, Cause cause) {
+        discard(key, item);
+        effects.onRemoved(this, key, item, cause);
+    }
+
+    /// Counts the bytes of an entry of the change feed as changed.
+    public void addFeedBytes(long bytes) {
+        changedBytes += OVERHEAD_BYTES + bytes;
+        checkChangeLimit(0);
     }
 
     /// Returns whether a command may access a key; see [StoredKeys#mayAccess].

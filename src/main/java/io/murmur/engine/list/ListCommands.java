@@ -12,6 +12,7 @@ import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
 import java.util.List;
 
 /// Implements the list commands that access elements at the ends or by index. [ListSearch] implements those that
@@ -133,6 +134,14 @@ public final class ListCommands {
         // The removal is reported second, so that rotating a single element does not end the list and its expiry time.
         long shifted = toLeft && source.key().equals(target.key()) ? rank + 1 : rank;
         call.workspace().effects().removeItems(source.key(), shifted, shifted + 1);
+        if (source.key().equals(target.key())) {
+            byte[] name = source.key().name();
+            source.effects()
+                    .asCommand(
+                            source.key(),
+                            Request.ofWords(
+                                    "LMOVE", name, name, fromLeft ? "LEFT" : "RIGHT", toLeft ? "LEFT" : "RIGHT"));
+        }
         target.save(toLeft ? "lpush" : "rpush");
         source.save(fromLeft ? "lpop" : "rpop");
         return Reply.bulk(value);

@@ -1,6 +1,7 @@
 package io.murmur.engine.lock;
 
 import io.murmur.capacity.Evictable;
+import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.LockText;
@@ -34,7 +35,7 @@ public record Eviction(Safeguards safeguards) {
         if (!allows(key, item, Evictable.ALL)) {
             return false;
         }
-        workspace.discard(key, item);
+        workspace.discard(key, item, Cause.EVICTED);
         workspace.emitEvent(Notice.EVICTED, "evicted", key);
         return true;
     }

@@ -94,7 +94,8 @@ public record Ranking(Elements elements) {
     }
 
     void remove(Ranks ranks) {
-        if (elements.effects().isRecording()) {
+        if (elements.effects().isRecording()
+                && !elements.effects().removeRanks(elements.key(), ranks.from(), ranks.to())) {
             slice(ranks)
                     .forEach(entry -> elements.effects()
                             .remove(

@@ -54,7 +54,8 @@ final class ConsumerGroup {
             throw new CommandError("BUSYGROUP", "Consumer Group name already exists");
         }
         ConsumerGroup group = new ConsumerGroup(stream, name, stream.nextNumber());
-        group.setPosition(lastId, entriesRead);
+        group.storePosition(lastId, entriesRead);
+        stream.report("XGROUP CREATE", () -> List.of(name, lastId.text(), "MKSTREAM", "ENTRIESREAD", entriesRead));
         return group;
     }
 
@@ -115,6 +116,11 @@ final class ConsumerGroup {
 
     /// Sets the last delivered id and the number of entries that the group has read.
     void setPosition(EntryId id, long read) {
+        storePosition(id, read);
+        stream.report("XGROUP SETID", () -> List.of(name, id.text(), "ENTRIESREAD", read));
+    }
+
+    private void storePosition(EntryId id, long read) {
         lastId = id;
         entriesRead = read;
         stream.groups.put(
@@ -133,6 +139,7 @@ final class ConsumerGroup {
         stream.trimProgress.reset();
         consumers.clear();
         stream.groups.remove(name);
+        stream.report("XGROUP DESTROY", () -> List.of(name));
     }
 
     @Nullable
@@ -158,7 +165,10 @@ final class ConsumerGroup {
     /// Updates the time at which a consumer was last seen. Creates the consumer if it does not exist.
     Consumer touch(byte[] consumerName, long millis) {
         Consumer existing = consumer(consumerName);
-        hasNewConsumer |= existing == null;
+        if (existing == null) {
+            hasNewConsumer = true;
+            stream.report("XGROUP CREATECONSUMER", () -> List.of(name, consumerName));
+        }
         return store(
                 existing == null
                         ? new Consumer(stream.nextNumber(), Value.ofOwned(consumerName), millis, NEVER_ACTIVE)
@@ -188,6 +198,7 @@ final class ConsumerGroup {
         pendingEntries.forEach(element -> removePending(EntryId.of(element)));
         pendingOf(consumer.number()).clear();
         consumers.remove(consumer.name().bytes());
+        stream.report("XGROUP DELCONSUMER", () -> List.of(name, consumer.name().bytes()));
         return pendingEntries.size();
     }
 
@@ -229,6 +240,19 @@ final class ConsumerGroup {
                         .i64(deliveredMillis)
                         .varint(count)
                         .toByteArray());
+        stream.report(
+                "XCLAIM",
+                () -> List.of(
+                        name,
+                        recipient.name().bytes(),
+                        0,
+                        id.text(),
+                        "TIME",
+                        deliveredMillis,
+                        "RETRYCOUNT",
+                        count,
+                        "FORCE",
+                        "JUSTID"));
         isChanged = true;
     }
 
@@ -238,6 +262,7 @@ final class ConsumerGroup {
         if (previousDelivery != null) {
             removePending(id);
             pendingOf(previousDelivery.consumerNumber()).remove(id.bytes());
+            stream.report("XACK", () -> List.of(name, id.text()));
             isChanged = true;
         }
         return previousDelivery != null;

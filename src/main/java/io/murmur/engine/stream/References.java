@@ -77,7 +77,7 @@ final class References {
                 }
             }
         }
-        stream.elements.remove(0, countMax);
+        stream.removeOldest(countMax);
         return countMax;
     }
 
@@ -95,7 +95,7 @@ final class References {
             }
         }
         long removed = Math.min(delivered, beforePending);
-        stream.elements.remove(0, removed);
+        stream.removeOldest(removed);
         if (removed == delivered || removed == countMax) {
             return removed;
         }
@@ -124,7 +124,7 @@ final class References {
         // Going through one group at a time reads each page of its pending entries once.
         groups.forEach(group -> ids.removeIf(id -> group.delivery(id) != null));
         List<EntryId> removed = ids.subList(0, (int) Math.min(ids.size(), countMax));
-        removed.forEach(id -> stream.entries.remove(id.bytes()));
+        removed.forEach(stream::remove);
         progress.advanceTo(removed.size() < ids.size() ? removed.getLast() : examined);
         return removed.size();
     }

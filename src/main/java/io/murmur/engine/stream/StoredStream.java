@@ -12,6 +12,7 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Supplier;
 
 /// A mutable view of one stream. The ids and counters of the stream are stored in [Elements#attributes].
 final class StoredStream {
@@ -81,6 +82,36 @@ final class StoredStream {
         trimProgress.release(id);
     }
 
+    /// Reports a step of a change to the change feed, as a command.
+    ///
+    /// @param command one word, or two for a subcommand
+    /// @param arguments the words after the key
+    void report(String command, Supplier<List<Object>> arguments) {
+        elements.effects().changeStream(elements.key(), () -> {
+            List<Object> words = new ArrayList<>(List.of(command.split(" ", -1)));
+            words.add(elements.key().name());
+            words.addAll(arguments.get());
+            return words;
+        });
+    }
+
+    /// Removes the oldest entries.
+    void removeOldest(long count) {
+        if (count > 0) {
+            elements.remove(0, count);
+            report("XTRIM", () -> List.of("MAXLEN", entries.size()));
+        }
+    }
+
+    /// Removes an entry without changing [#deletedIdMax], and returns whether it existed.
+    boolean remove(EntryId id) {
+        boolean existed = entries.remove(id.bytes());
+        if (existed) {
+            report("XDEL", () -> List.of(id.text()));
+        }
+        return existed;
+    }
+
     /// Decodes the fields and values of a stored entry. The overhead of each one counts against the memory limit of
     /// the command.
     List<byte[]> decodeFields(byte[] stored) {
@@ -94,7 +125,7 @@ final class StoredStream {
 
     /// Deletes an entry as `XDEL` does, and returns whether it existed.
     boolean delete(EntryId id) {
-        boolean existed = entries.remove(id.bytes());
+        boolean existed = remove(id);
         if (existed && deletedIdMax.isBefore(id)) {
             deletedIdMax = id;
         }
@@ -139,6 +170,7 @@ final class StoredStream {
                 .varint(lastNumber);
         trimProgress.writeTo(attributes);
         elements.setAttributes(attributes.toByteArray());
+        elements.effects().onStreamSaved(elements.key());
         if (exists() && leavesEntriesUnchanged(events)) {
             elements.saveUnwatched(events);
         } else {

@@ -8,7 +8,9 @@ import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Registers the stream commands, and implements those that add, remove and look up entries.
@@ -80,10 +82,13 @@ public final class StreamCommands {
         stream.lastId = nextId(
                 stream.lastId, requestedId, isAutoSequence, call.workspace().wallMillis());
         stream.entriesAdded++;
-        stream.put(
-                stream.lastId,
-                IntStream.range(index + 1, request.size())
-                        .mapToObj(request::bytesAt)
+        List<byte[]> fields = IntStream.range(index + 1, request.size())
+                .mapToObj(request::bytesAt)
+                .toList();
+        stream.put(stream.lastId, fields);
+        stream.report(
+                "XADD",
+                () -> Stream.<Object>concat(Stream.of(stream.lastId.text()), fields.stream())
                         .toList());
         if (trimming.trim(stream) > 0) {
             stream.save("xadd", "xtrim");
@@ -160,6 +165,7 @@ public final class StreamCommands {
         if (count <= 0) {
             return stream.exists() ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY;
         }
+        FeedStream.checkRangeStart(stream, first);
         Ranks ranks = stream.entries.between(first, last);
         return stream.toReply(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
     }

@@ -145,9 +145,16 @@ final class StreamRead {
             throw new CommandError("The > ID can be specified only when calling XREADGROUP using the GROUP"
                     + " <group> <consumer> option.");
         }
-        return isAtEnd
-                ? stream.lastId
-                : request.is(idIndex, ">") ? UNDELIVERED : EntryId.parseArgument(request, idIndex);
+        if (isAtEnd) {
+            return stream.lastId;
+        } else if (request.is(idIndex, ">")) {
+            if (FeedStream.isFeed(stream)) {
+                var _ = FeedStream.checkedPosition(stream, group(keyIndex).lastId());
+            }
+            return UNDELIVERED;
+        }
+        EntryId id = EntryId.parseArgument(request, idIndex);
+        return isGroupRead ? id : FeedStream.checkedPosition(stream, id);
     }
 
     /// @param wantsLast whether the id was `+`, which asks for the last entry instead of those after `afterId`

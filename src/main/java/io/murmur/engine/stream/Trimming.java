@@ -96,7 +96,7 @@ final class Trimming {
             // Round down to whole batches, unless the stream becomes empty.
             count -= count == length ? 0 : count % BATCH_SIZE;
         }
-        stream.elements.remove(0, count);
+        stream.removeOldest(count);
         return count;
     }
 }

@@ -4,6 +4,7 @@ import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.plan.Orders;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.plan.Repairs;
@@ -13,6 +14,7 @@ import io.murmur.machine.ByteRate;
 import io.murmur.machine.NodeId;
 import io.murmur.node.settings.ClusterRules;
 import io.murmur.node.settings.NodeAddress;
+import io.murmur.resp.FeedNames;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.status.PlanDocument;
 import java.util.ArrayList;
@@ -142,8 +144,29 @@ public final class Plans implements PlanService {
                     parseChanges(kind, arguments, host.formed()).getFirst().rules());
             ClusterRules.requireSupport(planned, host.features());
             requireNoHiddenKeys(planned);
+            requireFreeFeedNames(planned);
         }
         return kind;
+    }
+
+    /// If the search takes too long, the leaders still refuse to start the feed, and `KV.CHANGES` names the key.
+    private void requireFreeFeedNames(FormedCluster.Rules planned) {
+        List<String> withFeed = ClusterRules.namespacesOf(planned).all().stream()
+                .filter(namespace -> namespace.changes().isOn())
+                .map(Namespace::name)
+                .toList();
+        long deadlineNanos = System.nanoTime() + SEARCH_TIMEOUT_NANOS;
+        for (Namespace namespace :
+                ClusterRules.namespacesOf(host.formed().rules()).all()) {
+            String name = namespace.name();
+            if (!namespace.changes().isOn()
+                    && withFeed.contains(name)
+                    && search.searchFeedNames(name, () -> System.nanoTime() - deadlineNanos < 0)
+                            == Steps.KeySearchResult.USED) {
+                throw new PlanRefused("a key has the name of the change feed, " + FeedNames.streamOf(name)
+                        + "; rename or delete it in all databases");
+            }
+        }
     }
 
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> selfRepairProposalOf(List<String> arguments) {

@@ -3,7 +3,6 @@ package io.murmur.node.epochs;
 import io.murmur.actor.coordinator.ClientOperations;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.namespace.NamespaceSource;
-import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.consensus.audit.ComparedReplicas;
 import io.murmur.leaderless.operation.message.ClientOperation;
@@ -11,6 +10,7 @@ import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.resp.FeedNames;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.Objects;
@@ -21,6 +21,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /// Searches for existing keys of a namespace that a plan adds or removes, or whose protocol a plan changes. Such a plan
@@ -117,7 +118,20 @@ public final class PrefixSearch {
     }
 
     private Steps.KeySearchResult search(String name, int quorum, BooleanSupplier shouldContinue) {
-        Namespaces withReservation = namespaces.current().whileChanging(name);
+        return search(name, namespaces.current().whileChanging(name)::isReserved, quorum, shouldContinue);
+    }
+
+    /// Searches a namespace for a key that has the name of a stream of its change feed.
+    Steps.KeySearchResult searchFeedNames(String name, BooleanSupplier shouldContinue) {
+        return search(
+                name,
+                key -> FeedNames.prefixOf(name).equals(FeedNames.prefixIn(key.name())),
+                DEFAULT_QUORUM,
+                shouldContinue);
+    }
+
+    private Steps.KeySearchResult search(
+            String name, Predicate<Key> isWanted, int quorum, BooleanSupplier shouldContinue) {
         Key example = Key.of(name + ":");
         // One loop covers all pairs of database and partition: index = database * partitions + partition. Most pairs
         // are empty, so the first pages of several are requested at once.
@@ -136,7 +150,7 @@ public final class PrefixSearch {
                 if (!(page instanceof Outcome.Listed(var keys, var cursor, var isLast))
                         || !shouldContinue.getAsBoolean()) {
                     return Steps.KeySearchResult.UNKNOWN;
-                } else if (keys.stream().anyMatch(withReservation::isReserved)) {
+                } else if (keys.stream().anyMatch(isWanted)) {
                     return Steps.KeySearchResult.USED;
                 } else if (isLast) {
                     break;

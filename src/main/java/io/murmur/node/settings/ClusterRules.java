@@ -75,7 +75,8 @@ public final class ClusterRules {
                     namespace.commit(),
                     namespace.locality(),
                     namespace.limit(),
-                    namespace.hasBestEffortConditions()));
+                    namespace.hasBestEffortConditions(),
+                    namespace.changes()));
         }
         return new GroupNumbering(formed.rules().settings())
                 .applyTo(new Namespaces(merged.getFirst(), merged.subList(1, merged.size())))
@@ -255,6 +256,10 @@ public final class ClusterRules {
         if (!givenSettings.containsKey(ConditionsSetting.KEY) && !ConditionsSetting.applies(protocol)) {
             after.put(ConditionsSetting.KEY, ConditionsSetting.OFF);
         }
+        if (!givenSettings.containsKey(SettingsText.CHANGES)
+                && !ReplicationProtocol.RAFT.settingName().equals(protocol)) {
+            after.put(SettingsText.CHANGES, SettingsText.defaultOf(SettingsText.CHANGES));
+        }
         ReplicationProtocol knownProtocol = ReplicationProtocol.fromSettingName(protocol);
         // Released versions accept any setting for a new namespace with a protocol that they know. So this check
         // covers only existing namespaces and `paxos`.
@@ -316,14 +321,15 @@ public final class ClusterRules {
             case NamespaceKind.Raft _ ->
                 key.equals(TOGETHER)
                         ? null
-                        : "which has only the settings together, commit, leaders, reads, max-staleness, size-max and"
-                                + " when-full";
+                        : "which has only the settings together, commit, leaders, reads, max-staleness, size-max,"
+                                + " when-full, changes and changes-max";
             case NamespaceKind.Paxos _ -> "which has only the settings leaders, size-max and when-full";
         };
         if (reason != null
                 && !key.equals(NamespaceReader.COMMIT)
                 && !key.equals(ConditionsSetting.KEY)
                 && !LocalitySettings.KEYS.contains(key)
+                && !FeedSetting.KEYS.contains(key)
                 && !SizeLimitSettings.KEYS.contains(key)) {
             throw new PlanRefused(key + " has no meaning with protocol = " + protocol.settingName() + ", " + reason);
         }
@@ -354,6 +360,8 @@ public final class ClusterRules {
             } else if (!ConditionsSetting.OFF.equals(namespace.get(ConditionsSetting.KEY))
                     && !features.has(Feature.LEADERLESS_COMMANDS)) {
                 throw unsupported("the setting " + ConditionsSetting.KEY);
+            } else if (FeedSetting.isSet(namespace) && !features.has(Feature.CHANGE_FEEDS)) {
+                throw unsupported("change feeds");
             }
         }
         List<Map<String, String>> databases = databaseValuesOf(rules);

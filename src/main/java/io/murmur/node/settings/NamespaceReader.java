@@ -31,8 +31,13 @@ final class NamespaceReader {
     static final String COMMIT = "commit";
 
     /// The settings that give up data or safety. A namespace never inherits them, so it has to ask for each risk.
-    static final List<String> NOT_INHERITED =
-            List.of(SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE, SettingsText.CONDITIONS);
+    static final List<String> NOT_INHERITED = List.of(
+            SettingsText.SIZE_MAX,
+            SettingsText.WHEN_FULL,
+            SettingsText.EXPENDABLE,
+            SettingsText.CONDITIONS,
+            SettingsText.CHANGES,
+            SettingsText.CHANGES_MAX);
 
     private static final String MAJORITY = "majority";
     private static final int NAMESPACES_MAX = 256;
@@ -138,7 +143,8 @@ final class NamespaceReader {
         return namespace
                 .withLocality(locality)
                 .withLimit(SizeLimitSettings.readNamespace(namespaceConfig))
-                .withBestEffortConditions(hasConditions);
+                .withBestEffortConditions(hasConditions)
+                .withChanges(FeedSetting.read(namespaceConfig, protocol));
     }
 
     /// Returns whether a namespace with these values can have a commit protocol. Other namespaces do not inherit
@@ -214,7 +220,8 @@ final class NamespaceReader {
                 + Stream.of(
                                 LocalitySettings.storedValuesOf(namespace.locality()),
                                 SizeLimitSettings.storedValuesOf(namespace.limit()),
-                                ConditionsSetting.storedValuesOf(namespace.hasBestEffortConditions()))
+                                ConditionsSetting.storedValuesOf(namespace.hasBestEffortConditions()),
+                                FeedSetting.storedValuesOf(namespace.changes()))
                         .flatMap(values -> values.entrySet().stream())
                         .map(setting -> "," + setting.getKey() + "=" + setting.getValue())
                         .collect(Collectors.joining())

@@ -38,6 +38,7 @@ final class ClusterReport {
         List<String> names = members.stream().map(NodeView.Member::name).toList();
         return new ClusterDocument(
                 figures.lastBackupAgeSeconds(),
+                figures.restorable(),
                 members.stream().map(member -> describe(member, figures)).toList(),
                 withNamespaces ? namespaces(load) : null,
                 withHistory ? HistoryReport.of(load.timeline(), names) : null);

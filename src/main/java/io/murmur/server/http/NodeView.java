@@ -18,6 +18,7 @@ import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
+import io.murmur.server.http.status.ClusterDocument;
 import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
@@ -258,7 +259,8 @@ public interface NodeView {
     record ClusterFigures(
             ClusterLoad load,
             Map<String, Integer> featureLevels,
-            @Nullable Double lastBackupAgeSeconds) {}
+            @Nullable Double lastBackupAgeSeconds,
+            ClusterDocument.@Nullable Restorable restorable) {}
 
     /// Returns the figures of all nodes, or null while this node is not in a cluster.
     ///

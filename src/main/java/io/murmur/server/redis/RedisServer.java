@@ -10,6 +10,7 @@ import io.murmur.messaging.pubsub.Broker;
 import io.murmur.messaging.tracking.Tracking;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.admin.ScriptInfo;
+import io.murmur.server.redis.backup.BackupListener;
 import io.murmur.server.redis.causal.WrittenEvents;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.cluster.ServerMode;
@@ -106,7 +107,7 @@ public final class RedisServer {
     /// @param tracking notifies clients when keys that they have cached change
     /// @param monitors shows commands to the clients in `MONITOR`
     /// @param statistics the counters of the rest of the node, for `INFO`
-    /// @param onBackupComplete called when a client reports that a backup is complete
+    /// @param backups learns what backup clients report
     /// @param live the settings that change without a restart
     /// @param tls null if connections are not encrypted
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
@@ -121,7 +122,7 @@ public final class RedisServer {
             Tracking tracking,
             Monitors monitors,
             NodeStatistics statistics,
-            Runnable onBackupComplete,
+            BackupListener backups,
             LiveSettings live,
             @Nullable ServerTls tls,
             @Nullable RaftServices raft,

@@ -9,6 +9,7 @@ import io.murmur.server.redis.admin.ServerFacts;
 import io.murmur.server.redis.admin.SessionCommands;
 import io.murmur.server.redis.admin.TrackingCommands;
 import io.murmur.server.redis.backup.BackupCommands;
+import io.murmur.server.redis.backup.FeedCommands;
 import io.murmur.server.redis.backup.GroupQueries;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
@@ -182,8 +183,8 @@ final class ServerCommands {
                         registry, table, raft == null ? () -> null : raft.plan(), dataDependencies.arguments(), refused)
                 .register();
         new TransactionCommands(transactions, new LeaderlessTransactions(engineCommands), refused).registerIn(registry);
-        new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.onBackupComplete())
-                .registerIn(registry);
+        new BackupCommands(dataDependencies, serverFacts, accessLog, queries, services.backups()).registerIn(registry);
+        new FeedCommands(services.namespaces(), queries).registerIn(registry);
         new LinkCommands(services.links(), services.cluster()).registerIn(registry);
         new SessionCommands(cluster, services.links()).registerIn(registry);
         engineCommands.registerRemaining(table);

@@ -3,7 +3,6 @@ package io.murmur.transport.redis;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 
@@ -21,15 +20,9 @@ public final class Resp {
     /// Builds a request from a list that holds the name of a command and its arguments. Converts them like
     /// [#request].
     public static Request requestOf(List<?> parts) {
-        byte[][] arguments = new byte[parts.size()][];
-        for (int i = 0; i < arguments.length; i++) {
-            arguments[i] = switch (parts.get(i)) {
-                case byte[] bytes -> bytes;
-                case Value value -> value.bytes();
-                case Object other -> other.toString().getBytes(StandardCharsets.UTF_8);
-            };
-        }
-        return Request.ofBytes(arguments);
+        return Request.ofWords(parts.stream()
+                .map(part -> part instanceof Value value ? value.bytes() : part)
+                .toList());
     }
 
     /// Returns the elements of an array reply, or an empty list for any other reply.

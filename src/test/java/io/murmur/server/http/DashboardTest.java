@@ -126,7 +126,7 @@ final class DashboardTest {
         cluster.run(55);
         cluster.node("a").watch();
         cluster.run(5);
-        return new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "b", 15, "c", 15), 7_500.0);
+        return new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "b", 15, "c", 15), 7_500.0, null);
     }
 
     @Test

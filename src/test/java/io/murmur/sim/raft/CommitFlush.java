@@ -47,7 +47,8 @@ final class CommitFlush implements FlushCoordinator.Host {
         calls.ask(CommitCalls.command("MSET", words), then, _ -> {
             copy();
             copy();
-            new FlushCoordinator(simulation.groups, _ -> true, 1 << DATABASE, this, simulation.safeguards).begin();
+            new FlushCoordinator(simulation.groups, _ -> true, 1 << DATABASE, this, simulation.safeguards)
+                    .begin(value.hashCode());
         });
     }
 

@@ -162,6 +162,12 @@ final class CommitLists {
                 lists.add(RaftNode.ENGINE.run(read(list), keys, Client.forDatabase(0)));
             }
         }
+        Item feed = keys.find(HiddenKeys.FEED);
+        if (feed != null) {
+            owned.addAll(new Pages(keys, HiddenKeys.FEED)
+                    .all(feed, Integer.MAX_VALUE, Long.MAX_VALUE)
+                    .keySet());
+        }
         List<Key> stored = rows.keySet().stream().filter(HiddenKeys::isPage).toList();
         simulation.verdicts.add(PAGES, stored.size());
         if (!stored.equals(owned.stream().sorted().toList())) {

@@ -177,6 +177,20 @@ public record RaftSeeds(
                     Map.entry(ShardSimulation.BLANK_DISKS, 1L),
                     Map.entry(ShardSimulation.RESTORED_DISKS, 2L)));
 
+    static final RaftSeeds WITH_FEEDS = new RaftSeeds(
+            Seeds.of(5, 30),
+            seed -> ShardSimulation.runWithFeeds(seed, Safeguards.ALL),
+            50,
+            Map.of(
+                    FeedWorkload.KEYS,
+                    500L,
+                    FeedWorkload.CUTS,
+                    100L,
+                    FeedWorkload.STATUSES,
+                    300L,
+                    FeedWorkload.MOMENTS,
+                    300L));
+
     static final RaftSeeds WITH_RETRIES = new RaftSeeds(
             Seeds.of(7, 12),
             seed -> ShardSimulation.runWithRetries(seed, Safeguards.ALL),

@@ -18,6 +18,7 @@ import io.murmur.consensus.paxos.PaxosSettings;
 import io.murmur.consensus.raft.RaftSettings;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.lock.LockCommands;
@@ -380,6 +381,11 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
             public boolean countsLookups(Request command) {
                 simulation.executedCommands++;
                 return false;
+            }
+
+            @Override
+            public @Nullable FeedSettings feed() {
+                return simulation.feeds == null ? null : FeedWorkload.SETTINGS;
             }
 
             @Override

@@ -106,6 +106,9 @@ final class ShardSimulation {
     @Nullable
     FunctionWorkload functions;
 
+    @Nullable
+    FeedWorkload feeds;
+
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -224,6 +227,17 @@ final class ShardSimulation {
         ShardSimulation simulation = withSessions(seed, safeguards);
         simulation.hasPatches = true;
         return simulation.run("SessionSimulationTest#keepsGuaranteesWithPatches");
+    }
+
+    /// Runs transactions across groups, or else a cache, with change feeds.
+    static RaftResult runWithFeeds(long seed, Safeguards safeguards) {
+        CommitProtocol commit = seed % 2 == 0 ? CommitProtocol.TWO_PHASE : CommitProtocol.THREE_PHASE;
+        boolean evicts = seed % 5 == 4;
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, evicts ? null : commit, false);
+        simulation.cache = evicts ? new EvictionWorkload(simulation) : null;
+        simulation.hasPatches = evicts && seed % 2 == 0;
+        simulation.feeds = new FeedWorkload(simulation);
+        return simulation.run("FeedSimulationTest");
     }
 
     private static ShardSimulation withSessions(long seed, Safeguards safeguards) {
@@ -374,6 +388,9 @@ final class ShardSimulation {
             }
             awaitPurges();
             judge();
+            if (feeds != null) {
+                feeds.judge();
+            }
         } catch (InvariantViolation failed) {
             violations.add(failed.toString());
         }
@@ -405,6 +422,9 @@ final class ShardSimulation {
         }
         if (transactions != null) {
             transactions.begin();
+        }
+        if (feeds != null) {
+            feeds.begin();
         }
         if (retries != null) {
             retries.begin();

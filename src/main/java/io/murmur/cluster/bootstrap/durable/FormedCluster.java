@@ -116,10 +116,16 @@ public record FormedCluster(
         }
 
         /// Returns whether `next` is equal to these rules, apart from settings on which no quorum depends: size
-        /// limits, `expendable` and preferred leaders.
+        /// limits, also those of change feeds, `expendable` and preferred leaders.
         public boolean isEqualApartFromLimitsAndLeaders(Rules next) {
             return isEqualApartFrom(
-                    next, SettingsText.SIZE_MAX, SettingsText.WHEN_FULL, SettingsText.EXPENDABLE, SettingsText.LEADERS);
+                    next,
+                    SettingsText.SIZE_MAX,
+                    SettingsText.WHEN_FULL,
+                    SettingsText.EXPENDABLE,
+                    SettingsText.LEADERS,
+                    SettingsText.CHANGES,
+                    SettingsText.CHANGES_MAX);
         }
 
         /// Returns whether `next` differs from these rules in size limits or `expendable`, and in nothing else.

@@ -52,6 +52,11 @@ public final class SettingsText {
     /// The value of [#CONDITIONS] that allows these commands.
     public static final String BEST_EFFORT = "best-effort";
 
+    /// The settings of a change feed. They are stored only if they differ from their defaults.
+    public static final String CHANGES = "changes";
+
+    public static final String CHANGES_MAX = "changes-max";
+
     /// Begins the name of each entry that is not a namespace. The number of a database follows it.
     public static final String DATABASE_PREFIX = ":";
 
@@ -66,6 +71,8 @@ public final class SettingsText {
 
     private static SortedMap<String, String> defaults() {
         SortedMap<String, String> values = new TreeMap<>();
+        values.put(CHANGES, "off");
+        values.put(CHANGES_MAX, "1GiB");
         values.put("commit", "off");
         values.put(CONDITIONS, "off");
         values.put(EXPENDABLE, "off");

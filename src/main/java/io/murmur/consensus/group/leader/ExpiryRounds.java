@@ -68,7 +68,7 @@ public final class ExpiryRounds {
             hasOnlyDeletedKeys = workspace.changes().size() <= next - first
                     && workspace.changes().values().stream().allMatch(Objects::isNull);
             long index = raft.lastIndex() + 1;
-            batches.addChanges(workspace, index, 0, index);
+            batches.addChanges(workspace, index, 0, index, false, step);
             batches.endBatch(step);
             entryCount++;
         } while (next < Math.min(owedCount, candidates.size())

@@ -10,6 +10,7 @@ import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
@@ -121,7 +122,8 @@ final class Flushes {
         return switch (step.kind()) {
             case BEGIN -> begin((int) step.argument() & Key.ALL_DATABASES, workspace, now);
             case HOLD -> flush == null ? FlushStep.LOST : hold(flush, now);
-            case MARK -> flush == null ? FlushStep.LOST : mark(flush, leader.lastIndex(), now);
+            case MARK ->
+                flush == null ? FlushStep.LOST : mark(flush, step.argument(), workspace, leader.lastIndex(), now);
             case PAGE -> flush == null ? FlushStep.LOST : deletePage(flush, step, workspace, leader, context);
             case END -> {
                 flushes.remove(step.token());
@@ -156,8 +158,9 @@ final class Flushes {
     }
 
     /// Marks all rows up to `lastIndex` as old, and admits transactions again. A repeated step changes nothing.
-    private static Reply mark(Flush flush, long lastIndex, Now now) {
+    private static Reply mark(Flush flush, long id, Workspace workspace, long lastIndex, Now now) {
         if (flush.oldIndex == UNMARKED) {
+            workspace.effects().onFlush(workspace, flush.databases, id);
             flush.oldIndex = lastIndex;
             flush.blocksTransactions = false;
             flush.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
@@ -176,7 +179,7 @@ final class Flushes {
         for (KeyedRow keyedRow : page) {
             lastHash = keyedRow.key().hash();
             if (isOld(flush, keyedRow.row().index()) && !leader.isSuperseded(keyedRow.key())) {
-                workspace.discard(keyedRow.key(), keyedRow.row().item());
+                workspace.discard(keyedRow.key(), keyedRow.row().item(), Cause.FLUSHED);
                 deletedCount++;
             }
             // Deleting a collection also changes the rows of its child pages, so limit the changes as well.

@@ -73,6 +73,7 @@ import org.jspecify.annotations.Nullable;
 /// | the changes that are not committed yet, and the group's time | [NewestState] |
 /// | the open batch, which becomes the next log entry | [LogBatches] |
 /// | the commands that have run, and their replies | [RetryRules] |
+/// | the effects that the change feed has yet to get | [ChangeFeed] |
 /// | replies that may not be sent yet | [PendingReplies] |
 /// | commands that wait for the disk or for a lock | [HeldCommands] |
 /// | clients of blocking commands such as `BLPOP` | [WaitQueues] |
@@ -167,6 +168,7 @@ public final class LeaderTerm {
     private final WaitQueues waitQueues;
     private final LockTable locks;
     private final SizeCounter sizes;
+    private final ChangeFeed feed;
     private final ExpiryRounds expiry;
     private final LimitSteps limits;
     private final SnapshotSender snapshots;
@@ -220,10 +222,11 @@ public final class LeaderTerm {
         locks.beginTerm();
 
         KeyVersions versions = new KeyVersions(raft, newest::rowIndexOf, safeguards);
-        this.executor = new OperationExecutor(raft, engine, rows, newest, versions, locks, flushes, settings);
+        this.feed = new ChangeFeed(newest, locks, settings, raft.isLossAccepted());
+        this.executor = new OperationExecutor(raft, engine, rows, newest, versions, locks, flushes, feed, settings);
         this.sizes =
                 new SizeCounter(newest.itemOf(HiddenKeys.SIZES), raft.isLossAccepted(), locks, environment, safeguards);
-        this.batches = new LogBatches(raft, rows, newest, sizes, versions, waitQueues, replies, settings);
+        this.batches = new LogBatches(raft, rows, newest, sizes, feed, versions, waitQueues, replies, settings);
         this.expiry = new ExpiryRounds(raft, newest, locks, batches);
         Evictions evictions = new Evictions(rows, sizes, locks, newest::isUncommitted, environment, safeguards, random);
         this.limits = new LimitSteps(raft, newest, batches, sizes, evictions, random);
@@ -383,6 +386,12 @@ public final class LeaderTerm {
     /// @return false if the command has to wait for a snapshot transfer. It then has no effect
     private boolean execute(ArrivedCommand command, boolean readsDisk, long startNanos, GroupStep step) {
         Submit submit = command.submit();
+        if (feed.isDueBefore(submit.operation(), step)) {
+            batches.updateFeed(step);
+            if (splitsBatch(submit.operation())) {
+                endBatch(step);
+            }
+        }
         newest.resetReadIndex(0);
         NewestKeys keys = executor.openKeysFor(submit.operation(), readsDisk, step);
         Workspace workspace =
@@ -484,7 +493,8 @@ public final class LeaderTerm {
         replies.addLogged(new Pending(command, reply, startNanos, step), index, hasNotices, step);
         // The client does not know about keys that its command found expired, so it needs invalidations despite NOLOOP.
         long writer = workspace.lookups().hasExpired() ? 0 : submit.client().writerId();
-        batches.addChanges(workspace, index, writer, index);
+        batches.addChanges(
+                workspace, index, writer, index, submit.operation() instanceof GroupOperation.Transaction, step);
         snapshots.onWritten(workspace.changes().size());
         retries.recordWrite(submit, reply, index, batches);
         batches.addBytes(workspace.changedBytes() + Replies.estimateBytes(reply), step);
@@ -648,6 +658,16 @@ public final class LeaderTerm {
         isResumeDue |= waitsForTransfer;
         waitsForTransfer = false;
         resumeUnlocked(step);
+    }
+
+    /// Starts, trims or deletes the change feed if that is due, and then returns true.
+    public boolean keepFeed(GroupStep step) {
+        boolean isDue = feed.needsUpkeep(step) && !raft.isHandingOver(step);
+        if (isDue) {
+            batches.updateFeed(step);
+            endBatch(step);
+        }
+        return isDue;
     }
 
     public ExpiryRounds expiry() {

@@ -65,7 +65,7 @@ public final class LimitSteps {
         } else if (sizes.needsScan()) {
             sizes.scan(keys, workspace, COUNTED_ROWS_PER_STEP_ROW * step.stepRows());
         }
-        batches.addChanges(workspace, index, 0, writeIndex);
+        batches.addChanges(workspace, index, 0, writeIndex, false, step);
         batches.endBatch(step);
         limitsIndex = raft.lastIndex();
     }

@@ -38,6 +38,7 @@ final class LogBatches {
     private final RaftReplica raft;
     private final NewestState newest;
     private final SizeCounter sizes;
+    private final ChangeFeed feed;
     private final KeyVersions versions;
     private final WaitQueues waitQueues;
     private final PendingReplies replies;
@@ -63,6 +64,7 @@ final class LogBatches {
             Rows rows,
             NewestState newest,
             SizeCounter sizes,
+            ChangeFeed feed,
             KeyVersions versions,
             WaitQueues waitQueues,
             PendingReplies replies,
@@ -70,6 +72,7 @@ final class LogBatches {
         this.raft = raft;
         this.newest = newest;
         this.sizes = sizes;
+        this.feed = feed;
         this.versions = versions;
         this.waitQueues = waitQueues;
         this.replies = replies;
@@ -82,16 +85,29 @@ final class LogBatches {
     /// @param index the index of the entry that the open batch becomes
     /// @param writer the `NOLOOP` connection that made the changes, or 0. See [NoLoopWriters]
     /// @param writeIndex see [DeletedKeys#add]
-    void addChanges(Workspace workspace, long index, long writer, long writeIndex) {
-        if (isBatchEmpty()) {
-            batchIndex = index;
-        }
-        Invariant.check(index == batchIndex, "all changes of a batch must have the same index");
+    void addChanges(
+            Workspace workspace, long index, long writer, long writeIndex, boolean isTransaction, GroupStep step) {
+        reserve(index);
+        feed.add(workspace, isTransaction, step);
         sizes.add(workspace, newest::itemOf);
         versions.recordChanges(workspace);
         workspace.changes().forEach((key, item) -> addChange(key, item, index, writer, writeIndex));
         batchNotices.addAll(workspace.notices());
         workspace.lookups().report();
+    }
+
+    private void reserve(long index) {
+        if (isBatchEmpty()) {
+            batchIndex = index;
+        }
+        Invariant.check(index == batchIndex, "all changes of a batch must have the same index");
+    }
+
+    /// Brings the change feed up to date, as a part of the open batch.
+    void updateFeed(GroupStep step) {
+        long index = raft.lastIndex() + 1;
+        reserve(index);
+        feed.update(step).changes().forEach((key, item) -> addChange(key, item, index, 0, index));
     }
 
     private void addChange(Key key, @Nullable Item item, long index, long writer, long writeIndex) {
@@ -126,6 +142,9 @@ final class LogBatches {
     /// Ends the open batch. Appends its changes to the log, starts the confirmation of its reads, and wakes the blocked
     /// clients that can now be served. Then sends the new entry and the confirmation round to the followers.
     void endBatch(GroupStep step) {
+        if (feed.hasPending()) {
+            updateFeed(step);
+        }
         if (sizes.hasChanged()) {
             addChange(HiddenKeys.SIZES, sizes.takeRow(), batchIndex, 0, batchIndex);
         }

@@ -2,7 +2,9 @@ package io.murmur.consensus.group.leader;
 
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.RowOnDisk;
+import io.murmur.engine.feed.FeedRecorder;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.engine.keyspace.StoredKeys;
@@ -108,6 +110,11 @@ final class NewestKeys implements StoredKeys, Flushes.Leader {
         }
         hasListedKeys = true;
         return newest.readPageAfter(databases, key, limit);
+    }
+
+    @Override
+    public EffectLog effects() {
+        return newest.hasFeed() ? new FeedRecorder() : EffectLog.NONE;
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.murmur.consensus.raft.RaftReplica;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.OpenTrees;
 import io.murmur.engine.keyspace.StoredKeys;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
@@ -58,6 +59,9 @@ final class NewestState {
     private long wallMillis;
 
     private long readIndex;
+
+    /// Whether the group has a change feed, so that commands must record their effects.
+    private boolean hasFeed;
 
     /// Creates the state without an overlay. The inherited entries must then be passed to [#inherit], in order.
     ///
@@ -125,6 +129,35 @@ final class NewestState {
 
     Workspace openWorkspace(boolean readsDisk, long bytesMax, GroupStep step) {
         return openWorkspace(openKeys(readsDisk, step), groupTime(step), bytesMax);
+    }
+
+    /// Returns a workspace for the leader's own rows, in which nothing fails or waits.
+    Workspace openUnlimitedWorkspace(GroupStep step) {
+        StoredKeys keys = new StoredKeys() {
+            @Override
+            public @Nullable Item find(Key key) {
+                return read(key, true);
+            }
+
+            @Override
+            public boolean writesSinglePages() {
+                return true;
+            }
+
+            @Override
+            public @Nullable OpenTrees openTrees() {
+                return step.openTrees();
+            }
+        };
+        return new Workspace(keys, groupTime(step), settings.environment(), random, Long.MAX_VALUE);
+    }
+
+    boolean hasFeed() {
+        return hasFeed;
+    }
+
+    void setHasFeed(boolean exists) {
+        hasFeed = exists;
     }
 
     /// Returns a workspace without changes, which replaces that of an aborted command.

@@ -58,6 +58,7 @@ final class OperationExecutor {
     private final LockTable locks;
     private final Participant participant;
     private final Flushes flushes;
+    private final ChangeFeed feed;
     private final Cuts cuts;
 
     OperationExecutor(
@@ -68,7 +69,9 @@ final class OperationExecutor {
             KeyVersions versions,
             LockTable locks,
             Flushes flushes,
+            ChangeFeed feed,
             GroupSettings settings) {
+        this.feed = feed;
         this.raft = raft;
         this.engine = engine;
         this.rows = rows;
@@ -126,6 +129,7 @@ final class OperationExecutor {
                 newest.dependOn(safeguards.has(Safeguard.BARRIER_COVERS_LOG) ? raft.lastIndex() : 0);
                 yield Replies.OK;
             }
+            case GroupOperation.DescribeFeed _ -> feed.status(workspace);
             case GroupOperation.Cut(var command) -> {
                 newest.dependOn(locks.lastIndex());
                 yield cuts.execute(command, arrived.sequence(), workspace, step.now());

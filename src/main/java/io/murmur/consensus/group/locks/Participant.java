@@ -8,6 +8,8 @@ import io.murmur.consensus.group.message.TransactionId;
 import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.consensus.group.state.LockedRows;
 import io.murmur.consensus.group.state.StagedChanges;
+import io.murmur.engine.feed.Effects;
+import io.murmur.engine.feed.FeedRecorder;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
@@ -19,6 +21,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -158,7 +161,7 @@ public final class Participant {
             return new TimedVote(now, validUntilMillis, results).asReply();
         }
         // The results may depend on the time. Only lock the keys, and wait for a `PrepareAt` with the chosen time.
-        store(new Participation(step.header(), Participation.State.LOCKED, keys, StagedChanges.NONE), loggedWorkspace);
+        storeLocks(step.header(), keys, loggedWorkspace);
         return new TimedVote(now, validUntilMillis, Replies.NULL).asReply();
     }
 
@@ -187,7 +190,11 @@ public final class Participant {
 
     private static StagedChanges changesOf(DryRun dryRun) {
         dryRun.keys().lookups().report();
-        return StagedChanges.of(dryRun.keys().changes(), dryRun.keys().notices(), dryRun.read()::get);
+        return StagedChanges.of(
+                dryRun.keys().changes(),
+                dryRun.keys().notices(),
+                FeedRecorder.effectsOf(dryRun.keys()),
+                dryRun.read()::get);
     }
 
     /// Returns whether a row has to be locked. The pages of a collection and the rows that all keys share are never
@@ -231,8 +238,27 @@ public final class Participant {
                 staged.put(key, item);
             }
         });
-        StagedChanges remainingChanges = new StagedChanges(staged, changes.notices(), changes.changesKeySet());
+        StagedChanges remainingChanges =
+                new StagedChanges(staged, changes.notices(), changes.changesKeySet(), changes.effects());
         store(new Participation(header, Participation.State.PREPARED, keys, remainingChanges), loggedWorkspace);
+    }
+
+    /// Stores locks without a vote. With a change feed, the row has the earliest time that the transaction can get.
+    private void storeLocks(TransactionHeader header, List<Key> keys, Workspace loggedWorkspace) {
+        Effects none =
+                FeedRecorder.of(loggedWorkspace) == null ? null : new Effects(loggedWorkspace.wallMillis(), List.of());
+        var changes = new StagedChanges(Collections.emptyMap(), List.of(), false, none);
+        store(new Participation(header, Participation.State.LOCKED, keys, changes), loggedWorkspace);
+    }
+
+    private static void apply(Participation part, Workspace loggedWorkspace) {
+        loggedWorkspace.addChanges(part.changes().rows(), part.changes().notices());
+        FeedRecorder recorder = FeedRecorder.of(loggedWorkspace);
+        if (recorder != null
+                && (part.changes().effects() != null || !part.changes().rows().isEmpty())) {
+            recorder.commit(new FeedRecorder.Committed(
+                    part.id().toString(), part.changes().effects()));
+        }
     }
 
     private void store(Participation part, Workspace loggedWorkspace) {
@@ -262,15 +288,21 @@ public final class Participant {
         }
         // Delete the keys that were found expired now, whether or not the transaction commits.
         loggedWorkspace.addChanges(keys.changes(), keys.notices());
+        if (loggedWorkspace.effects() instanceof FeedRecorder logged
+                && keys.effects() instanceof FeedRecorder expired) {
+            logged.addAll(expired.effects());
+        }
+        if (FeedRecorder.of(loggedWorkspace) != null) {
+            // This entry tells the coordinator to record effects, whatever it knows of the settings.
+            rows.put(HiddenKeys.FEED, null);
+        }
         if (step.writes()) {
             // Reserve page numbers now, so that the coordinator can create pages without asking this group again.
             long lastPageNumber =
                     new Pages(loggedWorkspace, HiddenKeys.LAST_PAGE).allocateNumbers(TransactionStep.PAGE_NUMBERS);
             rows.put(HiddenKeys.LAST_PAGE, Pages.encodeCounter(lastPageNumber));
         }
-        store(
-                new Participation(step.header(), Participation.State.LOCKED, lockedKeys, StagedChanges.NONE),
-                loggedWorkspace);
+        storeLocks(step.header(), lockedKeys, loggedWorkspace);
         return new LockedRows(keys.wallMillis(), rows).asReply();
     }
 
@@ -299,6 +331,8 @@ public final class Participant {
                 .anyMatch(key -> !HiddenKeys.isHidden(key)
                         && loggedWorkspace.environment().isReserved(key))) {
             throw new Aborted("TRYAGAIN", "the namespace of a key is being changed; nothing was done");
+        } else if (changes.effects() == null && FeedRecorder.of(loggedWorkspace) != null) {
+            throw new Aborted("TRYAGAIN", "the change feed is being switched on; nothing was done");
         }
         vote(part.header(), part.keys(), changes, loggedWorkspace);
         return TransactionStep.PREPARED;
@@ -311,7 +345,7 @@ public final class Participant {
         if (part != null && part.state() == Participation.State.COMMITTED) {
             return TransactionStep.COMMITTED;
         } else if (part != null && part.state() == Participation.State.PREPARED && isCommit) {
-            loggedWorkspace.addChanges(part.changes().rows(), part.changes().notices());
+            apply(part, loggedWorkspace);
             store(
                     new Participation(part.header(), Participation.State.COMMITTED, List.of(), StagedChanges.NONE),
                     loggedWorkspace);
@@ -337,7 +371,7 @@ public final class Participant {
         Participation part = locks.find(id);
         if (part != null && part.state() != Participation.State.COMMITTED) {
             if (isCommit) {
-                loggedWorkspace.addChanges(part.changes().rows(), part.changes().notices());
+                apply(part, loggedWorkspace);
             }
             loggedWorkspace.write(locks.rowKeyOf(id), null);
         }

@@ -22,7 +22,7 @@ public record FlushStep(Kind kind, long token, long argument) implements GroupOp
         BEGIN,
         /// Refuses new transactions across groups until [#MARK], and waits until the open ones have ended.
         HOLD,
-        /// Marks all keys that exist now as old.
+        /// Marks all keys that exist now as old. The argument identifies the flush in change feeds.
         MARK,
         /// Deletes one page of old keys, starting at the hash in the argument. Replies with the number of deleted
         /// keys and, unless the flush is complete, with the hash at which the next page starts.

@@ -4,6 +4,8 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
+import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -17,13 +19,24 @@ import java.util.Set;
 /// @param prepared the transactions that the group has prepared, but not yet committed or aborted
 /// @param committed the transactions that the group has committed and still remembers. Only a transaction's home
 ///     group, which stores the decision, lists it here
+/// @param stream the stream of the group's change feed, or empty if it has none
+/// @param position the last entry of that stream whose change the rows have
 public record FrozenGroup(
-        long mark, long wallMillis, long lastToken, List<TransactionId> prepared, List<TransactionId> committed) {
+        long mark,
+        long wallMillis,
+        long lastToken,
+        List<TransactionId> prepared,
+        List<TransactionId> committed,
+        String stream,
+        String position) {
 
     public Reply asReply() {
         BytesWriter out = new BytesWriter(0).i64(mark).i64(wallMillis).i64(lastToken);
         writeIds(prepared, out);
         writeIds(committed, out);
+        if (!stream.isEmpty()) {
+            out.bytes(Value.of(stream).bytes()).bytes(Value.of(position).bytes());
+        }
         return Reply.bulk(out.toByteArray());
     }
 
@@ -40,7 +53,22 @@ public record FrozenGroup(
                 in.i64(),
                 in.i64(),
                 StepFormat.readList(in, TransactionId::readFrom),
-                StepFormat.readList(in, TransactionId::readFrom));
+                StepFormat.readList(in, TransactionId::readFrom),
+                readText(in),
+                readText(in));
+    }
+
+    /// Returns the transactions in an argument of [#commitArgumentsOf], as a change feed names them.
+    public static List<String> namesIn(Value commitArgument) {
+        List<String> names = new ArrayList<>();
+        for (BytesReader in = new BytesReader(commitArgument.bytes()); !in.isAtEnd(); ) {
+            names.add(TransactionId.readFrom(in).toString());
+        }
+        return names;
+    }
+
+    private static String readText(BytesReader in) {
+        return in.isAtEnd() ? "" : new String(in.bytes(), StandardCharsets.UTF_8);
     }
 
     /// Returns the argument of [CutStep#COMMIT] for each group of a cut. The argument lists the transactions that are

@@ -18,6 +18,7 @@ public sealed interface GroupOperation
                 GroupOperation.Walk,
                 GroupOperation.Cut,
                 GroupOperation.Barrier,
+                GroupOperation.DescribeFeed,
                 FlushStep,
                 TransactionStep,
                 CrossGroup {
@@ -74,6 +75,9 @@ public sealed interface GroupOperation
     /// began. The index of an ordinary read includes only what that read has seen. Clients cannot send it.
     record Barrier() implements GroupOperation {}
 
+    /// The part of `KV.CHANGES` for one group. The reply is a `FeedStatus`.
+    record DescribeFeed() implements GroupOperation {}
+
     /// Returns the commands of the operation. Every operation except a [TransactionStep] is sent between nodes in
     /// this form.
     default List<Request> commands() {
@@ -83,6 +87,7 @@ public sealed interface GroupOperation
             case Watch(var command) -> List.of(command);
             case Cut(var command) -> List.of(command);
             case Barrier _ -> List.of(Request.of("KV.BARRIER"));
+            case DescribeFeed _ -> List.of(Request.of("KV.CHANGES"));
             case TransactionStep.Prepare prepare -> prepare.part().commands();
             case TransactionStep.PrepareAt prepare -> prepare.part().commands();
             case TransactionStep.Read read -> read.part().commands();
@@ -133,6 +138,8 @@ public sealed interface GroupOperation
             return FlushStep.of(command);
         } else if (command.is(0, "KV.BARRIER")) {
             return new Barrier();
+        } else if (command.is(0, "KV.CHANGES")) {
+            return new DescribeFeed();
         } else if (command.is(0, "KV.LIST") && command.size() == 4) {
             return new ListKeys(command.number(1), command.number(2), command.number(3));
         } else if (command.is(0, "KV.COUNT") && command.size() == 3) {

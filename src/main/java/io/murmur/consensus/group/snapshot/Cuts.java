@@ -13,10 +13,12 @@ import io.murmur.consensus.group.message.TransactionStep;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.engine.CommandDefect;
 import io.murmur.engine.keyspace.Aborted;
+import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
@@ -137,7 +139,7 @@ public final class Cuts {
             case KEEP -> Replies.OK;
             // A repeated HOLD returns the mark of the first one.
             case HOLD -> Reply.number((cut == null ? startHold(id, keys, now) : cut).mark);
-            case FREEZE -> freeze(requireCut(cut), keys.wallMillis(), now);
+            case FREEZE -> freeze(requireCut(cut), keys, now);
             case COMMIT -> commit(requireCut(cut), new BytesReader(argument));
             case PAGE -> page(requireCut(cut), after, Key.ALL_DATABASES);
             case FENCES -> page(requireCut(cut), after, HiddenKeys.FENCE_DATABASES);
@@ -177,18 +179,25 @@ public final class Cuts {
         return new Aborted(CutStep.LOST, "the group has a new leader, or the backup was too slow");
     }
 
-    private Reply freeze(Cut cut, long wallMillis, Now now) {
+    private Reply freeze(Cut cut, Workspace keys, Now now) {
         if (cut.rows == null) {
             FrozenRows rows = freezeNewest.get();
             cut.rows = rows;
             cut.openTransactions = locks.participations();
             cut.expiryNanos = now.nanosAfterMillis(IDLE_TIMEOUT_MILLIS);
+            FeedSettings feed = rows.find(HiddenKeys.FEED) == null
+                    ? null
+                    : keys.environment().feed();
             cut.freezeReply = new FrozenGroup(
                             cut.mark,
-                            wallMillis,
+                            keys.wallMillis(),
                             Pages.decodeCounter(rows.find(HiddenKeys.LAST_TOKEN)),
                             transactionIdsIn(cut, Participation.State.PREPARED),
-                            transactionIdsIn(cut, Participation.State.COMMITTED))
+                            transactionIdsIn(cut, Participation.State.COMMITTED),
+                            feed == null ? "" : feed.stream(),
+                            feed == null
+                                    ? ""
+                                    : new FeedStream(new Workspace(rows::find, Long.MIN_VALUE)).lastPosition())
                     .asReply();
         }
         return cut.freezeReply;

@@ -13,9 +13,13 @@ import org.jspecify.annotations.Nullable;
 /// @param history null unless the request asked for it
 public record ClusterDocument(
         @Nullable Double lastBackupAgeSeconds,
+        @Nullable Restorable restorable,
         List<Node> nodes,
         @Nullable Namespaces namespaces,
         @Nullable History history) {
+
+    /// The period in which a continuous backup can restore every moment.
+    public record Restorable(double oldestAgeSeconds, double newestAgeSeconds) {}
 
     /// The release and the current load of a member. The release of an unreachable member is the last known one.
     ///

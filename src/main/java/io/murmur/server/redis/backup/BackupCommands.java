@@ -4,6 +4,7 @@ import io.murmur.capacity.SizeLimit;
 import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.NamespaceKind;
+import io.murmur.cluster.namespace.Retention;
 import io.murmur.consensus.group.message.CutStep;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.message.GroupOperation;
@@ -47,21 +48,20 @@ public final class BackupCommands {
     private final ServerFacts server;
     private final AccessLog accessLog;
     private final @Nullable GroupQueries queries;
-    private final Runnable onBackupComplete;
+    private final BackupListener listener;
 
     /// @param queries null if the node runs no Raft or Paxos groups
-    /// @param onBackupComplete called when a client reports that a backup is complete
     public BackupCommands(
             DataDependencies dependencies,
             ServerFacts server,
             AccessLog accessLog,
             @Nullable GroupQueries queries,
-            Runnable onBackupComplete) {
+            BackupListener listener) {
         this.dependencies = dependencies;
         this.server = server;
         this.accessLog = accessLog;
         this.queries = queries;
-        this.onBackupComplete = onBackupComplete;
+        this.listener = listener;
     }
 
     /// Registers the handlers of the subcommands.
@@ -76,9 +76,14 @@ public final class BackupCommands {
                 .serve("KV.BACKUP RAISE", requireAllKeys(this::raise))
                 .serve("KV.BACKUP SCRIPTS", requireAllKeys(this::scripts))
                 .serveExclusively("KV.BACKUP FUNCTIONS", requireAllKeys(call -> functions(call, registry)))
+                .serve("KV.BACKUP COVERS", requireAllKeys(call -> {
+                    listener.onRestorable(
+                            call.request().number(2), call.request().number(3));
+                    call.answer(Replies.OK);
+                }))
                 .serve("KV.BACKUP DONE", requireAllKeys(call -> {
                     accessLog.recordAction(call.session(), "backup is complete");
-                    onBackupComplete.run();
+                    listener.onBackupComplete();
                     call.answer(Replies.OK);
                 }));
     }
@@ -120,7 +125,7 @@ public final class BackupCommands {
                                 new Reply.Array(groupsOf(namespace).stream()
                                         .map(group -> Reply.number(group.number()))
                                         .toList()),
-                                Reply.texts(limitSettingsOf(namespace.limit()))))
+                                Reply.texts(limitSettingsOf(namespace.limit(), namespace.changes()))))
                         .toList()),
                 Reply.number(server.cluster().hasFenceBackups() ? 1 : 0)));
     }
@@ -141,8 +146,12 @@ public final class BackupCommands {
         return settings;
     }
 
-    private static List<String> limitSettingsOf(SizeLimit limit) {
+    private static List<String> limitSettingsOf(SizeLimit limit, Retention changes) {
         List<String> settings = new ArrayList<>();
+        if (changes.isOn()) {
+            settings.add("changes=" + changes.durationWord());
+            settings.add("changes-max=" + changes.bytesMax());
+        }
         if (limit.isSet()) {
             settings.add("size-max=" + limit.bytesMax());
         }

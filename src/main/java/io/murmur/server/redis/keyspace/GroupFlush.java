@@ -18,6 +18,7 @@ import io.murmur.shard.GroupPlan;
 import java.util.ArrayDeque;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 
 /// The first step of `FLUSHDB` and `FLUSHALL`: asks the Raft and Paxos groups to delete their keys page by page.
@@ -50,6 +51,9 @@ final class GroupFlush implements FlushCoordinator.Host {
     private final ArrayDeque<Page> pages = new ArrayDeque<>();
     private FlushCoordinator.Outcome raftEnding = FlushCoordinator.Outcome.FAILED;
     private int inFlight;
+    /// Identifies this flush in change feeds.
+    private final long id = ThreadLocalRandom.current().nextLong();
+
     private long deletedKeys;
     private boolean mayHaveDeletedMore;
 
@@ -74,7 +78,7 @@ final class GroupFlush implements FlushCoordinator.Host {
                         (2 << lastDatabase) - (1 << firstDatabase),
                         this,
                         Safeguards.ALL)
-                .begin();
+                .begin(id);
     }
 
     private boolean isRaft(GroupId group) {
@@ -111,7 +115,9 @@ final class GroupFlush implements FlushCoordinator.Host {
     }
 
     private void sendPage(Page page) {
-        Request command = Request.of(ListingCommands.FLUSH_PAGE, Long.toString(page.fromHash()));
+        Request command = isRaft(page.group())
+                ? Request.ofWords(ListingCommands.FLUSH_PAGE, page.fromHash(), id)
+                : Request.ofWords(ListingCommands.FLUSH_PAGE, page.fromHash());
         submit(
                 page.group(),
                 page.database(),

@@ -1,0 +1,137 @@
+package io.murmur.client;
+
+import io.murmur.client.data.Change;
+import io.murmur.client.reply.Reply;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/// Follows the change feed of a namespace, across its groups and through failovers. Not thread-safe.
+///
+/// ```java
+/// ChangeFeed feed = client.changes("orders", storedPosition);
+/// while (true) {
+///     feed.poll(Duration.ofSeconds(5)).forEach(index::apply);
+///     store(feed.position());
+/// }
+/// ```
+///
+/// The changes of one key arrive in order. A transaction arrives whole within each group.
+public final class ChangeFeed {
+
+    /// The position before the oldest change that the feed still has.
+    public static final String OLDEST = "0";
+
+    private static final int PAGE_ENTRIES = 1_000;
+    private static final long PAUSE_MILLIS_MIN = 10;
+    private static final long PAUSE_MILLIS_MAX = 320;
+
+    private final MurmurClient client;
+    private final List<String> streams = new ArrayList<>();
+    private List<String> ids = new ArrayList<>();
+    private int pageEntries = PAGE_ENTRIES;
+
+    /// @param position null for the present
+    ChangeFeed(MurmurClient client, String namespace, @Nullable String position) {
+        this.client = client;
+        for (Reply stream : client.call("KV.CHANGES", namespace).asList()) {
+            Map<String, Reply> status = stream.asMap();
+            streams.add(String.valueOf(status.get("stream")));
+            ids.add(String.valueOf(status.get(position == null ? "last" : "first")));
+        }
+        if (position != null && !position.equals(OLDEST)) {
+            ids = List.of(position.strip().split(",", -1));
+        }
+        if (ids.size() != streams.size() || !ids.stream().allMatch(id -> id.matches("[0-9]+-[0-9]+"))) {
+            throw new IllegalArgumentException("this is not a position in the change feed of " + namespace);
+        }
+    }
+
+    /// Returns the position after the changes that [#poll] has returned, for [MurmurClient#changes(String, String)].
+    public String position() {
+        return String.join(",", ids);
+    }
+
+    /// Returns the next changes, or none if there are none within `wait`. After an exception the position is unchanged,
+    /// so the call can be repeated.
+    ///
+    /// @throws NotExecutedException with the code `TRIMMED` if changes are missing, because the position is too old
+    public List<Change> poll(Duration wait) throws InterruptedException {
+        long deadlineNanos = System.nanoTime() + wait.toNanos();
+        long pauseMillis = PAUSE_MILLIS_MIN;
+        while (true) {
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
+            // Blocking on the streams of a spread namespace would take a connection for each.
+            List<Change> changes = readAll(streams.size() == 1 ? leftMillis : 0);
+            if (!changes.isEmpty() || leftMillis <= 0 || streams.size() == 1) {
+                return changes;
+            }
+            TimeUnit.MILLISECONDS.sleep(Math.min(pauseMillis, leftMillis));
+            pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+        }
+    }
+
+    private List<Change> readAll(long blockMillis) {
+        List<CompletableFuture<Reply>> pages = new ArrayList<>();
+        for (int i = 0; i < streams.size() && streams.size() > 1; i++) {
+            pages.add(client.async().call(request(i, ids.get(i), 0)));
+        }
+        List<Change> changes = new ArrayList<>();
+        List<String> reached = new ArrayList<>(ids);
+        for (int i = 0; i < streams.size(); i++) {
+            Reply page = pages.isEmpty()
+                    ? null
+                    : pages.get(i).exceptionally(failure -> null).join();
+            boolean isInTransaction = true;
+            while (isInTransaction) {
+                List<Reply> entries = entriesOf(page == null ? read(i, reached.get(i), blockMillis) : page);
+                isInTransaction = false;
+                for (Reply entry : entries) {
+                    Map<String, Reply> fields = entry.asList().get(1).asMap();
+                    changes.add(new Change(fields));
+                    reached.set(i, entry.asList().get(0).toString());
+                    isInTransaction = fields.containsKey("tx") && !fields.containsKey("end");
+                }
+                page = null;
+            }
+        }
+        ids = reached;
+        pageEntries = Math.min(PAGE_ENTRIES, pageEntries + 1);
+        return changes;
+    }
+
+    private Reply read(int stream, String id, long blockMillis) {
+        while (true) {
+            try {
+                return client.call(request(stream, id, blockMillis));
+            } catch (NotExecutedException refused) {
+                if (!refused.errorCode().equals("TOOLARGE") || pageEntries == 1) {
+                    throw refused;
+                }
+                pageEntries = Math.max(1, pageEntries / 8);
+            }
+        }
+    }
+
+    private Object[] request(int stream, String id, long blockMillis) {
+        int count = Math.max(1, Math.min(pageEntries, 16 * PAGE_ENTRIES / streams.size()));
+        return blockMillis > 0
+                ? new Object[] {"XREAD", "COUNT", count, "BLOCK", blockMillis, "STREAMS", streams.get(stream), id}
+                : new Object[] {"XREAD", "COUNT", count, "STREAMS", streams.get(stream), id};
+    }
+
+    /// The reply has one stream, as a map in RESP3 and as a list of pairs in RESP2.
+    private static List<Reply> entriesOf(Reply page) {
+        if (page.isNull()) {
+            return List.of();
+        }
+        return (page.type() == Reply.Type.MAP ? page : page.asList().get(0))
+                .asList()
+                .get(1)
+                .asList();
+    }
+}

@@ -1,0 +1,66 @@
+package io.murmur.engine.keyspace;
+
+import io.murmur.machine.Key;
+import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
+import io.murmur.resp.FeedNames;
+import java.util.Arrays;
+import java.util.List;
+
+/// Leads the commands of clients from the name of a change feed to its hidden row. Because the row is hidden, listings,
+/// flushes, eviction, size limits and backups all skip it.
+final class FeedAccess {
+
+    private static final List<String> COMMANDS = List.of(
+            "xread",
+            "xreadgroup",
+            "xrange",
+            "xrevrange",
+            "xlen",
+            "xinfo",
+            "xpending",
+            "xack",
+            "xclaim",
+            "xautoclaim",
+            "xgroup",
+            "type",
+            "exists",
+            "ttl",
+            "pttl",
+            "memory");
+
+    private FeedAccess() {}
+
+    /// Returns the row that a command means by `key`.
+    static Key rowOf(Key key, byte[] name, Invocation call) {
+        String prefix = FeedNames.prefixIn(name);
+        Workspace workspace = call.workspace();
+        FeedSettings feed = prefix == null ? null : workspace.environment().feed();
+        if (feed == null) {
+            return key;
+        } else if (!FeedNames.prefixOf(feed.namespace()).equals(prefix)) {
+            if ("default:".equals(prefix) && call.name().startsWith("xread") && !workspace.has(key)) {
+                throw new CommandError(
+                        "the change feed of the namespace default has no prefix; KV.CHANGES lists its streams");
+            }
+            return key;
+        } else if (workspace.isAcrossGroups()) {
+            throw new Aborted("CROSSSLOT", "read each stream of a change feed by itself; nothing was done");
+        }
+        boolean exists = workspace.has(HiddenKeys.FEED);
+        if (!exists && workspace.has(key)) {
+            // This key keeps the feed from starting, so clients must be able to delete it.
+            return key;
+        } else if (!Arrays.equals(name, Value.of(feed.stream()).bytes())) {
+            throw new CommandError(
+                    "the change feed has no such stream; KV.CHANGES " + feed.namespace() + " lists its streams");
+        } else if (!COMMANDS.contains(call.name())) {
+            throw new CommandError(
+                    "the key is a change feed, which only stream commands can read, and only Murmur can change");
+        } else if (!exists) {
+            throw new Aborted(
+                    "TRYAGAIN", "the change feed has not started; KV.CHANGES " + feed.namespace() + " shows why");
+        }
+        return HiddenKeys.FEED;
+    }
+}

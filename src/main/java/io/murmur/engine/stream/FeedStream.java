@@ -1,0 +1,139 @@
+package io.murmur.engine.stream;
+
+import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.FeedSettings;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Workspace;
+import io.murmur.resp.CommandError;
+import java.util.ArrayList;
+import java.util.List;
+
+/// A mutable view of the stream of a change feed ([HiddenKeys#FEED]).
+///
+/// The second number of an entry's id counts the bytes of the feed up to that entry. The size of any range is thus the
+/// difference of two ids, and trimming reads none of the entries that it removes. The stream's greatest deleted id is
+/// the position before its oldest entry.
+public final class FeedStream {
+
+    private static final String TRIMMED = "TRIMMED";
+
+    /// Trimming removes this fraction more than it must, so that it is rare.
+    private static final int SLACK_DIVISOR = 16;
+
+    private final StoredStream stream;
+
+    public FeedStream(Workspace workspace) {
+        this.stream = new StoredStream(workspace, Elements.of(workspace, HiddenKeys.FEED, CollectionType.STREAM));
+    }
+
+    /// Replaces the feed by an empty one, in which no earlier position is valid.
+    public static FeedStream restart(Workspace workspace) {
+        long lastMillis = new FeedStream(workspace).stream.lastId.millis();
+        workspace.delete(HiddenKeys.FEED);
+        FeedStream feed = new FeedStream(workspace);
+        feed.stream.lastId = new EntryId(Math.max(lastMillis + 1, workspace.wallMillis()), 0);
+        feed.stream.deletedIdMax = feed.stream.lastId;
+        return feed;
+    }
+
+    /// Returns the position before the oldest entry.
+    public String firstPosition() {
+        return stream.deletedIdMax.text();
+    }
+
+    /// Returns the position after the newest entry.
+    public String lastPosition() {
+        return stream.lastId.text();
+    }
+
+    /// Appends an entry.
+    ///
+    /// @param bytes the size with which the entry counts, at least 1
+    public void append(long wallMillis, long bytes, List<byte[]> fields) {
+        EntryId id = new EntryId(Math.max(wallMillis, stream.lastId.millis()), stream.lastId.sequence() + bytes);
+        stream.lastId = id;
+        stream.entriesAdded++;
+        stream.put(id, fields);
+    }
+
+    /// Removes the entries that are too old, or exceed the size.
+    public void trim(FeedSettings settings, long wallMillis, boolean checksAge) {
+        long count = checksAge
+                ? stream.entries.rankOf(new EntryId(Math.max(0, wallMillis - settings.retentionMillis()), 0))
+                : 0;
+        long end = stream.lastId.sequence();
+        if (end - stream.deletedIdMax.sequence() > settings.bytesMax()) {
+            count = Math.max(count, countUpTo(end - settings.bytesMax() + settings.bytesMax() / SLACK_DIVISOR));
+        }
+        if (count > 0) {
+            stream.deletedIdMax = idAt(count - 1);
+            stream.removeOldest(count);
+        }
+    }
+
+    /// Returns the number of entries that end at or before a byte of the feed. The newest one never counts.
+    private long countUpTo(long offset) {
+        long low = 0;
+        long high = stream.entries.size() - 1;
+        while (low < high) {
+            long middle = (low + high) >>> 1;
+            if (idAt(middle).sequence() <= offset) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low;
+    }
+
+    private EntryId idAt(long rank) {
+        List<EntryId> found = new ArrayList<>(1);
+        stream.entries.visit(new Ranks(rank, rank + 1), (_, entry) -> found.add(EntryId.of(entry)));
+        return found.getFirst();
+    }
+
+    /// Returns the time of the oldest entry, or [Item#NEVER] if there is none.
+    public long oldestMillis() {
+        return stream.entries.size() == 0 ? Item.NEVER : idAt(0).millis();
+    }
+
+    public void save() {
+        stream.save();
+    }
+
+    static boolean isFeed(StoredStream stream) {
+        return stream.elements.key().equals(HiddenKeys.FEED) && stream.exists();
+    }
+
+    /// Returns the id after which a reader continues. In a feed, 0 stands for the position before the oldest entry.
+    ///
+    /// An id beyond the end passes, because a replica may be behind. It fails when entries follow that it is not
+    /// among.
+    ///
+    /// @throws CommandError if a reader of a feed would miss entries
+    static EntryId checkedPosition(StoredStream stream, EntryId id) {
+        if (!isFeed(stream) || id.equals(stream.deletedIdMax) || !id.isBefore(stream.lastId) || stream.contains(id)) {
+            return id;
+        } else if (id.equals(EntryId.MIN)) {
+            return stream.deletedIdMax;
+        }
+        throw trimmed(stream, id);
+    }
+
+    /// Refuses a range of a feed that begins among the trimmed entries, unless it begins with `-`.
+    static void checkRangeStart(StoredStream stream, EntryId first) {
+        if (isFeed(stream) && !first.equals(EntryId.MIN) && !stream.deletedIdMax.isBefore(first)) {
+            throw trimmed(stream, first);
+        }
+    }
+
+    private static CommandError trimmed(StoredStream stream, EntryId id) {
+        return new CommandError(
+                TRIMMED,
+                "the change feed does not have the position " + id.text() + ", so changes are missing. It begins after "
+                        + stream.deletedIdMax.text() + ". Read the keys again, and continue from a new position");
+    }
+}
