@@ -71,6 +71,7 @@ backup:
   schedule: "17 2 * * *"
   timeZone: ""
   suspend: false
+  follow: false
   keep: 14
   deadlineSeconds: 72000
   memory: 1Gi

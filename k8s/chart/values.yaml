@@ -157,6 +157,9 @@ backup:
   timeZone: ""
   # Stops the schedule. Jobs can still be started by hand.
   suspend: false
+  # Runs "backup follow", so that namespaces with a change feed can be restored to any moment. With a volume, all
+  # pods that use it must run on one node, unless the claim is ReadWriteMany.
+  follow: false
   # The number of backups to keep.
   keep: 14
   # A backup that hangs or stays pending is ended after this time, because it would prevent all later backups.
@@ -186,7 +189,7 @@ backup:
     annotations: {}
   # Further options for "backup create", "backup prune" and "restore", such as --s3-sse=aws:kms.
   targetArgs: []
-  # Further options for "backup create" only, such as --require-existing or --skip-namespace=cache.
+  # Further options for "backup create" and "backup follow" only, such as --require-existing or --skip-namespace=cache.
   createArgs: []
   # Additions to the pods that back up and restore.
   podLabels: {}

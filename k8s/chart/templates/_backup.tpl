@@ -24,7 +24,7 @@ metadata:
     {{- toYaml . | nindent 4 }}
   {{- end }}
 spec:
-  restartPolicy: Never
+  restartPolicy: {{ eq (index . 1) "follow" | ternary "Always" "Never" }}
   serviceAccountName: {{ quote $account }}
   automountServiceAccountToken: false
   {{- include "murmur.podSettings" $root | nindent 2 }}

@@ -46,6 +46,28 @@ spec:
           containers:
             {{- $container = dict "root" . "name" "restore" "args" $restore "connects" true }}
             {{- include "murmur.backupContainer" $container | nindent 12 }}
+{{- if $backup.follow }}
+---
+# Copies the change feeds to the backup target, every five seconds.
+apiVersion: apps/v1
+kind: Deployment
+metadata:
+  {{- include "murmur.metadata" (list . "-backup-follow") | nindent 2 }}
+spec:
+  replicas: 1
+  strategy:
+    type: Recreate
+  selector:
+    matchLabels:
+      app.kubernetes.io/instance: {{ quote .Release.Name }}
+      app.kubernetes.io/component: follow
+  template:
+    {{- include "murmur.backupPod" (list . "follow") | nindent 4 }}
+      containers:
+        {{- $follow := concat (list "backup" "follow" $target) $backup.createArgs }}
+        {{- $container = dict "root" . "name" "follow" "args" $follow "connects" true }}
+        {{- include "murmur.backupContainer" $container | nindent 8 }}
+{{- end }}
 {{- if not $backup.serviceAccount.existingName }}
 ---
 apiVersion: v1

@@ -22,7 +22,7 @@ spec:
             matchLabels:
               app.kubernetes.io/instance: {{ quote .Release.Name }}
             matchExpressions:
-              - {key: app.kubernetes.io/component, operator: In, values: [hook, test, backup, restore]}
+              - {key: app.kubernetes.io/component, operator: In, values: [hook, test, backup, restore, follow]}
       ports: [{port: 7378}, {port: 7379}, {port: 7380}]
     # Redis clients.
     - from:

@@ -256,6 +256,18 @@ final class ChartTest {
     }
 
     @Test
+    void followsChangeFeeds() throws IOException {
+        Release release = render("{backup: {enabled: true, follow: true}, namespaces: {default: {changes: 24h}}}");
+        String pod = Release.field(release.object("Deployment/murmur-backup-follow"), "spec", "template", "spec")
+                .toString();
+
+        assertTrue(
+                pod.contains("\"restartPolicy\":\"Always\"")
+                        && pod.contains("[\"backup\",\"follow\",\"/backup/murmur\""),
+                pod);
+    }
+
+    @Test
     void letsNodesLeaveBeforeARollback() throws IOException {
         Release release = render("nodes: 4");
         String job = "Job/murmur-prepare-rollback";

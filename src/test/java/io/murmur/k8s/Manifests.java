@@ -8,6 +8,7 @@ import io.kubernetes.client.openapi.models.V1ClusterRole;
 import io.kubernetes.client.openapi.models.V1ClusterRoleBinding;
 import io.kubernetes.client.openapi.models.V1ConfigMap;
 import io.kubernetes.client.openapi.models.V1CronJob;
+import io.kubernetes.client.openapi.models.V1Deployment;
 import io.kubernetes.client.openapi.models.V1Job;
 import io.kubernetes.client.openapi.models.V1NetworkPolicy;
 import io.kubernetes.client.openapi.models.V1PersistentVolumeClaim;
@@ -39,6 +40,7 @@ record Manifests(List<KubernetesObject> objects) {
             Map.entry("v1/PersistentVolumeClaim", V1PersistentVolumeClaim.class),
             Map.entry("batch/v1/CronJob", V1CronJob.class),
             Map.entry("apps/v1/StatefulSet", V1StatefulSet.class),
+            Map.entry("apps/v1/Deployment", V1Deployment.class),
             Map.entry("policy/v1/PodDisruptionBudget", V1PodDisruptionBudget.class),
             Map.entry("networking.k8s.io/v1/NetworkPolicy", V1NetworkPolicy.class),
             Map.entry("v1/Secret", V1Secret.class),
