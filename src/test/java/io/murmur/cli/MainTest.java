@@ -104,7 +104,7 @@ final class MainTest {
         assertEquals(ExitCode.USAGE, run("backup", "copy", folder.toString()));
         assertEquals(ExitCode.USAGE, run("backup", "copy", folder.toString(), "s3://bucket/copy"));
         assertEquals(ExitCode.USAGE, run("backup", "--verify", "a", "--to", "b"));
-        assertTrue(err.toString().contains("Give one of the commands create, list,"), err::toString);
+        assertTrue(err.toString().contains("Give one of the commands create, follow, list,"), err::toString);
     }
 
     @Test

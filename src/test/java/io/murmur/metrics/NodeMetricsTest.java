@@ -347,9 +347,11 @@ final class NodeMetricsTest {
     }
 
     @Test
-    void showsBackupsInOneSeries() {
+    void showsBackupsInThreeSeries() {
         assertSample("murmur_backup_age_seconds", 86);
-        assertEquals(1, seriesOf(name -> name.startsWith("murmur_backup_")));
+        assertSample("murmur_backup_oldest_moment_age_seconds", 87);
+        assertSample("murmur_backup_newest_moment_age_seconds", 88);
+        assertEquals(3, seriesOf(name -> name.startsWith("murmur_backup_")));
     }
 
     @Test

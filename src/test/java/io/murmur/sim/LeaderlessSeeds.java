@@ -78,7 +78,7 @@ enum LeaderlessSeeds {
             "AdditionsAreCounted.answers", 71L,
             "AdditionsAreCounted.gone", 71L,
             "AdditionsAreCounted.refusals", 71L,
-            "ElementsMatchWrites.replaced", 80L,
+            "ElementsMatchWrites.replaced", 55L,
             "RefusedMeansNotExecuted.takenBack", 149L,
             "RepliesMatchSerialOrder.changes", 7L,
             "RepliesMatchSerialOrder.increments", 1L);

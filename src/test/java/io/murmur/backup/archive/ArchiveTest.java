@@ -196,8 +196,8 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("contains files that are not backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 5\nwho knows");
-        assertFails("has backup format 5", this::open);
+        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 6\nwho knows");
+        assertFails("has backup format 6", this::open);
     }
 
     @Test
