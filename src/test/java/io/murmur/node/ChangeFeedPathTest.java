@@ -206,6 +206,18 @@ final class ChangeFeedPathTest {
     }
 
     @Test
+    void reportsAnExpiryEvenIfTheKeyIsOnlyOverwritten() throws Exception {
+        ChangeFeed feed = client.changes("feed");
+        ask("SET feed:over old PX 1");
+        mark();
+        mark();
+        ask("SET feed:over new");
+        assertEquals(
+                "[expired DEL feed:over, write SET feed:over new]",
+                take(feed, 3).subList(1, 3).toString());
+    }
+
+    @Test
     void isHiddenAndReadOnlyButHasConsumerGroups() throws Exception {
         assertSays("only Murmur can change", ask("XADD feed:__changes__ * a b"));
         assertSays("only Murmur can change", ask("DEL feed:__changes__"));

@@ -2,6 +2,7 @@ package io.murmur.backup.archive;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.machine.Value;
 import java.util.List;
 
 /// Consecutive entries of one stream of a change feed.
@@ -11,14 +12,13 @@ import java.util.List;
 /// @param completeMillis all changes of the stream up to this time are at or before `to`
 public record FeedPage(String stream, String from, String to, long completeMillis, List<Entry> entries) {
 
-    /// An id, and each name of a field followed by its value.
-    public record Entry(String id, List<byte[]> fields) {
+    /// @param stored the result of `FeedEntry.toStored`
+    public record Entry(String id, Value stored) {
+        private static final int OVERHEAD_BYTES = 128;
 
+        /// Returns the approximate memory.
         public long bytes() {
-            return id.length()
-                    + fields.stream()
-                            .mapToLong(field -> field.length + Long.BYTES)
-                            .sum();
+            return OVERHEAD_BYTES + (long) stored.length();
         }
     }
 
@@ -29,7 +29,7 @@ public record FeedPage(String stream, String from, String to, long completeMilli
             ManifestFormat.list(
                     out.i64(page.completeMillis),
                     page.entries,
-                    entry -> ManifestFormat.list(ManifestFormat.text(out, entry.id), entry.fields, out::bytes));
+                    entry -> ManifestFormat.text(out, entry.id).shared(entry.stored.bytes()));
         });
         return out.toByteArray();
     }
@@ -46,9 +46,7 @@ public record FeedPage(String stream, String from, String to, long completeMilli
                         ManifestFormat.text(in),
                         ManifestFormat.text(in),
                         in.i64(),
-                        ManifestFormat.list(
-                                in,
-                                _ -> new Entry(ManifestFormat.text(in), ManifestFormat.list(in, BytesReader::bytes)))));
+                        ManifestFormat.list(in, _ -> new Entry(ManifestFormat.text(in), Value.ofOwned(in.bytes())))));
         in.expectEnd();
         return pages;
     }

@@ -1,7 +1,7 @@
 package io.murmur.backup.changes;
 
 import io.murmur.backup.archive.FeedPosition;
-import io.murmur.engine.feed.FeedEntry;
+import io.murmur.engine.stream.FeedEntry;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.HashSet;

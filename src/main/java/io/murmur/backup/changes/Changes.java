@@ -2,10 +2,10 @@ package io.murmur.backup.changes;
 
 import io.murmur.backup.archive.FeedPage;
 import io.murmur.backup.archive.FeedPosition;
-import io.murmur.engine.feed.FeedEntry;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.lock.LockCommands;
+import io.murmur.engine.stream.FeedEntry;
 import io.murmur.resp.Request;
 import io.murmur.tool.CommandFailed;
 import java.io.BufferedInputStream;
@@ -103,7 +103,8 @@ final class Changes {
                 break;
             }
             List<FeedPage.Entry> fresh = entries.subList(known, entries.size());
-            fresh.forEach(entry -> note(page.stream(), FeedEntry.of(entry.fields())));
+            fresh.forEach(entry ->
+                    note(page.stream(), FeedEntry.ofStored(entry.stored().bytes())));
             added.add(new FeedPage(page.stream(), position, page.to(), page.completeMillis(), fresh));
             positions.put(page.stream(), page.to());
             completeMillis.merge(page.stream(), page.completeMillis(), Math::max);
@@ -164,8 +165,8 @@ final class Changes {
 
     private void visit(FeedPage page, Visitor visitor) throws CommandFailed {
         FeedPosition start = Objects.requireNonNull(starts.get(page.stream()));
-        for (FeedPage.Entry stored : page.entries()) {
-            FeedEntry entry = FeedEntry.of(stored.fields());
+        for (FeedPage.Entry next : page.entries()) {
+            FeedEntry entry = FeedEntry.ofStored(next.stored().bytes());
             if (!start.included().contains(entry.transaction())) {
                 visitor.visit(start, entry);
             }

@@ -3,8 +3,9 @@ package io.murmur.backup.changes;
 import io.murmur.backup.archive.FeedPage;
 import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.load.TargetSession;
-import io.murmur.engine.feed.FeedEntry;
 import io.murmur.engine.feed.FeedStatus;
+import io.murmur.engine.stream.FeedEntry;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
@@ -53,7 +54,7 @@ public final class LiveFeed {
         }
         List<FeedPage.Entry> entries = from.equals(status.last()) ? List.of() : entriesAfter(status, from);
         for (FeedPage.Entry entry : entries) {
-            long millis = FeedEntry.millisIn(entry.fields());
+            long millis = FeedEntry.millisIn(entry.stored().bytes());
             if (millis <= earlierMillis || millis > status.nowMillis()) {
                 throw new FeedGap("the time of the cluster has gone back");
             }
@@ -82,11 +83,10 @@ public final class LiveFeed {
         for (Reply stream : Resp.elements(reply)) {
             for (Reply entry : Resp.elements(Resp.elements(stream).getLast())) {
                 List<Reply> parts = Resp.elements(entry);
-                entries.add(new FeedPage.Entry(
-                        Resp.text(parts.getFirst()),
-                        Resp.elements(parts.getLast()).stream()
-                                .map(field -> ((Reply.Bulk) field).bytes())
-                                .toList()));
+                FeedEntry change = FeedEntry.of(Resp.elements(parts.getLast()).stream()
+                        .map(field -> ((Reply.Bulk) field).bytes())
+                        .toList());
+                entries.add(new FeedPage.Entry(Resp.text(parts.getFirst()), Value.ofOwned(change.toStored())));
             }
         }
         if (entries.isEmpty()) {

@@ -8,7 +8,7 @@ import io.murmur.backup.archive.FeedSegment;
 import io.murmur.backup.archive.KeyReader;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.encoding.rdb.DumpedKey;
-import io.murmur.engine.feed.FeedEntry;
+import io.murmur.engine.stream.FeedEntry;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;

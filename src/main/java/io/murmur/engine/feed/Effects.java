@@ -2,6 +2,7 @@ package io.murmur.engine.feed;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.engine.stream.Effect;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -11,6 +11,7 @@ import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.lock.LockCommands;
+import io.murmur.engine.stream.Effect;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Request;

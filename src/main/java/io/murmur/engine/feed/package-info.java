@@ -1,5 +1,5 @@
 /// The change feed of a Raft group (`src/docs/internals/changes.md`). [FeedRecorder] turns what commands report into
-/// [Effect]s, and [FeedEntry] is their form in the stream, which `stream.FeedStream` stores.
+/// effects, which `stream.FeedStream` stores.
 @NullMarked
 package io.murmur.engine.feed;
 

@@ -472,14 +472,21 @@ public final class Elements {
     }
 
     private int leafBytesMax() {
+        if (type == CollectionType.STREAM && key.equals(HiddenKeys.FEED)) {
+            return Page.FEED_LEAF_BYTES_MAX;
+        }
         return type == CollectionType.LIST ? Page.LIST_LEAF_BYTES_MAX : Page.LEAF_BYTES_MAX;
     }
 
     void splitIfOverfull(Page parent, int at) {
+        splitIfOverfull(parent, at, leafBytesMax());
+    }
+
+    private void splitIfOverfull(Page parent, int at, int bytesMax) {
         Page page = read(parent, at);
-        while (page.isOverfull(leafBytesMax())) {
+        while (page.isOverfull(bytesMax)) {
             parent.splitChild(at);
-            splitIfOverfull(parent, at + 1);
+            splitIfOverfull(parent, at + 1, bytesMax);
         }
     }
 
@@ -689,7 +696,7 @@ public final class Elements {
             newRoot.addChild(0, EMPTY_BYTES, root);
             newRoot.count = root.count;
             root = newRoot;
-            splitIfOverfull(newRoot, 0);
+            splitIfOverfull(newRoot, 0, Math.min(leafBytesMax(), Page.ROOT_BYTES_MAX));
         }
         while (root.childCount() == 1) {
             root = read(root, 0);

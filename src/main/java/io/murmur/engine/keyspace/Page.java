@@ -27,12 +27,15 @@ final class Page {
     /// Lists have larger leaves, and so fewer rows. They mostly change at their ends, where many commands share a leaf.
     static final int LIST_LEAF_BYTES_MAX = 1_024;
 
+    /// A change feed only grows at its end, by whole batches, and each row costs every replica a checkpoint.
+    static final int FEED_LEAF_BYTES_MAX = 8 << 10;
+
     private static final int LEAF_ELEMENTS_MAX = 32;
     private static final int CHILDREN_MAX = 32;
 
-    // A collection stays in the row of its key until it exceeds one of these limits. Neither may be below the limit of
-    // a leaf, because the root is then split into leaves.
-    private static final int ROOT_BYTES_MAX = 1_024;
+    // A collection stays in the row of its key until it exceeds one of these limits. The root is then split into
+    // leaves, none of which exceeds them.
+    static final int ROOT_BYTES_MAX = 1_024;
     private static final int ROOT_ELEMENTS_MAX = 64;
 
     /// The approximate memory of the objects and small arrays of a page.

@@ -41,6 +41,11 @@ public interface StoredKeys {
         return true;
     }
 
+    /// Returns false if a key is known to have neither expired by `wallMillis` nor been flushed, without reading it.
+    default boolean mayHaveEnded(Key key, long wallMillis) {
+        return true;
+    }
+
     /// Returns whether a flush that is in progress has yet to delete this existing key. If so, a lookup deletes the
     /// key.
     default boolean isFlushed(Key key) {

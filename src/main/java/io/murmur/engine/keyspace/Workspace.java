@@ -255,10 +255,10 @@ public final class Workspace {
 
     /// Replaces the item of a key. If the new item has already expired, the next lookup deletes it.
     public void put(Key key, Item item) {
-        // Reading the old item may cost a disk access. It is needed only to free its pages or to publish an event.
+        // Reading the old item may cost a disk access. It is needed only to free its pages or to report its end.
         boolean needsOldItem = stored.mayHavePages(key)
                 || changes.containsKey(key)
-                || effects.needsRemovals()
+                || (effects.needsRemovals() && stored.mayHaveEnded(key, wallMillis))
                 || environment.wantsEvents(Notice.EXPIRED)
                 || environment.wantsEvents(Notice.NEW);
         if (needsOldItem && !delete(key)) {

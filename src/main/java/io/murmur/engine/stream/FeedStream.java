@@ -1,6 +1,7 @@
 package io.murmur.engine.stream;
 
 import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.CollectionType;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.FeedSettings;
@@ -50,13 +51,15 @@ public final class FeedStream {
     }
 
     /// Appends an entry.
-    ///
-    /// @param bytes the size with which the entry counts, at least 1
-    public void append(long wallMillis, long bytes, List<byte[]> fields) {
+    public void append(long wallMillis, FeedEntry entry) {
+        // The deletions of a flush must not push out the history that undoes them.
+        long bytes = entry.effect().cause() == Cause.FLUSHED
+                ? 1
+                : FeedEntry.OVERHEAD_BYTES + entry.effect().bytes();
         EntryId id = new EntryId(Math.max(wallMillis, stream.lastId.millis()), stream.lastId.sequence() + bytes);
         stream.lastId = id;
         stream.entriesAdded++;
-        stream.put(id, fields);
+        stream.entries.put(id.bytes(), entry.toStored());
     }
 
     /// Removes the entries that are too old, or exceed the size.

@@ -115,6 +115,11 @@ final class StoredStream {
     /// Decodes the fields and values of a stored entry. The overhead of each one counts against the memory limit of
     /// the command.
     List<byte[]> decodeFields(byte[] stored) {
+        if (FeedStream.isFeed(this)) {
+            List<byte[]> fields = FeedEntry.ofStored(stored).fields();
+            fields.forEach(_ -> workspace.reserveMemory(0));
+            return fields;
+        }
         List<byte[]> fieldsAndValues = new ArrayList<>();
         for (BytesReader in = new BytesReader(stored); !in.isAtEnd(); ) {
             workspace.reserveMemory(0);

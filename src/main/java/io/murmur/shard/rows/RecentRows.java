@@ -344,7 +344,7 @@ public final class RecentRows implements Rows {
                         .anyMatch(row -> row != null && row.item().fieldExpiry().earliest() <= overdueMillis);
     }
 
-    /// Returns a time before which no row expires.
+    @Override
     public long nextExpiryMillis() {
         return earliestExpiry.millis();
     }

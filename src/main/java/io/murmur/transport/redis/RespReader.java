@@ -17,6 +17,7 @@ public final class RespReader {
     private static final int BUFFER_BYTES = 64 << 10;
     private static final int LINE_BYTES_MAX = 128 << 10;
     private static final int DEPTH_MAX = 32;
+    private static final int LENGTH_DIGITS_MAX = 9;
 
     private final InputStream in;
     private final byte[] buffer = new byte[BUFFER_BYTES];
@@ -40,8 +41,17 @@ public final class RespReader {
     }
 
     private Reply readReply(int depth) throws IOException {
+        if (depth > DEPTH_MAX) {
+            throw protocolError();
+        }
+        fillIfEmpty();
+        byte type = buffer[bufferPosition];
+        int length = type == '$' || type == '*' ? takeBufferedLength() : -1;
+        if (length >= 0) {
+            return type == '$' ? readBulkString(length) : readArray(length, depth);
+        }
         String text = line();
-        if (text.isEmpty() || depth > DEPTH_MAX) {
+        if (text.isEmpty()) {
             throw protocolError();
         }
         String payload = text.substring(1);
@@ -53,6 +63,27 @@ public final class RespReader {
             case '*' -> readArray(parseNumber(payload), depth);
             default -> throw protocolError();
         };
+    }
+
+    /// Consumes the header of a string or an array without creating a string, because most lines are such headers.
+    /// Returns -1 and consumes nothing, unless the buffer has the whole header, and its length is plain digits.
+    private int takeBufferedLength() {
+        int first = bufferPosition + 1;
+        int at = first;
+        int length = 0;
+        while (at < bufferEnd && at - first < LENGTH_DIGITS_MAX && buffer[at] >= '0' && buffer[at] <= '9') {
+            length = 10 * length + (buffer[at++] - '0');
+        }
+        return at > first && takeLineEndAt(at) ? length : -1;
+    }
+
+    /// Consumes the buffer up to and including a CR LF at `index`. Returns false if there is none.
+    private boolean takeLineEndAt(int index) {
+        boolean isThere = index + 1 < bufferEnd && buffer[index] == '\r' && buffer[index + 1] == '\n';
+        if (isThere) {
+            bufferPosition = index + 2;
+        }
+        return isThere;
     }
 
     private static ProtocolException protocolError() {
@@ -83,7 +114,9 @@ public final class RespReader {
             filled += read(bytes, filled, bytes.length - filled);
         }
         // Skip the CR LF that follows the bytes.
-        line();
+        if (!takeLineEndAt(bufferPosition)) {
+            line();
+        }
         return Reply.bulk(bytes);
     }
 

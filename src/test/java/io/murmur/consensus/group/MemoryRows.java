@@ -6,6 +6,7 @@ import io.murmur.consensus.group.rows.Row;
 import io.murmur.consensus.group.rows.RowOnDisk;
 import io.murmur.consensus.group.rows.Rows;
 import io.murmur.consensus.group.rows.WantedRows;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.machine.Key;
 import java.util.List;
 import java.util.Map;
@@ -44,6 +45,11 @@ public record MemoryRows(NavigableMap<Key, Row> rows, Predicate<Key> isOnDisk) i
     @Override
     public @Nullable Row find(Key key) {
         return rows.get(key);
+    }
+
+    @Override
+    public long nextExpiryMillis() {
+        return rows.values().stream().mapToLong(row -> row.item().dueAt()).min().orElse(Item.NEVER);
     }
 
     @Override

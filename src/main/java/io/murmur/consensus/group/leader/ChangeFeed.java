@@ -4,9 +4,7 @@ import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.locks.Participation;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.consensus.group.message.GroupStep;
-import io.murmur.engine.feed.Effect;
 import io.murmur.engine.feed.Effects;
-import io.murmur.engine.feed.FeedEntry;
 import io.murmur.engine.feed.FeedRecorder;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.keyspace.Aborted;
@@ -14,6 +12,8 @@ import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.engine.stream.Effect;
+import io.murmur.engine.stream.FeedEntry;
 import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
@@ -199,12 +199,8 @@ final class ChangeFeed {
                 : "";
         int left = changes.effects().size();
         for (Effect effect : changes.effects()) {
-            var entry = new FeedEntry(effect, changes.millis(), transaction, --left == 0 && changes.isTransaction());
-            // The deletions of a flush must not push out the history that undoes them.
-            stream.append(
-                    wallMillis,
-                    effect.cause() == Cause.FLUSHED ? 1 : FeedEntry.OVERHEAD_BYTES + effect.bytes(),
-                    entry.fields());
+            boolean isEnd = --left == 0 && changes.isTransaction();
+            stream.append(wallMillis, new FeedEntry(effect, changes.millis(), transaction, isEnd));
         }
     }
 

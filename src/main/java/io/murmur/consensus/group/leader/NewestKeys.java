@@ -135,6 +135,11 @@ final class NewestKeys implements StoredKeys, Flushes.Leader {
     }
 
     @Override
+    public boolean mayHaveEnded(Key key, long wallMillis) {
+        return newest.mayHaveEnded(key, wallMillis);
+    }
+
+    @Override
     public void checkTime() {
         long nanos = step.runningNanos();
         if (!hasStartTime) {

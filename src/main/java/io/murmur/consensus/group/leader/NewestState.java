@@ -328,6 +328,13 @@ final class NewestState {
         return item != null && item.content().hasPages();
     }
 
+    boolean mayHaveEnded(Key key, long millis) {
+        UncommittedItem latest = uncommittedItems.get(key);
+        Item item = latest == null ? null : latest.item();
+        long dueMillis = latest == null ? rows.nextExpiryMillis() : item == null ? Item.NEVER : item.dueAt();
+        return dueMillis <= millis || !flushes.isIdle();
+    }
+
     /// Returns whether a running flush hides a key that it has yet to delete.
     boolean isFlushed(Key key) {
         return !flushes.isIdle()

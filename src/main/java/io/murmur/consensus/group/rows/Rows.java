@@ -51,6 +51,9 @@ public interface Rows {
     /// Returns false if the key's value certainly has no pages, that is, no further rows. Never reads the disk.
     boolean mayHavePages(Key key);
 
+    /// Returns a time before which no row expires.
+    long nextExpiryMillis();
+
     void put(Key key, Row row);
 
     /// Stores a row that will probably be read again. Unlike [#put], this caches the row even if it is new.

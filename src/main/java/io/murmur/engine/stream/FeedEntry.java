@@ -1,5 +1,7 @@
-package io.murmur.engine.feed;
+package io.murmur.engine.stream;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.engine.keyspace.Cause;
 import io.murmur.machine.Key;
@@ -25,9 +27,7 @@ import org.jspecify.annotations.Nullable;
 public record FeedEntry(Effect effect, long millis, String transaction, boolean isEnd) {
 
     /// The size that an entry counts with beyond its effect.
-    public static final int OVERHEAD_BYTES = 80;
-
-    private static final int TIME_INDEX = 5;
+    static final int OVERHEAD_BYTES = 80;
 
     private static final byte[] DATABASE = ascii("db");
     private static final byte[] KEY = ascii("key");
@@ -59,6 +59,22 @@ public record FeedEntry(Effect effect, long millis, String transaction, boolean 
     /// Returns whether the transaction has entries in other streams too. Any other one is named after a position.
     public boolean isAcrossGroups() {
         return transaction.indexOf('-') != transaction.lastIndexOf('-');
+    }
+
+    /// Returns the form in which a [FeedStream] and a backup store the entry. It lacks the names of the [#fields].
+    public byte[] toStored() {
+        BytesWriter out = new BytesWriter((int) effect.bytes() + transaction.length() + 2 * Long.BYTES);
+        effect.writeTo(out.varint(millis).u8(isEnd ? 1 : 0).shared(ascii(transaction)));
+        return out.toByteArray();
+    }
+
+    /// Reads the result of [#toStored].
+    public static FeedEntry ofStored(byte[] stored) {
+        BytesReader in = new BytesReader(stored);
+        long millis = in.varint();
+        boolean isEnd = in.u8() != 0;
+        String transaction = text(in.bytes());
+        return new FeedEntry(Effect.readFrom(in), millis, transaction, isEnd);
     }
 
     /// Returns the fields, each followed by its value.
@@ -122,9 +138,9 @@ public record FeedEntry(Effect effect, long millis, String transaction, boolean 
         }
     }
 
-    /// Returns the time in the result of [#fields], without reading the rest.
-    public static long millisIn(List<byte[]> fields) {
-        return Long.parseLong(text(fields.get(TIME_INDEX)));
+    /// Returns the time in the result of [#toStored], without reading the rest.
+    public static long millisIn(byte[] stored) {
+        return new BytesReader(stored).varint();
     }
 
     private static String text(byte @Nullable [] bytes) {

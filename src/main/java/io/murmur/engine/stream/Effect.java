@@ -1,4 +1,4 @@
-package io.murmur.engine.feed;
+package io.murmur.engine.stream;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
@@ -20,6 +20,8 @@ public record Effect(
         Key key, Cause cause, Request command, @Nullable Value lastValue) {
 
     private static final List<Cause> CAUSES = List.of(Cause.values());
+    private static final int HAS_OWN_KEY = 1;
+    private static final int HAS_LAST_VALUE = 2;
 
     /// Returns the approximate size.
     public long bytes() {
@@ -30,25 +32,39 @@ public record Effect(
         return bytes;
     }
 
-    void writeTo(BytesWriter out) {
-        out.bytes(key.bytes()).u8(CAUSES.indexOf(cause)).varint(command.size());
+    /// Most commands have the key as their first argument, so it is stored only once.
+    public void writeTo(BytesWriter out) {
+        byte[] name = key.name();
+        boolean hasOwnKey = command.size() < 2 || !Arrays.equals(name, command.bytesAt(1));
+        out.u8(key.database())
+                .u8(CAUSES.indexOf(cause))
+                .u8((hasOwnKey ? HAS_OWN_KEY : 0) | (lastValue == null ? 0 : HAS_LAST_VALUE))
+                .varint(command.size());
         for (int i = 0; i < command.size(); i++) {
             out.shared(command.bytesAt(i));
         }
-        out.u8(lastValue == null ? 0 : 1);
+        if (hasOwnKey) {
+            out.shared(name);
+        }
         if (lastValue != null) {
             out.shared(lastValue.bytes());
         }
     }
 
-    static Effect readFrom(BytesReader in) {
-        Key key = Key.ofOwned(in.bytes());
+    public static Effect readFrom(BytesReader in) {
+        int database = in.count(Key.DATABASES - 1);
         Cause cause = CAUSES.get(in.count(CAUSES.size() - 1));
+        int flags = in.u8();
         byte[][] words = new byte[in.count(in.remaining())][];
         Arrays.setAll(words, _ -> in.bytes());
-        if (words.length == 0) {
-            throw new MalformedBytes("an effect has no command");
+        boolean hasOwnKey = (flags & HAS_OWN_KEY) != 0;
+        if (words.length < (hasOwnKey ? 1 : 2)) {
+            throw new MalformedBytes("an effect lacks its command or its key");
         }
-        return new Effect(key, cause, Request.ofBytes(words), in.u8() == 0 ? null : Value.ofOwned(in.bytes()));
+        return new Effect(
+                Key.inDatabase(database, hasOwnKey ? in.bytes() : words[1]),
+                cause,
+                Request.ofBytes(words),
+                (flags & HAS_LAST_VALUE) == 0 ? null : Value.ofOwned(in.bytes()));
     }
 }
