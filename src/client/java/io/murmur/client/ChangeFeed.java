@@ -31,6 +31,7 @@ public final class ChangeFeed {
     private static final long PAUSE_MILLIS_MAX = 320;
 
     private final MurmurClient client;
+    private final String namespace;
     private final List<String> streams = new ArrayList<>();
     private List<String> ids = new ArrayList<>();
     private int pageEntries = PAGE_ENTRIES;
@@ -38,6 +39,7 @@ public final class ChangeFeed {
     /// @param position null for the present
     ChangeFeed(MurmurClient client, String namespace, @Nullable String position) {
         this.client = client;
+        this.namespace = namespace;
         for (Reply stream : client.call("KV.CHANGES", namespace).asList()) {
             Map<String, Reply> status = stream.asMap();
             streams.add(String.valueOf(status.get("stream")));
@@ -59,7 +61,8 @@ public final class ChangeFeed {
     /// Returns the next changes, or none if there are none within `wait`. After an exception the position is unchanged,
     /// so the call can be repeated.
     ///
-    /// @throws NotExecutedException with the code `TRIMMED` if changes are missing, because the position is too old
+    /// @throws NotExecutedException with the code `TRIMMED` if changes are missing, because the position is too
+    ///     old, or `NOFEED` if the feed was switched off
     public List<Change> poll(Duration wait) throws InterruptedException {
         long deadlineNanos = System.nanoTime() + wait.toNanos();
         long pauseMillis = PAUSE_MILLIS_MIN;
@@ -67,11 +70,22 @@ public final class ChangeFeed {
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - System.nanoTime());
             // Blocking on the streams of a spread namespace would take a connection for each.
             List<Change> changes = readAll(streams.size() == 1 ? leftMillis : 0);
-            if (!changes.isEmpty() || leftMillis <= 0 || streams.size() == 1) {
+            if (!changes.isEmpty()) {
+                return changes;
+            } else if (leftMillis <= 0 || streams.size() == 1) {
+                checkIsOn();
                 return changes;
             }
             TimeUnit.MILLISECONDS.sleep(Math.min(pauseMillis, leftMillis));
             pauseMillis = Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX);
+        }
+    }
+
+    /// Without this check, a feed that was switched off would look idle. Only `KV.CHANGES` tells the cause, but
+    /// it writes to the log.
+    private void checkIsOn() {
+        if (client.call("EXISTS", streams.get(0)).asLong() == 0) {
+            client.call("KV.CHANGES", namespace);
         }
     }
 

@@ -10,7 +10,7 @@ import java.util.Objects;
 /// Keeps database 0 of a namespace in step in a second cluster, where the namespace must use `raft` in one group.
 ///
 /// Each batch of changes is applied in one transaction together with its position. After a crash, no change is
-/// therefore lost or applied twice.
+/// therefore lost or applied twice. Fences are not copied.
 public final class Mirror {
 
     private Mirror() {}
@@ -38,7 +38,8 @@ public final class Mirror {
         if (!changes.isEmpty()) {
             copy.transaction(transaction -> {
                 changes.stream()
-                        .filter(change -> change.database() == 0 && change.key().length > 0)
+                        .filter(change ->
+                                change.database() == 0 && !change.command().startsWith("KV."))
                         .forEach(change -> transaction.add(change.effect().toArray()));
                 transaction.set(positionKey, feed.position());
             });

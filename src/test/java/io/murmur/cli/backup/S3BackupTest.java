@@ -153,6 +153,28 @@ final class S3BackupTest {
     }
 
     @Test
+    void undoesAFlushFromTheFeedInABucket() throws Exception {
+        useFixedKeys();
+        try (OperatedNodes node = Targets.start(directory.resolve("node"), "murmur.namespaces.default.changes = 1h")) {
+            String address = "--address=" + node.httpAddress(1);
+            node.ask(1, "RPUSH", "list", "backup");
+            backup(ExitCode.OK, "follow", TARGET, "--once", address);
+            node.ask(1, "RPUSH", "list", "feed");
+            node.ask(1, "FLUSHALL");
+            backup(ExitCode.OK, "follow", TARGET, "--once", address);
+
+            // Another cluster has no running feed to read.
+            try (OperatedNodes other = Targets.start(directory.resolve("other"))) {
+                CommandLine restore = new CommandLine(new RestoreCommand(environment, false));
+                run(restore, ExitCode.OK, "--from", TARGET, "--before-flush", "--address", other.httpAddress(1));
+                assertEquals("\"feed\"", other.ask(1, "LINDEX", "list", "1"));
+                assertEquals("2", other.ask(1, "LLEN", "list"));
+            }
+        }
+        assertSays("The change feeds are intact", backup(ExitCode.OK, "verify", TARGET));
+    }
+
+    @Test
     void rereadsARotatedCredentialsFile() throws Exception {
         String format = "[default]\naws_access_key_id = %s\naws_secret_access_key = secret-of-%<s\n";
         Path file = write("credentials", format.formatted("revoked"));
