@@ -24,6 +24,7 @@ enum Action {
     RECOVER(true),
     ONLINE_BACKUP(true),
     INTERRUPTED_BACKUP(true),
+    RESTORE_MOMENT(true),
     LINK_REGION(true),
 
     // The actions from here on need self-repair.

@@ -11,9 +11,11 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
+import java.util.LongSummaryStatistics;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
 import java.util.random.RandomGenerator;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /// Backs up the running cluster and restores the backup into other clusters, while nodes or the commands are killed.
@@ -22,6 +24,7 @@ import java.util.stream.Stream;
 record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspection inspection, List<String> target) {
 
     private static final List<Integer> SIZES = List.of(1, 5);
+    private static final List<Kind> WITH_FEED = List.of(Kind.TOGETHER, Kind.SPREAD);
     private static final int WRITES_BEFORE = 40;
     private static final int KILL_MILLIS_MAX = 3_000;
     private static final int DOWN_MILLIS = 8_000;
@@ -75,7 +78,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         cluster.say(backup.resultNow());
         writers.use(List.of());
         for (int size : SIZES) {
-            inNewCluster(size, "", began, this::restore);
+            inNewCluster(size, "", began, began, this::restore);
         }
         writers.use(Kind.all());
         return isInTime;
@@ -107,7 +110,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         retryUntilSuccess(cluster.fleet(), "the samples are deleted", samples::delete);
         writers.use(List.of());
         boolean[] isRestoreKilled = {false};
-        inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, questions -> {
+        inNewCluster(Cluster.REPLICAS, Samples.SMALL_VALUES, began, began, questions -> {
             // A backup stores its namespaces in this order.
             for (Kind kind : Kind.all().stream()
                     .sorted(Comparator.comparing(Kind::namespace))
@@ -126,6 +129,76 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         });
         writers.use(Kind.all());
         return isBackupKilled && isRestoreKilled[0];
+    }
+
+    /// Switches change feeds on, kills a node and the follower of a continuous backup, and restores a later moment.
+    /// The feeds stay on for the following steps.
+    void followAndRestoreMoment(RandomGenerator random) throws IOException {
+        for (Kind kind : WITH_FEED) {
+            if (cluster.questions()
+                    .ask(Cluster.FOUNDER, "KV.CHANGES", kind.namespace())
+                    .contains("NOFEED")) {
+                cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "namespace", kind.namespace(), "changes=1h");
+                cluster.retryUntilSuccess(Cluster.FOUNDER, "plan", "commit");
+            }
+        }
+        List<Integer> nodes = cluster.shuffled(random);
+        int victim = nodes.getLast();
+        Ledgers.Moment began = ledgers.now();
+        // A follower that can continue an earlier chain makes no backup, which the other namespaces need.
+        cluster.retryUntilSuccess(nodes.getFirst(), withTarget("backup", "create"));
+        cluster.retryUntilSuccess(nodes.getFirst(), withTarget("backup", "follow", "--once"));
+        Process follower = cluster.questions().begin(nodes.getFirst(), withTarget("backup", "follow"));
+        try {
+            cluster.pass(random.nextInt(KILL_MILLIS_MAX));
+            cluster.kill(victim);
+            cluster.pass(DOWN_MILLIS);
+            cluster.start(victim);
+            cluster.awaitReady(cluster.members());
+            requireNoFailure(follower, "the follower");
+        } finally {
+            kill(follower, "the follower");
+        }
+        inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
+        Ledgers.Moment followed = ledgers.now();
+        writers.use(List.of());
+        long millis = awaitCompleteMoment(nodes.getFirst());
+        cluster.retryUntilSuccess(nodes.getFirst(), withTarget("backup", "follow", "--once"));
+        inNewCluster(
+                1,
+                "",
+                began,
+                followed,
+                questions -> restore(questions, withTarget("restore", "--at=" + millis, "--from")));
+        writers.use(Kind.all());
+    }
+
+    /// Returns the present time of the feeds, once all of them are complete up to it.
+    private long awaitCompleteMoment(int node) throws IOException {
+        long[] millis = {0};
+        cluster.await("the feeds are complete", () -> {
+            if (millis[0] == 0) {
+                millis[0] = timesOfFeeds(node, "time").getMax();
+            }
+            return timesOfFeeds(node, "complete").getMin() >= millis[0] ? "" : "a transaction is open";
+        });
+        return millis[0];
+    }
+
+    /// Returns one field of `KV.CHANGES`, for all streams.
+    private LongSummaryStatistics timesOfFeeds(int node, String field) throws IOException {
+        var times = new LongSummaryStatistics();
+        for (Kind kind : WITH_FEED) {
+            String reply = cluster.questions().ask(node, "KV.CHANGES", kind.namespace());
+            if (!reply.contains("complete")) {
+                throw new IOException(reply);
+            }
+            Pattern.compile(field + "\\W+(\\d+)")
+                    .matcher(reply)
+                    .results()
+                    .forEach(found -> times.accept(Long.parseLong(found.group(1))));
+        }
+        return times;
     }
 
     /// Kills a restore as soon as a key appears.
@@ -196,7 +269,10 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         return Stream.concat(Stream.of(words), rest.stream()).toArray(String[]::new);
     }
 
-    private void inNewCluster(int size, String moreSettings, Ledgers.Moment began, Work<AdminClient> restore)
+    /// @param began the writes before this moment must be restored
+    /// @param followed the same for the `raft` namespaces
+    private void inNewCluster(
+            int size, String moreSettings, Ledgers.Moment began, Ledgers.Moment followed, Work<AdminClient> restore)
             throws IOException {
         Path folder = directory("restored-" + size);
         Folders.renew(folder);
@@ -217,23 +293,29 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
                 questions.awaitReady(node);
             }
             restore.on(questions);
-            judge(fleet, began, banks);
+            judge(fleet, began, followed, banks);
         }
         Folders.remove(folder);
     }
 
     private void restore(AdminClient questions) throws IOException {
-        String output = questions.succeed(0, withTarget("restore", "--from"));
+        restore(questions, withTarget("restore", "--from"));
+    }
+
+    private void restore(AdminClient questions, String... command) throws IOException {
+        String output = questions.succeed(0, command);
         cluster.say("restore into " + questions.nodes().size() + ": "
                 + output.lines().dropWhile(line -> !line.startsWith("Restored")).toList());
         // Reads of `passive` keys may be stale until the replicas are equal.
         questions.awaitAgreement(0);
     }
 
-    private void judge(MurmurFleet restored, Ledgers.Moment began, List<Application> banks) throws IOException {
+    private void judge(MurmurFleet restored, Ledgers.Moment began, Ledgers.Moment followed, List<Application> banks)
+            throws IOException {
         for (Kind kind : Kind.all()) {
             // The killed node may have had the only copy of a later asynchronous write.
-            long time = (kind.isSynchronous() ? began : inspection.agreed()).of(kind);
+            Ledgers.Moment backedUp = kind.isSynchronous() ? began : inspection.agreed();
+            long time = (WITH_FEED.contains(kind) ? followed : backedUp).of(kind);
             try (Client client = new Client(restored, 0, kind, ledgers)) {
                 for (int page : ledgers.of(kind).pagesChangedAfter(0)) {
                     cluster.await("the restored cluster reads " + kind.namespace(), () -> client.read(page, time));
@@ -248,7 +330,7 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
             retryUntilSuccess(
                     restored,
                     "the restored cluster serves " + large.name(),
-                    caller -> large.checkCopy(caller, began.nanos()));
+                    caller -> large.checkCopy(caller, followed.nanos()));
         }
         cluster.supervise();
     }

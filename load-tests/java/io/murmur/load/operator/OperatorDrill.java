@@ -165,6 +165,7 @@ final class OperatorDrill implements AutoCloseable {
             case RECOVER -> losses.loseMajority(random, _ -> {});
             case ONLINE_BACKUP -> isAsIntended = backups.backUpAndRestore(random);
             case INTERRUPTED_BACKUP -> isAsIntended = backups.interruptAndRerun(random);
+            case RESTORE_MOMENT -> backups.followAndRestoreMoment(random);
             case LINK_REGION ->
                 new OtherRegion(cluster, ledgers, writers, inspection, plan.settings()).linkAndLose(random);
             default -> throw new IllegalArgumentException(action + " needs self-repair");
