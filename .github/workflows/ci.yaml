@@ -17,7 +17,7 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: 75
+    timeout-minutes: ${{ inputs.full && 135 || 75 }}
     steps:
       - uses: actions/checkout@v5
         with:
