@@ -34,8 +34,8 @@ public final class MomentSearch {
 
     /// The changes after a backup.
     ///
-    /// @param end why no later changes could be read, /// @param hasLiveGap whether the cluster is running, but its
-    ///     feed does not continue the changes
+    /// @param end why no later changes could be read
+    /// @param hasLiveGap whether the cluster is running, but its feed does not continue the changes
     private record Read(Changes changes, String end, boolean hasLiveGap) {}
 
     /// How far a restore reads beyond its moment, to notice a flush that was still running.

@@ -191,7 +191,7 @@ public final class Log implements AutoCloseable {
     }
 
     /// Waits until there is space for a record of this length, unless the disk is full.
-    public void awaitSpaceFor(int recordBytes) {
+    private void awaitSpaceFor(int recordBytes) {
         if (!hasSpace() && !currentSegment.hasSpaceFor(Sector.sectorsFor(recordBytes))) {
             supply.replenish();
         }
@@ -214,10 +214,12 @@ public final class Log implements AutoCloseable {
     }
 
     /// Writes the remaining bytes of `record` without changing the buffer, and returns the record's number. The
-    /// record is not durable before the next [#sync].
+    /// record is not durable before the next [#sync]. If no segment has space, the call waits for a new one.
     ///
     /// @throws LogFull if the disk is full. Nothing was written, and the log stays usable
     public long append(ByteBuffer record) throws IOException {
+        checkWritable();
+        awaitSpaceFor(record.remaining());
         PlacedRecord placed = place(record);
         try {
             write(placed);

@@ -130,7 +130,6 @@ final class BatchLog implements AutoCloseable {
             int length = Math.min(batch.length - offset, record.capacity() - HEADER_BYTES);
             record.clear().putLong(chain).putInt(batch.length).putInt(offset);
             record.put(batch, offset, length).flip();
-            log.awaitSpaceFor(record.remaining());
             log.append(record);
             bytes += Math.ceilDiv(length, PAGE_BYTES) * (long) PAGE_BYTES;
             offset += length;

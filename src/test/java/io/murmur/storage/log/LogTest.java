@@ -132,6 +132,17 @@ class LogTest {
         }
     }
 
+    /// A start appends at once, and a crash may have left a full segment without a successor.
+    @Test
+    void appendDoesNotDependOnBackgroundWork(@TempDir Path folder) throws IOException {
+        LogSettings settings = new LogSettings(1 << 20, 1, 1, _ -> true, _ -> {}, Safeguards.ALL);
+        try (Log log = Log.open(folder.resolve("log"), settings, 0, (_, _) -> {}, files)) {
+            for (int number = 1; number <= 4; number++) {
+                assertEquals(number, log.append(ByteBuffer.allocate(log.recordBytesMax())));
+            }
+        }
+    }
+
     /// Uses the real file system, with segments created by another thread.
     @Test
     void keepsRecordsInRealDirectory(@TempDir Path folder) throws IOException {
