@@ -12,6 +12,8 @@ import java.util.List;
 /// @param completeMillis all changes of the stream up to this time are at or before `to`
 public record FeedPage(String stream, String from, String to, long completeMillis, List<Entry> entries) {
 
+    /// An entry with its id.
+    ///
     /// @param stored the result of `FeedEntry.toStored`
     public record Entry(String id, Value stored) {
         private static final int OVERHEAD_BYTES = 128;
