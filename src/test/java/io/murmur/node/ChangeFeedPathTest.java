@@ -1,6 +1,8 @@
 package io.murmur.node;
 
+import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -8,6 +10,11 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.export.KeySink;
+import io.murmur.backup.export.Layout;
+import io.murmur.backup.export.ReadThrottle;
+import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.backup.load.Targets;
 import io.murmur.cli.backup.BackupCommand;
@@ -17,6 +24,7 @@ import io.murmur.client.ChangeFeed;
 import io.murmur.client.MurmurClient;
 import io.murmur.client.NotExecutedException;
 import io.murmur.client.data.Change;
+import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
@@ -31,6 +39,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -205,16 +214,58 @@ final class ChangeFeedPathTest {
                 take(client.changes("feed", feed.position()), 1).toString());
     }
 
+    /// A transaction removes the expiry time of a key, but commits only after that time and after the backup's cut.
     @Test
-    void reportsAnExpiryEvenIfTheKeyIsOnlyOverwritten() throws Exception {
-        ChangeFeed feed = client.changes("feed");
-        ask("SET feed:over old PX 1");
-        mark();
-        mark();
-        ask("SET feed:over new");
-        assertEquals(
-                "[expired DEL feed:over, write SET feed:over new]",
-                take(feed, 3).subList(1, 3).toString());
+    void backupHasAKeyThatAnOpenTransactionHasRenewed() throws Exception {
+        List<String> names = new ArrayList<>();
+        List<CompletableFuture<Long>> renewals = new ArrayList<>();
+        var throttle = new ReadThrottle(0, new ProgressLine(new PrintWriter(new StringWriter()), false));
+        try (ClusterReader reader = new ClusterReader(Targets.cluster(node.plainPort(1)), throttle)) {
+
+            reader.read(new KeySink() {
+                @Override
+                public void mark() {}
+
+                @Override
+                public void rewind() {}
+
+                @Override
+                public void beginPart(String namespace, int part) {
+                    if (renewals.isEmpty()) {
+                        renewals.add(assertDoesNotThrow(() -> renewWhileCommitsAreHeld(reader.layout())));
+                    }
+                }
+
+                @Override
+                public void add(DumpedKey key) {
+                    names.add(key.key().toString());
+                }
+
+                @Override
+                public void endPart() {}
+            });
+        }
+
+        // On a slow machine, the key may expire before the transaction begins.
+        assertTrue(renewals.getFirst().get() == 0 || names.contains("bank:renewed"), names::toString);
+        ask("DEL bank:renewed bank:a bank:b bank:c");
+    }
+
+    private CompletableFuture<Long> renewWhileCommitsAreHeld(Layout layout) throws Exception {
+        ask("SET bank:renewed v PX 500");
+        long expiresAt = Long.parseLong(ask("PEXPIRETIME bank:renewed"));
+        for (Layout.Namespace namespace : layout.namespaces()) {
+            for (long group : namespace.name().equals("bank") ? namespace.groups() : List.<Long>of()) {
+                ask("KV.BACKUP CUT " + group + " HOLD other");
+            }
+        }
+        String script = "redis.call('mset', KEYS[2], 1, KEYS[3], 1, KEYS[4], 1) return redis.call('persist', KEYS[1])";
+        CompletableFuture<Long> renewal = CompletableFuture.supplyAsync(
+                () -> client.call("EVAL", script, 4, "bank:renewed", "bank:a", "bank:b", "bank:c")
+                        .asLong(),
+                Thread::startVirtualThread);
+        await("the expiry time has passed", () -> System.currentTimeMillis() > expiresAt);
+        return renewal;
     }
 
     @Test

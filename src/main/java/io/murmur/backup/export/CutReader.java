@@ -70,7 +70,7 @@ final class CutReader {
             List<FrozenGroup> frozen = freeze();
             for (int i = 0; i < groups.size(); i++) {
                 long group = groups.get(i);
-                readGroup(group, frozen.get(i).wallMillis(), sink);
+                readGroup(group, frozen.get(i).readMillis(), sink);
                 if (fenceReader != null) {
                     fenceReader.readRaftFences(
                             namespace,

@@ -14,7 +14,7 @@ import java.util.Set;
 ///
 /// @param mark the random number with which the group replied to [CutStep#HOLD]. It shows that this hold lasted until
 ///     the freeze
-/// @param wallMillis the group's time, which decides which keys have expired
+/// @param wallMillis the group's time
 /// @param lastToken the last fencing token that the group has issued, or 0
 /// @param prepared the transactions that the group has prepared, but not yet committed or aborted
 /// @param committed the transactions that the group has committed and still remembers. Only a transaction's home
@@ -43,6 +43,12 @@ public record FrozenGroup(
     private static void writeIds(List<TransactionId> ids, BytesWriter out) {
         out.varint(ids.size());
         ids.forEach(id -> id.writeTo(out));
+    }
+
+    /// Returns the time at which a backup reads the frozen rows. With a change feed, the backup also takes the keys
+    /// that have expired but are not deleted yet, because an open transaction may have renewed them in time.
+    public long readMillis() {
+        return stream.isEmpty() ? wallMillis : 0;
     }
 
     /// Decodes the bytes of a reply.
