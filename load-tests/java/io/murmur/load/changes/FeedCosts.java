@@ -1,6 +1,10 @@
 package io.murmur.load.changes;
 
+import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.FeedFiles;
+import io.murmur.backup.archive.store.DirectoryStore;
 import io.murmur.engine.feed.FeedStatus;
+import io.murmur.lab.probe.Waits;
 import io.murmur.load.bench.Machine;
 import io.murmur.load.drill.DrillOptions;
 import io.murmur.resp.Reply;
@@ -87,6 +91,7 @@ public final class FeedCosts implements Callable<Integer> {
             measureRates(sides);
             measureDelay(fleet);
             measureReplay(fleet);
+            measureFollower(fleet);
         }
         lines.addAll(List.of("", version + " on " + Machine.description()));
         options.writeReport(lines);
@@ -195,8 +200,15 @@ public final class FeedCosts implements Callable<Integer> {
     private void measureReplay(FeedFleet fleet) throws Exception {
         int duration = 5 * seconds;
         fleet.run("backup", "follow", fleet.target(), "--once");
+        long withoutFeed = write(new Side(fleet, "off"), PIPELINED, duration);
         long count = write(new Side(fleet, "on"), PIPELINED, duration);
         long moment = System.currentTimeMillis();
+        row(
+                "%d seconds of pipelined writes with the feed on, against %,d/s"
+                        .formatted(duration, withoutFeed / duration),
+                count / (double) withoutFeed,
+                0.6,
+                count >= 0.6 * withoutFeed);
         fleet.run("backup", "follow", fleet.target(), "--once");
         long startNanos = System.nanoTime();
         fleet.run("restore", "--from", fleet.target(), "--namespace", "on", "--at", Long.toString(moment), "--dry-run");
@@ -206,5 +218,35 @@ public final class FeedCosts implements Callable<Integer> {
                 ratio,
                 1,
                 ratio >= 1);
+    }
+
+    private void measureFollower(FeedFleet fleet) throws Exception {
+        long startMillis = System.currentTimeMillis();
+        Process follower = fleet.start("backup", "follow", fleet.target());
+        try (Archive archive = Archive.open(new DirectoryStore(Path.of(fleet.target())), null, false);
+                ExecutorService writer = Executors.newSingleThreadExecutor()) {
+            Waits.until(() -> completeMillisOf(archive) > startMillis ? null : "the follower has copied nothing");
+            for (Load load : List.of(SINGLE, PIPELINED)) {
+                int duration = 8 * seconds;
+                Future<Long> count = writer.submit(() -> write(new Side(fleet, "on"), load, duration));
+                long lagMillis = 0;
+                while (!count.isDone()) {
+                    lagMillis = Math.max(lagMillis, System.currentTimeMillis() - completeMillisOf(archive));
+                    Pause.millis(100);
+                }
+                row(
+                        "seconds that the continuous backup is behind at most, under %,d %s a second"
+                                .formatted(count.get() / duration, load.name),
+                        lagMillis / 1e3,
+                        10,
+                        lagMillis <= 10_000);
+            }
+        } finally {
+            follower.destroyForcibly().waitFor();
+        }
+    }
+
+    private static long completeMillisOf(Archive archive) throws IOException {
+        return FeedFiles.completeMillisOf(archive.feeds().list());
     }
 }
