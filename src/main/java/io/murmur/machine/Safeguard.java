@@ -770,5 +770,7 @@ public enum Safeguard {
     /// A transaction's entries have its time in all groups. Protects: a restore to any time has whole transactions.
     FEED_HAS_TRANSACTION_TIME,
     /// The complete time of a feed stays before every open transaction. Protects: no earlier entry follows.
-    TRANSACTIONS_HOLD_COMPLETE_TIME
+    TRANSACTIONS_HOLD_COMPLETE_TIME,
+    /// A write that overwrites a key first looks it up, if the key may have expired. Protects: a feed has every expiry.
+    OVERWRITE_REPORTS_EXPIRY
 }

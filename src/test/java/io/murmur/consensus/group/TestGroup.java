@@ -27,6 +27,7 @@ import io.murmur.consensus.raft.Witness;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.Notice;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
@@ -80,6 +81,10 @@ public final class TestGroup implements GroupStep {
     final TreeSet<NodeId> busy = new TreeSet<>();
     long roundTripNanos;
     boolean hasQuorumShortcuts = true;
+
+    @Nullable
+    FeedSettings feed;
+
     private final Replicas firstReplicas;
     private final Safeguards safeguards;
     private int unsynced;
@@ -136,6 +141,11 @@ public final class TestGroup implements GroupStep {
         @Override
         public boolean hasQuorumShortcuts() {
             return hasQuorumShortcuts;
+        }
+
+        @Override
+        public @Nullable FeedSettings feed() {
+            return feed;
         }
 
         @Override

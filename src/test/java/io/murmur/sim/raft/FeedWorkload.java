@@ -44,7 +44,7 @@ import java.util.stream.Stream;
 ///
 /// - Replaying a feed gives the group's rows, and at the position of a backup, the strings of that backup.
 /// - No entry follows a complete time that is not later than it.
-/// - The accounts of [CommitStrings] balance at every millisecond.
+/// - Its own accounts and those of [CommitStrings] balance at every millisecond.
 final class FeedWorkload {
 
     static final String KEYS = "keys compared with their replay";
@@ -66,14 +66,16 @@ final class FeedWorkload {
 
     private final ShardSimulation simulation;
     private final CommitCalls calls;
+    private final boolean transfers;
     private final SplittableRandom random;
     private final List<Backup> backups = new ArrayList<>();
     private final List<Status> statuses = new ArrayList<>();
     private int cuts;
 
-    FeedWorkload(ShardSimulation simulation) {
+    FeedWorkload(ShardSimulation simulation, CommitProtocol commit) {
+        this.transfers = commit != CommitProtocol.OFF;
         this.simulation = simulation;
-        this.calls = new CommitCalls(simulation, CommitProtocol.OFF);
+        this.calls = new CommitCalls(simulation, commit);
         this.random = simulation.world.stream();
     }
 
@@ -87,7 +89,22 @@ final class FeedWorkload {
                             new GroupOperation.DescribeFeed(),
                             reply -> statuses.add(new Status(group, FeedStatus.of(reply)))));
             simulation.world.after(nanos + random.nextLong(4 * World.MILLI), () -> backUp(group, "cut" + cuts++));
+            if (transfers) {
+                simulation.world.after(nanos + random.nextLong(PERIOD_NANOS), this::transfer);
+            }
         }
+    }
+
+    /// Each transfer has its own accounts, so that it waits for no lock.
+    private void transfer() {
+        String family = "feed account" + simulation.world.nanos();
+        int from = random.nextInt(simulation.groups.size());
+        calls.send(
+                List.of(
+                        Request.of("INCRBY", CommitCalls.key(family, from), "-1"),
+                        Request.of("INCRBY", CommitCalls.key(family, from + 1), "1")),
+                List.of(),
+                _ -> {});
     }
 
     private void ask(GroupId group, GroupOperation operation, Consumer<Reply> then) {

@@ -189,7 +189,7 @@ public record RaftSeeds(
                     FeedWorkload.STATUSES,
                     300L,
                     FeedWorkload.MOMENTS,
-                    150L));
+                    300L));
 
     static final RaftSeeds WITH_RETRIES = new RaftSeeds(
             Seeds.of(7, 12),

@@ -236,7 +236,7 @@ final class ShardSimulation {
         ShardSimulation simulation = new ShardSimulation(seed, safeguards, evicts ? null : commit, false);
         simulation.cache = evicts ? new EvictionWorkload(simulation) : null;
         simulation.hasPatches = evicts && seed % 2 == 0;
-        simulation.feeds = new FeedWorkload(simulation);
+        simulation.feeds = new FeedWorkload(simulation, evicts ? CommitProtocol.OFF : commit);
         return simulation.run("FeedSimulationTest");
     }
 

@@ -332,7 +332,7 @@ final class NewestState {
         UncommittedItem latest = uncommittedItems.get(key);
         Item item = latest == null ? null : latest.item();
         long dueMillis = latest == null ? rows.nextExpiryMillis() : item == null ? Item.NEVER : item.dueAt();
-        return dueMillis <= millis || !flushes.isIdle();
+        return (dueMillis <= millis && safeguards.has(Safeguard.OVERWRITE_REPORTS_EXPIRY)) || !flushes.isIdle();
     }
 
     /// Returns whether a running flush hides a key that it has yet to delete.

@@ -1,0 +1,122 @@
+package io.murmur.consensus.group;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.consensus.group.message.GroupOperation;
+import io.murmur.engine.feed.FeedStatus;
+import io.murmur.engine.keyspace.FeedSettings;
+import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Reply;
+import io.murmur.resp.Request;
+import io.murmur.transport.redis.Resp;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// The change feed of one group, whose clock and expiry sweep the test controls.
+final class ChangeFeedTest {
+
+    private static final FeedSettings ON = new FeedSettings("default", "__changes__", 3_600_000, 1 << 30);
+
+    private List<TestGroup> all = List.of();
+
+    private void start(Safeguards safeguards) {
+        all = TestGroup.three(safeguards);
+        all.getFirst().lead(all.get(1), all.get(2));
+        setFeed(ON);
+    }
+
+    private void setFeed(@Nullable FeedSettings settings) {
+        all.forEach(replica -> replica.feed = settings);
+        passSeconds(1);
+    }
+
+    private void passSeconds(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            for (TestGroup replica : all) {
+                replica.nanos += TimeUnit.SECONDS.toNanos(1);
+                replica.wallMillis += 1_000;
+            }
+            all.getFirst().keepLimits();
+            all.getFirst().endBatch();
+            TestGroup.settle(all.toArray(TestGroup[]::new));
+        }
+    }
+
+    private Reply ask(GroupOperation operation) {
+        return Objects.requireNonNull(all.getFirst().ask(operation, all));
+    }
+
+    private Reply run(String... command) {
+        return ask(new GroupOperation.Command(Request.of(command)));
+    }
+
+    private String position() {
+        return FeedStatus.of(ask(new GroupOperation.DescribeFeed())).last();
+    }
+
+    /// Returns the cause and the command of each entry, or the code of the error.
+    private List<String> entriesAfter(String position) {
+        Reply reply = run("XRANGE", ON.stream(), "(" + position, "+");
+        if (reply instanceof Reply.Failure failure) {
+            return List.of(failure.code());
+        }
+        return Resp.elements(reply).stream()
+                .map(entry -> Resp.elements(Resp.elements(entry).getLast()))
+                .map(fields -> Resp.text(fields.get(7)) + " " + Resp.text(fields.get(9)))
+                .toList();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void reportsTheExpiryOfAKeyThatIsOverwrittenBeforeTheSweep(boolean isOn) {
+        start(isOn ? Safeguards.ALL : Safeguards.without(Safeguard.OVERWRITE_REPORTS_EXPIRY));
+        run("SET", "key", "old", "PX", "5");
+        String position = position();
+        all.getFirst().wallMillis += 10;
+
+        run("SET", "key", "new");
+
+        assertEquals(isOn ? List.of("expired DEL", "write SET") : List.of("write SET"), entriesAfter(position));
+    }
+
+    @Test
+    void missesNothingIfItIsOffOnlyBriefly() {
+        start(Safeguards.ALL);
+        String position = position();
+
+        setFeed(null);
+        run("SET", "key", "value");
+        passSeconds(5);
+        setFeed(ON);
+
+        assertEquals(List.of("write SET"), entriesAfter(position));
+    }
+
+    @Test
+    void isDeletedWithItsPagesOnceItHasBeenOffForAWhile() {
+        start(Safeguards.ALL);
+        for (int i = 0; i < 20; i++) {
+            run("SET", "key", "v".repeat(2_000));
+        }
+        String position = position();
+        assertTrue(all.getFirst().allRows().keySet().stream().anyMatch(HiddenKeys::isPage));
+
+        setFeed(null);
+        passSeconds(15);
+        run("DEL", "key");
+
+        assertFalse(all.getFirst().allRows().containsKey(HiddenKeys.FEED));
+        assertFalse(all.getFirst().allRows().keySet().stream().anyMatch(HiddenKeys::isPage));
+        setFeed(ON);
+        assertEquals(List.of("TRIMMED"), entriesAfter(position));
+    }
+}
