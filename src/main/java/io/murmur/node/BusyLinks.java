@@ -17,7 +17,7 @@ import java.util.function.Supplier;
 /// @param outbox an outbox that only the thread of the [ShardWatch] uses
 /// @param otherNodes the members to notify that this node is busy
 record BusyLinks(NodeActors actors, LoopDispatcher linkActors, Outbox outbox, Supplier<List<NodeId>> otherNodes)
-        implements ShardWatch.Bypass {
+        implements ConsensusGroups.Links {
 
     private static final ShardFrame OCCUPIED = new ShardFrame(Value.ofOwned(new byte[] {BusyNodes.OCCUPIED}));
 
@@ -37,9 +37,8 @@ record BusyLinks(NodeActors actors, LoopDispatcher linkActors, Outbox outbox, Su
         outbox.flush();
     }
 
-    /// Pauses the link to another node if the frame announces that this other node's shard is busy. May be called
-    /// from any thread.
-    void pauseIfSenderIsBusy(NodeId from, ShardFrame frame) {
+    @Override
+    public void pauseIfSenderIsBusy(NodeId from, ShardFrame frame) {
         // Compare the length first, because this method is called for every frame.
         if (frame.content().length() == 1 && frame.equals(OCCUPIED)) {
             actors.pauseLink(from, PAUSE_MILLIS);

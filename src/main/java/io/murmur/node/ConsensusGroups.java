@@ -146,7 +146,7 @@ final class ConsensusGroups implements AutoCloseable {
     private volatile @Nullable Shard shard;
     private volatile @Nullable RowScrub scrub;
     private volatile @Nullable ShardWatch watch;
-    private volatile @Nullable BusyLinks busyLinks;
+    private volatile @Nullable Links busyLinks;
 
     /// @param isConfirmed whether another node has confirmed that this process is the only one of its node
     ConsensusGroups(GroupPlan plan, LinkThread thread, BooleanSupplier isConfirmed) {
@@ -158,13 +158,21 @@ final class ConsensusGroups implements AutoCloseable {
         this.isConfirmed = isConfirmed;
     }
 
+    /// The direct connections to other nodes, which share a thread with the shard.
+    interface Links extends ShardWatch.Bypass {
+
+        /// Pauses the link to another node if the frame announces that this other node's shard is busy. May be called
+        /// from any thread.
+        void pauseIfSenderIsBusy(NodeId from, ShardFrame frame);
+    }
+
     /// The other components of the node that the shard depends on.
     ///
     /// @param outbox an outbox that only the shard's thread uses
     /// @param rolledBack stops the node because its data directory is an outdated copy
     record Dependencies(
             Outbox outbox,
-            BusyLinks busyLinks,
+            Links busyLinks,
             Broker broker,
             Tracking tracking,
             Monitors monitors,
@@ -519,7 +527,7 @@ final class ConsensusGroups implements AutoCloseable {
 
     /// Passes a frame from another node's shard to this node's shard.
     void receive(NodeId from, ShardFrame frame) {
-        BusyLinks links = busyLinks;
+        Links links = busyLinks;
         if (links != null) {
             links.pauseIfSenderIsBusy(from, frame);
         }

@@ -46,14 +46,14 @@ final class ConsensusModel implements ReplicationModel {
     private final NodeSettings settings;
     private final DataDirectory data;
     private final ConsensusGroups.Dependencies dependencies;
-    private final CurrentCluster cluster;
+    private final KnownCluster cluster;
 
     ConsensusModel(
             ConsensusGroups groups,
             NodeSettings settings,
             DataDirectory data,
             ConsensusGroups.Dependencies dependencies,
-            CurrentCluster cluster) {
+            KnownCluster cluster) {
         this.groups = groups;
         this.settings = settings;
         this.data = data;

@@ -16,6 +16,7 @@ import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.epochs.PrefixSearch;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.FeatureTracker;
 import java.io.IOException;
 import java.util.Map;
 import java.util.Set;
@@ -33,30 +34,41 @@ final class EpochMember implements EpochHost.Member {
     private final NodeContext context;
     private final NodeSettings settings;
     private final KnownCluster known;
-    private final CurrentCluster cluster;
-    private final ClusterTracker tracker;
+    private final FeatureTracker features;
     private final NodeMessaging messaging;
     private final NodeReplicas replicas;
     private final ReplicationModels models;
     private final PrefixSearch prefixSearch;
     private final MoveWatch moveWatch = new MoveWatch();
 
-    EpochMember(NodeContext context, KnownCluster known, NodeMessaging messaging, NodeReplicas replicas) {
+    EpochMember(
+            NodeContext context,
+            KnownCluster known,
+            FeatureTracker features,
+            NodeMessaging messaging,
+            NodeReplicas replicas) {
+        this.features = features;
         this.context = context;
         this.settings = context.settings();
         this.known = known;
-        this.cluster = known.cluster();
-        this.tracker = known.tracker();
         this.messaging = messaging;
         this.replicas = replicas;
         this.models = replicas.models();
         this.prefixSearch = new PrefixSearch(
                 replicas.unmeasuredOperations(),
                 replicas.consensus()::compareNamespace,
-                cluster,
+                known,
                 known.formed().terms().partitions(),
                 () -> known.features().has(Feature.DATABASES) ? Key.DATABASES : 1,
                 Safeguards.ALL);
+    }
+
+    /// Warns if the cache of this node is too small for the namespaces.
+    static void warnOfSmallCache(NodeSettings settings, AgreedSettings agreed) {
+        String warning = settings.resources().warningFor(agreed.namespaces());
+        if (warning != null) {
+            LOG.warn(warning);
+        }
     }
 
     PrefixSearch prefixSearch() {
@@ -79,17 +91,20 @@ final class EpochMember implements EpochHost.Member {
         known.functions().applyEpoch(nextEpoch);
         replicas.capacityHost().applyEpoch(nextSettings.namespaces());
         models.prepareEpoch(nextEpoch, nextSettings);
+        if (settings.resources().warningFor(known.current()) == null) {
+            warnOfSmallCache(settings, nextSettings);
+        }
         known.applyEpoch(nextEpoch, nextSettings);
         Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
         known.otherMembers(_ -> true)
                 .forEach(node ->
-                        sharedPartitions.put(node, new TreeSet<>(cluster.get().sharedWith(node))));
+                        sharedPartitions.put(node, new TreeSet<>(known.get().sharedWith(node))));
         replicas.outages().updateMembers(sharedPartitions, joined);
-        known.features().updateMembers(known.otherMembers(_ -> true));
+        features.updateMembers(known.otherMembers(_ -> true));
         messaging.updateMembers();
         nextEpoch.members().forEach(member -> context.metrics().latencies().name(member.node(), member.name()));
         context.actors().applyEpoch(nextEpoch);
-        tracker.applyEpoch(nextEpoch);
+        known.reconnect();
         models.applyEpoch(nextEpoch);
         context.departure().applyEpoch(nextEpoch);
     }
@@ -130,22 +145,22 @@ final class EpochMember implements EpochHost.Member {
 
     @Override
     public boolean isConfirmed() {
-        return tracker.isConfirmed();
+        return known.isConfirmed();
     }
 
     @Override
     public LinkTimes linkTimes() {
-        return tracker.linkTimes();
+        return known.linkTimes();
     }
 
     @Override
     public boolean isServing(NodeId node) {
-        return cluster.get().isReachable(node);
+        return known.get().isReachable(node);
     }
 
     @Override
     public boolean isReachable(NodeId node) {
-        return tracker.isReachable(node);
+        return known.isReachable(node);
     }
 
     @Override
@@ -158,9 +173,9 @@ final class EpochMember implements EpochHost.Member {
         // A negative number means that the free space is unknown.
         long freeBytes = context.report().disk().freeBytes();
         return new NodeHealth(
-                known.mayServe() && !context.dataDirectory().isRebuilding() && models.isIntact(),
+                context.mayServe(known) && !context.dataDirectory().isRebuilding() && models.isIntact(),
                 storedBytes(),
-                Math.max(0, known.spareDiskBytesOf(context.self()).orElse(0)),
+                Math.max(0, context.spareDiskBytesOf(known, context.self()).orElse(0)),
                 freeBytes >= 0 && freeBytes < NodeHealth.FREE_BYTES_MIN,
                 replicas.weakWrites().namespaces());
     }

@@ -23,6 +23,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.watch.NodeGuardian;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.storage.DataDirectory;
@@ -38,6 +39,7 @@ import java.util.function.Consumer;
 import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorSystem;
 import org.jspecify.annotations.Nullable;
 
 /// The [ReplicationModel] for `active` and `passive` namespaces. It consists of the actors that execute client
@@ -45,13 +47,13 @@ import org.jspecify.annotations.Nullable;
 final class LeaderlessModel implements ReplicationModel {
 
     private final DataDirectory data;
-    private final CurrentCluster cluster;
+    private final KnownCluster cluster;
     private final DataPath dataPath;
     private final ReplicaStatistics replicas;
     private volatile Rebuild rebuild;
     private volatile @Nullable BackgroundWork background;
 
-    LeaderlessModel(DataDirectory data, CurrentCluster cluster, DataPath dataPath, ReplicaStatistics replicas) {
+    LeaderlessModel(DataDirectory data, KnownCluster cluster, DataPath dataPath, ReplicaStatistics replicas) {
         this.data = data;
         this.cluster = cluster;
         this.dataPath = dataPath;
@@ -66,7 +68,8 @@ final class LeaderlessModel implements ReplicationModel {
     /// @param catchesUpAll whether a plan is changing quorums, in which case this node must catch up in all its
     ///     partitions
     CompletableFuture<Void> start(
-            NodeActors actors,
+            ActorSystem<NodeGuardian.Command> guardian,
+            long boot,
             NodeSettings settings,
             ByteRate repairRate,
             boolean wasCleanShutdown,
@@ -74,22 +77,20 @@ final class LeaderlessModel implements ReplicationModel {
             BooleanSupplier catchesUpAll,
             ObjLongConsumer<ClusterId> onLinkLag,
             Runnable onCopied) {
-        long boot = actors.self().boot();
-        var recovered = dataPath.start(actors.guardian(), wasCleanShutdown, sourcesNeeded() > 0, boot);
+
+        var recovered = dataPath.start(guardian, wasCleanShutdown, sourcesNeeded() > 0, boot);
         Consumer<ExchangeNotice> rebuildRecorder = this::recordExchange;
         Supplier<Set<Integer>> freeing = () -> dataPath.replicas()
                 .statistics()
                 .freeing(dataPath.replicas().clock().now());
         background = new BackgroundWork(
-                actors.guardian(),
+                guardian,
                 boot,
                 dataPath,
-                settings.exchange()
-                        .withRate(repairRate)
-                        .withFeatures(cluster.order().features()),
+                settings.exchange().withRate(repairRate).withFeatures(cluster.features()),
                 settings.scrub(),
                 PurgeSettings.DEFAULT,
-                () -> cluster.order().features().has(Feature.SIZE_LIMITS),
+                () -> cluster.features().has(Feature.SIZE_LIMITS),
                 new Exchanges.Callbacks(
                         this::sourcesNeeded,
                         // Both numbers only grow, so their sum changes whenever the data on disk or the cluster

@@ -9,11 +9,13 @@ import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.node.linked.LinkHost;
+import io.murmur.node.transport.FeatureTracker;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /// This node, as its [LinkHost] sees it. Thread-safe.
-record LinkedNode(NodeContext context, KnownCluster known, LeaderlessModel leaderless) implements LinkHost.Node {
+record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker features, LeaderlessModel leaderless)
+        implements LinkHost.Node {
 
     @Override
     public Peer self() {
@@ -36,14 +38,14 @@ record LinkedNode(NodeContext context, KnownCluster known, LeaderlessModel leade
         return new Greeting(
                 formed.cluster(),
                 recovery(),
-                known.features().own().common(),
+                features.own().common(),
                 formed.partitionMap(),
                 nodes,
                 List.copyOf(formed.lostNodes()),
                 formed.links(),
                 Greeting.termsOf(
                         formed.terms().partitions(),
-                        known.cluster().current(),
+                        known.current(),
                         known.features().has(Feature.DATABASES)));
     }
 
@@ -55,22 +57,22 @@ record LinkedNode(NodeContext context, KnownCluster known, LeaderlessModel leade
 
     @Override
     public ClusterState cluster() {
-        return known.cluster().get();
+        return known.get();
     }
 
     @Override
     public void setLinked(LinkedClusters linked) {
-        known.cluster().update(linked);
+        known.update(linked);
     }
 
     @Override
     public long wallMillis() {
-        return known.tracker().wallMillis();
+        return known.wallMillis();
     }
 
     @Override
     public long spareDiskBytes() {
-        return known.spareDiskBytesOf(context.self()).orElse(0);
+        return context.spareDiskBytesOf(known, context.self()).orElse(0);
     }
 
     @Override

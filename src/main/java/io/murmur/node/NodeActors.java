@@ -1,6 +1,5 @@
 package io.murmur.node;
 
-import io.murmur.actor.ClusterClock;
 import io.murmur.actor.FrameStatistics;
 import io.murmur.actor.Inbox;
 import io.murmur.actor.LocalIdentity;
@@ -8,7 +7,6 @@ import io.murmur.actor.NodeClock;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.PeerDirectory;
 import io.murmur.actor.background.OutageWatch;
-import io.murmur.actor.gossip.GossipView;
 import io.murmur.actor.membership.BootstrapActor;
 import io.murmur.actor.membership.BootstrapFile;
 import io.murmur.actor.membership.MembershipActor;
@@ -29,6 +27,7 @@ import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.membership.LinkMeter;
+import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.membership.PeerProgressTable;
 import io.murmur.cluster.membership.TransportNotice;
@@ -72,9 +71,11 @@ import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -193,10 +194,31 @@ final class NodeActors {
         return transfers;
     }
 
-    /// Creates the tracker for the cluster of which this node has become a member. The tracker knows the state of
-    /// other members only after [#startMembership].
-    ClusterTracker newTracker(FormedCluster formed, CurrentCluster cluster, GossipView gossip, ClusterClock clock) {
-        return new ClusterTracker(self.node(), formed, cluster, peers, this::mailboxOf, transport, gossip, clock);
+    PekkoTransport transport() {
+        return transport;
+    }
+
+    /// Gives the outboxes the mailboxes of the members in a view.
+    void connectPeers(MembershipView view) {
+        Map<NodeId, PeerDirectory.Entry> entries = new TreeMap<>();
+        for (MemberView member : view.members()) {
+            PeerDirectory.Entry entry = entryOf(member);
+            if (entry != null) {
+                entries.put(member.node(), entry);
+            }
+        }
+        peers.replace(entries);
+    }
+
+    private PeerDirectory.@Nullable Entry entryOf(MemberView member) {
+        Introduction peer = member.peer();
+        if (peer == null || member.node().equals(self.node())) {
+            return null;
+        }
+        var mailbox = mailboxOf(member.name());
+        return mailbox == null
+                ? null
+                : new PeerDirectory.Entry(new Peer(peer.node(), peer.incarnation(), peer.boot()), mailbox);
     }
 
     private @Nullable Consumer<Frame> mailboxOf(String name) {
@@ -335,20 +357,20 @@ final class NodeActors {
 
     /// Starts to exchange heartbeats with the other members.
     ///
-    /// @param tracker receives each new view of the members
+    /// @param cluster receives each new view of the members
     /// @param outages also receives each new view of the members
     /// @param features learns from heartbeats which features the members support
     /// @param models supply the durable progress that each heartbeat reports
-    /// @param known supplies the message with this node's epoch that accompanies each heartbeat
+    /// @param epoch supplies the message with this node's epoch that accompanies each heartbeat
     void startMembership(
             FormedCluster formed,
             ClientEndpoints endpoints,
             PlainPorts plainPorts,
-            ClusterTracker tracker,
+            KnownCluster cluster,
             OutageWatch outages,
             FeatureTracker features,
             ReplicationModels models,
-            Supplier<Message> known) {
+            Supplier<Message> epoch) {
         StateFile<PeerProgressTable> peerProgressFile = new StateFile<>(
                 dataDirectory.file("memories"),
                 new StateFile.Codec<>(
@@ -360,12 +382,12 @@ final class NodeActors {
         var plan = new MembershipActor.Parameters(
                 self, formed, endpoints, peerProgressFile.read(), membershipSettings.limits());
         greeter.attachFeatureLevel(features);
-        DuplicateNodes duplicateNodes = watchForDuplicates(known, plainPorts);
+        DuplicateNodes duplicateNodes = watchForDuplicates(epoch, plainPorts);
         var stuck = new StuckConnections(system);
         var probes = new LinkProbes(localIdentity.self(), peers, addresses, greeter);
         var listeners = new MembershipActor.Listeners(
                 view -> {
-                    tracker.update(view);
+                    cluster.update(view);
                     greeter.setConfirmed(view.isConfirmed());
                     outages.update(view);
                     probes.update(view);
@@ -375,7 +397,7 @@ final class NodeActors {
                 },
                 report -> {
                     probes.setWatched(report.watched());
-                    tracker.update(report);
+                    cluster.update(report);
                 },
                 this::onTransportNotice,
                 refused -> LOG.warn("Ignoring a peer: {}", refused.message()),
@@ -409,8 +431,8 @@ final class NodeActors {
         probes.start(linkThread());
         schedulePeriodically(Duration.ofMillis(LinkMeter.INTERVAL_MILLIS), () -> {
             LinkTimes times = probes.times();
-            if (!times.equals(tracker.linkTimes())) {
-                tracker.setLinkTimes(times);
+            if (!times.equals(cluster.linkTimes())) {
+                cluster.update(times);
                 distances = Distances.of(self.node(), times);
                 membership.tell(new MembershipActor.Command.LinksMeasured(times));
             }

@@ -1,6 +1,7 @@
 package io.murmur.node;
 
 import io.murmur.actor.Outbox;
+import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.machine.NodeId;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.access.SharedUsers;
@@ -8,6 +9,7 @@ import io.murmur.node.recovery.RecoveryState;
 import io.murmur.node.settings.NodeSettings;
 import io.murmur.storage.DataDirectory;
 import io.murmur.transport.tls.ServerTls;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,31 @@ record NodeContext(
 
     NodeId self() {
         return actors.self().node();
+    }
+
+    /// Returns whether this node's replicas may serve reads and acknowledge writes.
+    boolean mayServe(KnownCluster known) {
+        return known.mayServe() && !actors.isMisplaced();
+    }
+
+    /// Returns the free space that a member has last reported, less the reserve. All members are assumed to have the
+    /// reserve of this node.
+    OptionalLong spareDiskBytesOf(KnownCluster known, NodeId node) {
+        OptionalLong freeBytes = freeDiskBytesOf(known, node);
+        return freeBytes.isEmpty()
+                ? freeBytes
+                : OptionalLong.of(freeBytes.getAsLong() - settings.storage().reserveBytes());
+    }
+
+    OptionalLong freeDiskBytesOf(KnownCluster known, NodeId node) {
+        if (node.equals(self())) {
+            // Gossip has no report in the first second after a start.
+            return OptionalLong.of(report.disk().freeBytes());
+        }
+        DatedReport dated = known.gossip().reportOf(node);
+        return dated == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(dated.report().condition().freeDiskBytes());
     }
 
     DataDirectory dataDirectory() {

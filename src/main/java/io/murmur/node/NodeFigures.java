@@ -9,6 +9,7 @@ import io.murmur.metrics.NodeMetrics;
 import io.murmur.node.epochs.EpochHost;
 import io.murmur.node.linked.LinkHost;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.watch.ClockWatch;
 import io.murmur.node.watch.RefusalWatch;
 import io.murmur.node.watch.SizeWatch;
@@ -35,22 +36,29 @@ final class NodeFigures {
     private final NodeActors actors;
     private final NodeMetrics metrics;
     private final KnownCluster known;
-    private final ClusterTracker tracker;
+    private final MembersReport members;
+    private final FeatureTracker features;
     private final NodeReplicas replicas;
     private final LiveSettings live;
     private final LastBackup lastBackup;
     private final LoadHost load;
 
-    NodeFigures(NodeContext context, KnownCluster known, NodeReplicas replicas, LiveSettings live) {
+    NodeFigures(
+            NodeContext context,
+            MembersReport members,
+            FeatureTracker features,
+            NodeReplicas replicas,
+            LiveSettings live) {
+        this.members = members;
+        this.features = features;
         this.context = context;
         this.settings = context.settings();
         this.actors = context.actors();
         this.metrics = context.metrics();
-        this.known = known;
-        this.tracker = known.tracker();
+        this.known = members.known();
         this.replicas = replicas;
         this.live = live;
-        this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, tracker::wallMillis);
+        this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, known::wallMillis);
         this.load = new LoadHost(
                 settings.place().name(),
                 known.clock(),
@@ -81,18 +89,17 @@ final class NodeFigures {
         metrics.bindTuning(live::tuned, live::perSecond);
         report.singlePort(redisServer.singlePort());
         report.setMembership(new NodeReport.Membership(
-                known::agreedSettings,
                 actors.addresses()::current,
-                tracker,
+                members,
                 replicas.statistics(),
                 replicas.models(),
                 replicas.consensus(),
-                new CrossGroupTransactionService(replicas.consensus(), tracker::wallMillis),
+                new CrossGroupTransactionService(replicas.consensus(), known::wallMillis),
                 new KeyPages(
                         replicas.unmeasuredOperations(), known.formed().terms().partitions()),
                 replicas.outages(),
                 redisServer::connections,
-                known.features(),
+                features,
                 redisServer.statistics().refusedSelects(),
                 replicas.refusedCommands()::recent,
                 load::refusedAtOtherNodes,
@@ -110,7 +117,7 @@ final class NodeFigures {
         watchSelfRepair(epochs);
         actors.schedulePeriodically(Duration.ofSeconds(1), epochs::measureCopies);
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
-            metrics.setLinkTimes(tracker.roundTripSeconds());
+            metrics.setLinkTimes(members.roundTripSeconds());
             exchangeLoad();
         });
     }
@@ -119,7 +126,7 @@ final class NodeFigures {
         ClockWatch watch = new ClockWatch();
         metrics.bindClockWatch(watch::jumpedSeconds, watch::writtenAheadSeconds);
         actors.schedulePeriodically(Duration.ofSeconds(1), () -> {
-            if (tracker.isConfirmed()) {
+            if (known.isConfirmed()) {
                 Now now = known.clock().now();
                 watch.check(
                         now.nanos(),
@@ -153,15 +160,13 @@ final class NodeFigures {
     private void exchangeLoad() {
         load.tick(known.formed().members().stream()
                 .filter(member -> !member.node().equals(context.self()))
-                .map(member ->
-                        new LoadExchange.Member(member.node(), member.name(), tracker.isReachable(member.node())))
+                .map(member -> new LoadExchange.Member(member.node(), member.name(), known.isReachable(member.node())))
                 .toList());
     }
 
     private NodeView.ClusterFigures clusterFigures(boolean wantsSamples) {
         Map<String, Integer> levels = new TreeMap<>();
-        known.namesOfOtherMembers()
-                .forEach((node, name) -> levels.put(name, known.features().supportedBy(node)));
+        known.namesOfOtherMembers().forEach((node, name) -> levels.put(name, features.supportedBy(node)));
         levels.values().removeIf(level -> level == 0);
         levels.put(settings.place().name(), Feature.ownLevel());
         return new NodeView.ClusterFigures(
@@ -169,7 +174,7 @@ final class NodeFigures {
     }
 
     private SizeSummary sizeSummary() {
-        return SizeSummary.of(known.cluster().current(), replicas.capacities());
+        return SizeSummary.of(known.current(), replicas.capacities());
     }
 
     private Sizes sizes() {

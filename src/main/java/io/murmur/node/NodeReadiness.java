@@ -21,7 +21,6 @@ final class NodeReadiness implements AutoCloseable {
     private final NodeContext context;
     private final NodeSettings settings;
     private final KnownCluster known;
-    private final ClusterTracker tracker;
     private final ReplicationModels models;
     private final RebuildWatch rebuildWatch;
 
@@ -32,10 +31,9 @@ final class NodeReadiness implements AutoCloseable {
         this.context = context;
         this.settings = context.settings();
         this.known = known;
-        this.tracker = known.tracker();
         this.models = models;
         this.rebuildWatch =
-                new RebuildWatch(context.dataDirectory(), models, known::knowsLatestEpoch, this::hasWaitedForMembers);
+                new RebuildWatch(context.dataDirectory(), models, this::knowsLatestEpoch, this::hasWaitedForMembers);
     }
 
     /// Starts to watch for the end of a rebuild, if the data directory needs one.
@@ -72,7 +70,7 @@ final class NodeReadiness implements AutoCloseable {
     }
 
     private List<InetSocketAddress> unreachableAddresses() {
-        return tracker.unreachableAddresses(context.actors().addresses().current());
+        return known.unreachableAddresses(context.actors().addresses().current());
     }
 
     /// Returns why this node does not count towards quorums yet although it serves clients, or null if it counts.
@@ -84,7 +82,7 @@ final class NodeReadiness implements AutoCloseable {
         }
         // Report the certificate only if no member is reachable. The other nodes may trust an authority that this
         // node does not know.
-        String refusal = tracker.isAlone() ? context.report().refusedCertificate() : null;
+        String refusal = known.isAlone() ? context.report().refusedCertificate() : null;
         if (refusal != null) {
             return "other nodes refuse its certificate: " + refusal;
         }
@@ -100,13 +98,13 @@ final class NodeReadiness implements AutoCloseable {
 
     /// Returns whether the replicas are complete, but the heartbeats do not report this yet.
     private boolean isAboutToServe() {
-        return tracker.isConfirmed() && !tracker.mayServe() && known.knowsLatestEpoch() && models.isRebuilt();
+        return known.isConfirmed() && !known.mayServe() && knowsLatestEpoch() && models.isRebuilt();
     }
 
     /// Logs a warning if no other node has confirmed this start. The warning explains why this node refuses even
     /// commands that need no other node.
     void warnIfUnconfirmed() {
-        if (!tracker.isConfirmed()) {
+        if (!known.isConfirmed()) {
             LOG.warn("This node {}", NodeReport.UNCONFIRMED);
         }
     }
@@ -114,5 +112,9 @@ final class NodeReadiness implements AutoCloseable {
     @Override
     public void close() {
         rebuildWatch.close();
+    }
+
+    private boolean knowsLatestEpoch() {
+        return known.knowsLatestEpoch(context.recoveries().isFilling());
     }
 }

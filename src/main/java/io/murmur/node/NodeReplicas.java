@@ -45,8 +45,6 @@ final class NodeReplicas {
     private final NodeSettings settings;
     private final NodeActors actors;
     private final KnownCluster known;
-    private final CurrentCluster cluster;
-    private final ClusterTracker tracker;
     private final NodeMessaging messaging;
     private final LiveSettings live;
 
@@ -68,11 +66,9 @@ final class NodeReplicas {
         this.settings = context.settings();
         this.actors = context.actors();
         this.known = known;
-        this.cluster = known.cluster();
-        this.tracker = known.tracker();
         this.messaging = messaging;
         this.live = live;
-        this.refusedCommands = new RefusedCommands(cluster, System::nanoTime);
+        this.refusedCommands = new RefusedCommands(known, System::nanoTime);
         FormedCluster formed = known.formed();
         NodeMetrics metrics = context.metrics();
         DataDirectory data = context.dataDirectory();
@@ -83,7 +79,7 @@ final class NodeReplicas {
                 known.agreedSettings().namespaces());
         this.capacities = capacityHost.capacities();
         this.consensus = new ConsensusGroups(
-                ConsensusModel.planOf(formed, known.agreedSettings()), actors.linkThread(), tracker::isConfirmed);
+                ConsensusModel.planOf(formed, known.agreedSettings()), actors.linkThread(), known::isConfirmed);
         var linkActors = new LoopDispatcher(actors.guardian(), actors.linkThread());
         var consensusDependencies = consensusDependencies(linkActors);
         this.statistics =
@@ -95,7 +91,7 @@ final class NodeReplicas {
                 settings.coordinators(),
                 settings.coordinator(),
                 replicaDependencies(),
-                cluster,
+                known,
                 new DataPath.GossipDependencies(
                         formed,
                         Duration.ofMillis(settings.membership().gossipMillis()),
@@ -104,11 +100,11 @@ final class NodeReplicas {
                         () -> context.report().disk().freeBytes()),
                 new DataPath.Threads(linkActors::wake, settings.redis().threads() == 1 ? linkActors.register() : null));
         formed.members().forEach(member -> metrics.latencies().name(member.node(), member.name()));
-        this.leaderless = new LeaderlessModel(data, cluster, dataPath, statistics);
+        this.leaderless = new LeaderlessModel(data, known, dataPath, statistics);
         this.models = new ReplicationModels(
-                List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, cluster)));
+                List.of(leaderless, new ConsensusModel(consensus, settings, data, consensusDependencies, known)));
         this.unmeasuredOperations = new OperationRouter(dataPath.coordinators(), consensus::plan, consensus.commands());
-        this.weakWrites = new WeakWrites(unmeasuredOperations, cluster);
+        this.weakWrites = new WeakWrites(unmeasuredOperations, known);
         this.operations =
                 new MeasuredOperations(weakWrites, metrics.operations(), metrics.latencies(), System::nanoTime);
     }
@@ -120,21 +116,21 @@ final class NodeReplicas {
                         actors,
                         linkActors,
                         context.newOutbox(),
-                        () -> known.otherMembers(node -> tracker.isConfirmed() && tracker.isReachable(node))),
+                        () -> known.otherMembers(node -> known.isConfirmed() && known.isReachable(node))),
                 messaging.broker(),
                 messaging.tracking(),
                 messaging.monitors(),
                 context.metrics().keys(),
                 capacities,
                 known.functions()::get,
-                tracker::isReachable,
-                tracker::mayReceiveLeaders,
-                node -> tracker.linkTimes().roundTripNanos(context.self(), node),
-                tracker::hasDatabases,
-                known::mayTurnTimeBack,
+                known::isReachable,
+                known::mayReceiveLeaders,
+                node -> known.linkTimes().roundTripNanos(context.self(), node),
+                () -> known.features().has(Feature.DATABASES),
+                () -> known.mayTurnTimeBack(settings.membership().clockGuardMillis()),
                 known.features(),
                 live,
-                () -> known.clock().now().wallMillis(),
+                known::wallMillis,
                 context.fatal(),
                 actors::stopOldCopy);
     }
@@ -143,12 +139,12 @@ final class NodeReplicas {
         DataDirectory dataDirectory = context.dataDirectory();
         var transfer = settings.transfer().forHeap(Runtime.getRuntime().maxMemory());
         var repairLimit = RepairLimit.forMessages(transfer.oversizedBytesMax());
-        var decider = new LaneDecider(cluster, settings.replica().with(repairLimit), Safeguards.ALL);
+        var decider = new LaneDecider(known, settings.replica().with(repairLimit), Safeguards.ALL);
         var gate = new ReplicaGate(
                 dataDirectory::hasSpace,
                 () -> dataDirectory.freeSpace() != FreeSpace.NONE,
-                known::mayServe,
-                tracker::isClockSkewed,
+                () -> context.mayServe(known),
+                known::isClockSkewed,
                 context.recoveries()::isFilling);
         return new ReplicaDependencies(
                 dataDirectory.identity().actor(),
@@ -159,14 +155,14 @@ final class NodeReplicas {
                         messaging.broker(),
                         messaging.monitors(),
                         known.functions()::get,
-                        tracker::hasDatabases,
+                        () -> known.features().has(Feature.DATABASES),
                         consensus.scriptInfo(),
                         capacities,
                         refusedCommands,
                         context.opened().lanes(),
                         settings),
                 known.features(),
-                cluster,
+                known,
                 settings.replica(),
                 gate,
                 statistics,
@@ -183,7 +179,7 @@ final class NodeReplicas {
 
     private OutageWatch newOutageWatch() {
         NodeId self = context.self();
-        ClusterState state = cluster.get();
+        ClusterState state = known.get();
         Map<NodeId, Set<Integer>> sharedPartitions = new TreeMap<>();
         state.peers().forEach(peer -> sharedPartitions.put(peer, new TreeSet<>(state.sharedWith(peer))));
         StateFile<OutageHistory> file = new StateFile<>(
@@ -201,7 +197,8 @@ final class NodeReplicas {
     void startLeaderless(LinkHost links, Runnable onCopied) throws ExecutionException, InterruptedException {
         leaderless
                 .start(
-                        actors,
+                        actors.guardian(),
+                        actors.self().boot(),
                         settings,
                         live,
                         context.opened().wasCleanShutdown(),
@@ -216,9 +213,8 @@ final class NodeReplicas {
     void startSizeExchange() {
         capacityHost.start(
                 actors.guardian(),
-                () -> known.otherMembers(node -> known.features().has(Feature.SIZE_LIMITS)
-                        && tracker.isConfirmed()
-                        && tracker.isReachable(node)),
+                () -> known.otherMembers(node ->
+                        known.features().has(Feature.SIZE_LIMITS) && known.isConfirmed() && known.isReachable(node)),
                 () -> known.features().has(Feature.KEY_AGES),
                 context.newOutbox());
     }

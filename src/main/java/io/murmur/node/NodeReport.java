@@ -79,14 +79,12 @@ final class NodeReport implements NodeView {
 
     /// The sources of the report that exist only once the node is a member of its cluster.
     ///
-    /// @param agreedSettings the settings that are in effect
     /// @param addresses the addresses of the members
     /// @param connections the number of open client connections
 
     record Membership(
-            Supplier<AgreedSettings> agreedSettings,
             Supplier<ClusterSettings> addresses,
-            ClusterTracker tracker,
+            MembersReport members,
             ReplicaStatistics replicas,
             ReplicationModels models,
             ConsensusGroups consensus,
@@ -103,13 +101,17 @@ final class NodeReport implements NodeView {
             Supplier<Map<String, List<TunedSetting>>> tunedAtOtherNodes,
             Supplier<Sizes> sizes) {
 
+        KnownCluster known() {
+            return members.known();
+        }
+
         AgreedSettings agreed() {
-            return agreedSettings.get();
+            return known().agreedSettings();
         }
 
         Geography geography() {
             Map<NodeId, String> zones = new TreeMap<>();
-            tracker.formed().members().forEach(member -> zones.put(member.node(), member.zone()));
+            known().formed().members().forEach(member -> zones.put(member.node(), member.zone()));
             GroupPlan plan = consensus.plan();
             ShardStatistics statistics = consensus.statistics();
             Map<GroupId, NodeId> leaders = statistics == null ? Map.of() : statistics.leaders();
@@ -119,7 +121,7 @@ final class NodeReport implements NodeView {
                             group.getValue().voters(),
                             leaders.get(group.getKey())))
                     .toList();
-            return new Geography(zones, tracker.linkTimes(), features.has(Feature.LEADER_PLACEMENT), groups);
+            return new Geography(zones, known().linkTimes(), features.has(Feature.LEADER_PLACEMENT), groups);
         }
 
         NodeStatus.Databases databases() {
@@ -349,7 +351,7 @@ final class NodeReport implements NodeView {
         if (dataDirectory.isRebuilding()) {
             return "has lost data, and forwards client requests until it has fetched that data from the other nodes";
         }
-        return current == null || current.tracker().isConfirmed() ? null : UNCONFIRMED;
+        return current == null || current.known().isConfirmed() ? null : UNCONFIRMED;
     }
 
     @Override
@@ -369,7 +371,7 @@ final class NodeReport implements NodeView {
         if (current == null) {
             return null;
         }
-        FormedCluster formed = current.tracker().formed();
+        FormedCluster formed = current.known().formed();
         return new Agreement(
                 formed.cluster(),
                 formed.epoch(),
@@ -410,7 +412,7 @@ final class NodeReport implements NodeView {
         Membership current = membership;
         return current == null
                 ? configuredMembers()
-                : current.tracker().describe(current.addresses().get());
+                : current.members().describe(current.addresses().get());
     }
 
     /// Returns the configured nodes. Before the cluster is formed, the configuration is the only information about
@@ -434,7 +436,7 @@ final class NodeReport implements NodeView {
 
     private long partitionsWithLostReplica() {
         Membership current = membership;
-        FormedCluster formed = current == null ? null : current.tracker().formed();
+        FormedCluster formed = current == null ? null : current.known().formed();
         return formed == null ? 0 : formed.partitionMap().partitionsWithLostReplica(formed.nodes());
     }
 
@@ -455,8 +457,8 @@ final class NodeReport implements NodeView {
             return 0;
         }
         int writeQuorum = current.agreed().namespaces().defaultNamespace().writeQuorum();
-        return current.tracker().formed().partitionMap().replicaSets().stream()
-                .filter(replicas -> current.tracker().countReachable(replicas.nodes())
+        return current.known().formed().partitionMap().replicaSets().stream()
+                .filter(replicas -> current.known().get().countReachable(replicas.nodes())
                         < Math.min(writeQuorum, replicas.nodes().size()))
                 .count();
     }
@@ -543,7 +545,7 @@ final class NodeReport implements NodeView {
     @Override
     public @Nullable FailureDetection failureDetection() {
         Membership current = membership;
-        return current == null ? null : current.tracker().describeDetection();
+        return current == null ? null : current.members().describeDetection();
     }
 
     @Override
@@ -552,13 +554,13 @@ final class NodeReport implements NodeView {
         Membership current = membership;
         return current == null
                 ? new NodeStatus.Clock(0, guardSeconds, null)
-                : current.tracker().describeClock(guardSeconds);
+                : current.members().describeClock(guardSeconds);
     }
 
     @Override
     public long wallMillis() {
         Membership current = membership;
-        return current == null ? System.currentTimeMillis() : current.tracker().wallMillis();
+        return current == null ? System.currentTimeMillis() : current.known().wallMillis();
     }
 
     @Override

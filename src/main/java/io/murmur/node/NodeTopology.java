@@ -25,27 +25,23 @@ import org.jspecify.annotations.Nullable;
 /// use it. Thread-safe.
 final class NodeTopology implements TopologyView {
 
-    private final ClusterTracker tracker;
-    private final CurrentCluster cluster;
+    private final KnownCluster known;
+    private final ClientView clients;
     private final ConsensusGroups consensus;
     private final NodeReport report;
     private final PlainPorts plainPorts;
 
     /// @param sentinelPort the sentinel port of this node, or 0 if it has none
     NodeTopology(
-            ClusterTracker tracker,
-            CurrentCluster cluster,
-            ConsensusGroups consensus,
-            NodeReport report,
-            int sentinelPort) {
-        this.tracker = tracker;
-        this.cluster = cluster;
+            KnownCluster known, ClientView clients, ConsensusGroups consensus, NodeReport report, int sentinelPort) {
+        this.known = known;
+        this.clients = clients;
         this.consensus = consensus;
         this.report = report;
         this.plainPorts = new PlainPorts(
-                tracker::members,
+                known::members,
                 report::singlePort,
-                () -> cluster.order().features().has(Feature.SENTINEL_PORTS) ? sentinelPort : 0,
+                () -> known.features().has(Feature.SENTINEL_PORTS) ? sentinelPort : 0,
                 this::isServing);
     }
 
@@ -55,33 +51,32 @@ final class NodeTopology implements TopologyView {
 
     @Override
     public Topology topology() {
-        // The tracker is the last to switch to a new epoch. Reading it first ensures that none of the following
-        // values is older than its epoch.
-        FormedCluster formed = tracker.formed();
-        SlotOrder order = cluster.order();
+        // The epoch is read first, so that the slot order and the plan are not older than it.
+        FormedCluster formed = known.formed();
+        SlotOrder order = known.order();
         GroupPlan plan = consensus.plan();
         return new Topology(
                 formed.cluster().toString(),
                 formed.partitionMap().epoch(),
                 Stream.of(Feature.values()).filter(order.features()::has).toList(),
-                tracker.current().nodes().stream()
+                clients.current().nodes().stream()
                         .map(node -> memberOf(node, formed))
                         .toList(),
                 order.contacts(),
                 IntStream.range(0, plan.namespaces().size())
                         .mapToObj(namespaceIndex -> groupsAt(namespaceIndex, plan))
                         .toList(),
-                tracker.linkTimes());
+                known.linkTimes());
     }
 
     @Override
     public List<Topology.Member> membersByPreference() {
-        FormedCluster formed = tracker.formed();
+        FormedCluster formed = known.formed();
         GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
         List<NodeId> candidates = group == null ? List.of() : leaderCandidatesOf(group, plan);
         // The candidates for leader of the default namespace come first, in their order. All other nodes follow.
-        return tracker.current().nodes().stream()
+        return clients.current().nodes().stream()
                 .sorted(Comparator.comparingInt(
                         node -> candidates.contains(node.id()) ? candidates.indexOf(node.id()) : candidates.size()))
                 .map(node -> memberOf(node, formed))
@@ -106,14 +101,14 @@ final class NodeTopology implements TopologyView {
     /// quorums.
     @Override
     public boolean isCutOff() {
-        ClusterState state = cluster.get();
+        ClusterState state = known.get();
         GroupPlan plan = consensus.plan();
         GroupId group = defaultGroupOf(plan);
         if (group != null) {
             return !Objects.requireNonNull(plan.replicas().get(group)).isMajority(state::isReachable);
         }
         Namespace namespace = plan.namespaces().getFirst();
-        List<NodeId> nodes = tracker.formed().nodes();
+        List<NodeId> nodes = known.formed().nodes();
         int reachableCount = state.countReachable(nodes);
         return reachableCount < Quorums.majorityOf(nodes.size())
                 && !(namespace.sloppy() && reachableCount >= namespace.writeQuorum())
@@ -121,7 +116,7 @@ final class NodeTopology implements TopologyView {
     }
 
     private boolean isServing() {
-        return report.readiness().isReady() && tracker.mayServe() && !isCutOff();
+        return report.readiness().isReady() && known.mayServe() && !isCutOff();
     }
 
     @Override
@@ -160,6 +155,6 @@ final class NodeTopology implements TopologyView {
 
     @Override
     public boolean isInDoubt() {
-        return tracker.hasOpenSuspicion();
+        return known.hasOpenSuspicion();
     }
 }

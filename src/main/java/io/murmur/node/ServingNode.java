@@ -1,9 +1,11 @@
 package io.murmur.node;
 
+import io.murmur.actor.membership.StartsFile;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.ClientEndpoints;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.features.RaiseGate;
 import io.murmur.consensus.steward.Promise;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.node.access.SharedUsers;
@@ -14,8 +16,10 @@ import io.murmur.node.epochs.LinkPlans;
 import io.murmur.node.epochs.Plans;
 import io.murmur.node.linked.LinkHost;
 import io.murmur.node.recovery.RecoveryHandler;
+import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.NodePlace;
 import io.murmur.node.settings.NodeSettings;
+import io.murmur.node.transport.FeatureTracker;
 import io.murmur.node.transport.OwnAddress;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
@@ -23,15 +27,19 @@ import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.sentinel.Sentinel;
 import io.murmur.server.redis.statistics.NodeStatistics;
+import io.murmur.storage.DataDirectory;
 import io.murmur.storage.StateFile;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /// Starts and stops the parts of a node that exist once it is a member of a cluster. [MurmurNode] creates this class
 /// and calls [#open].
@@ -48,15 +56,17 @@ import org.jspecify.annotations.Nullable;
 /// | [RedisServer] | serves the clients |
 final class ServingNode implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(ServingNode.class);
+
     private final NodeContext context;
     private final NodeSettings settings;
     private final SharedUsers users;
     private final NodeActors actors;
     private final LiveSettings live;
 
+    private final FeatureTracker features;
     private final KnownCluster known;
-    private final CurrentCluster cluster;
-    private final ClusterTracker tracker;
+    private final ClientView clients;
     private final NodeMessaging messaging;
     private final NodeReplicas replicas;
     private final ReplicationModels models;
@@ -83,22 +93,39 @@ final class ServingNode implements AutoCloseable {
                 settings.redis().slowMillis(),
                 settings.log().level().name(),
                 LogLevel::set);
-        this.known = new KnownCluster(context, formed);
-        this.cluster = known.cluster();
-        this.tracker = known.tracker();
+        DataDirectory data = context.dataDirectory();
+        this.features = new FeatureTracker(
+                context.self(),
+                formed,
+                new StateFile<>(data.file(FeatureTracker.FILE), FeatureTracker.FORM),
+                data,
+                new RaiseGate(settings.membership().pekkoWaitMillis()));
+        boolean hasServed = Files.exists(data.file(StartsFile.NAME).path());
+        AgreedSettings agreed =
+                AgreedSettings.of(settings.cluster().terms(), settings.place().name(), formed);
+        agreed.overruled().forEach(message -> LOG.warn("The configuration differs from the cluster: {}", message));
+        EpochMember.warnOfSmallCache(settings, agreed);
+        this.known = new KnownCluster(
+                data.identity().actor(),
+                formed,
+                agreed,
+                new SlotOrder(formed.partitionMap(), features, hasServed, System::nanoTime),
+                actors::connectPeers);
+        this.clients = new ClientView(known);
         this.messaging = new NodeMessaging(context, known);
         this.replicas = new NodeReplicas(context, known, messaging, live);
         this.models = replicas.models();
         this.links = new LinkHost(
-                new LinkedNode(context, known, replicas.leaderless()),
+                new LinkedNode(context, known, features, replicas.leaderless()),
                 settings.links(),
                 settings.transfer().messageBytesMax(),
                 new StateFile<>(context.dataDirectory().file(LinkHost.FILE), LinkHost.FORM));
         known.whenEpochApplied(links::refresh);
         actors.routes().peers().setLinks(links::send);
-        this.figures = new NodeFigures(context, known, replicas, live);
+        this.figures = new NodeFigures(
+                context, new MembersReport(known, clients, actors.transport()), features, replicas, live);
         this.readiness = new NodeReadiness(context, known, models);
-        this.member = new EpochMember(context, known, messaging, replicas);
+        this.member = new EpochMember(context, known, features, messaging, replicas);
         this.epochs = new EpochHost(
                 settings,
                 context.dataDirectory(),
@@ -106,12 +133,12 @@ final class ServingNode implements AutoCloseable {
                 actors.epochs(),
                 actors.addresses(),
                 context.recoveries(),
-                known.features(),
+                features,
                 member);
         this.linkPlans = new LinkPlans(epochs, links::apply);
-        tracker.whenUpdated(view -> {
-            BrokerHost.updateMembers(view, tracker.members(), context.self(), messaging.broker());
-            context.recoveries().recordMembers(view, cluster.get().peers()::contains);
+        known.whenUpdated(view -> {
+            BrokerHost.updateMembers(view, known.members(), context.self(), messaging.broker());
+            context.recoveries().recordMembers(view, known.get().peers()::contains);
         });
     }
 
@@ -135,8 +162,8 @@ final class ServingNode implements AutoCloseable {
         replicas.startSizeExchange();
 
         NodeTopology topology = new NodeTopology(
-                tracker,
-                cluster,
+                known,
+                clients,
                 replicas.consensus(),
                 context.report(),
                 settings.place().sentinelPort());
@@ -155,7 +182,12 @@ final class ServingNode implements AutoCloseable {
         readiness.onListeningForEpochs();
         links.open();
         plans = new Plans(
-                epochs, linkPlans, member.prefixSearch(), live, replicas.capacities(), known::spareDiskBytesOf);
+                epochs,
+                linkPlans,
+                member.prefixSearch(),
+                live,
+                replicas.capacities(),
+                node -> context.spareDiskBytesOf(known, node));
         figures.start(epochs);
         actors.schedulePeriodically(Sentinel.TICK_INTERVAL, redisServer.sentinel()::tick);
 
@@ -173,7 +205,7 @@ final class ServingNode implements AutoCloseable {
                 .joinCluster(
                         known.formed().cluster(),
                         models,
-                        () -> cluster.get().partitions().isEmpty());
+                        () -> known.get().partitions().isEmpty());
         actors.joinCluster(
                 known.formed(),
                 replicas.dataPath()
@@ -195,7 +227,7 @@ final class ServingNode implements AutoCloseable {
                 Duration.ofMillis(settings.membership().gossipMillis()),
                 context.newOutbox(),
                 known.features(),
-                tracker::isConfirmed);
+                known::isConfirmed);
     }
 
     private RedisServer bindServer(NodeTopology topology) throws IOException {
@@ -203,9 +235,9 @@ final class ServingNode implements AutoCloseable {
                 settings.redis(),
                 new RedisServer.Services(
                         replicas.operations(),
-                        tracker,
+                        clients,
                         topology,
-                        cluster,
+                        known,
                         users.users(),
                         messaging.broker(),
                         messaging.tracking(),
@@ -234,20 +266,23 @@ final class ServingNode implements AutoCloseable {
                 replicas.consensus().scriptInfo(),
                 replicas.consensus().thread(),
                 new EpochFunctions(
-                        epochs, known.functions(), settings.frames().frameBytesMax(), known::freeDiskBytesOf));
+                        epochs,
+                        known.functions(),
+                        settings.frames().frameBytesMax(),
+                        node -> context.freeDiskBytesOf(known, node)));
     }
 
     private RecoveryHandler newRecoveryHandler() {
         var check = new ServiceCheck(
                 epochs,
-                cluster,
-                cluster,
+                known,
+                known,
                 replicas.unmeasuredOperations(),
                 () -> context.report().readiness().isReady());
         return new RecoveryHandler(
                 known::formed,
                 context.recoveries(),
-                tracker::members,
+                known::members,
                 models::newestWriteTime,
                 models::rebuildSourcesNeeded,
                 check);
@@ -258,21 +293,21 @@ final class ServingNode implements AutoCloseable {
                 settings.place().address().host(),
                 redisServer.port(),
                 context.report().httpPort());
-        tracker.setOwnEndpoints(endpoints);
+        clients.setOwnEndpoints(endpoints);
         actors.startMembership(
                 known.formed(),
                 endpoints,
                 topology.plainPorts(),
-                tracker,
+                known,
                 replicas.outages(),
-                known.features(),
+                features,
                 models,
                 epochs::heartbeatAttachment);
     }
 
     private void prepareUsers() throws InterruptedException {
         if (known.features().has(Feature.SHARED_USERS)) {
-            users.fetchUsersFrom(known.otherMembers(tracker::isReachable));
+            users.fetchUsersFrom(known.otherMembers(known::isReachable));
         }
         users.users().warmUp();
     }
@@ -280,7 +315,7 @@ final class ServingNode implements AutoCloseable {
     /// Checks whether another process runs with this node's identity. Only an isolated node needs this check. A node
     /// that reaches other members learns of a duplicate from them.
     void lookForDuplicate() {
-        if (tracker.isAlone() && !context.departure().hasStartedDrain()) {
+        if (known.isAlone() && !context.departure().hasStartedDrain()) {
             Introduction self = actors.self();
             NodePlace place = settings.place();
             String duplicate = new OwnAddress(

@@ -68,6 +68,7 @@ import io.murmur.machine.transfer.TransferLimits;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.MemoryHost;
 import io.murmur.node.fixture.Slowness;
+import io.murmur.node.settings.AgreedSettings;
 import io.murmur.node.settings.PekkoSettings;
 import io.murmur.node.settings.ReplicaActorSettings;
 import io.murmur.node.transport.LocalExchange;
@@ -126,7 +127,7 @@ final class ThreeNodes {
             Peer peer,
             ActorSystem<NodeGuardian.Command> system,
             PeerDirectory peers,
-            CurrentCluster cluster,
+            KnownCluster cluster,
             DataPath path,
             LocalActors local,
             ReplicaStatistics statistics,
@@ -284,11 +285,12 @@ final class ThreeNodes {
         Inbox<TransferActor.Command> transfers = new Inbox<>(1_000);
         Outbox.Routes ways =
                 new Outbox.Routes(localIdentity, exchange, peers, TransferActor.senderFor(transfers), statistics);
-        CurrentCluster cluster = new CurrentCluster(
+        KnownCluster cluster = new KnownCluster(
                 data.identity().actor(),
                 base,
-                namespaces,
-                new SlotOrder(base.partitionMap(), CommonFeatures.ALL, false, System::nanoTime));
+                new AgreedSettings(namespaces, List.of()),
+                new SlotOrder(base.partitionMap(), CommonFeatures.ALL, false, System::nanoTime),
+                _ -> {});
         var supplies = supplies(data, self.node(), cluster, ways, replicas);
         DataPath path = new DataPath(
                 2,
@@ -323,7 +325,7 @@ final class ThreeNodes {
     }
 
     private ReplicaDependencies supplies(
-            DataDirectory data, NodeId self, CurrentCluster cluster, Outbox.Routes ways, ReplicaStatistics statistics) {
+            DataDirectory data, NodeId self, KnownCluster cluster, Outbox.Routes ways, ReplicaStatistics statistics) {
         return new ReplicaDependencies(
                 data.identity().actor(),
                 data,
