@@ -12,8 +12,8 @@ final class ColdestKeys {
     /// The coldest keys are the excess share of the bytes, plus this fraction.
     private static final double MARGIN = 0.04;
 
-    /// Below this excess share, overdue keys go alone, however few they are. Otherwise busy partitions would remove
-    /// each excess before a quiet one noticed it.
+    /// If the excess is below this share and some keys are [overdue][Cutoff#forOverdue], only those are evicted.
+    /// Otherwise busy partitions would remove each excess before a quiet partition with colder keys noticed it.
     private static final double SMALL_SHARE = 0.04;
 
     /// How long an excess waits for missing samples, and how long if writes wait too.

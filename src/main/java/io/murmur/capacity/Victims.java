@@ -28,7 +28,7 @@ public final class Victims {
     public record Candidate<T>(T subject, long bytes, long idleMillis, int age, long written) {
         /// Looks up the last use of a key. If none is remembered, the age is the lowest that the key can have.
         /// Otherwise the keys of a node that has just restarted would count as the coldest of all.
-        public static <T> Candidate<T> of(T subject, Key key, long bytes, long written, NamespaceCapacity capacity) {
+        static <T> Candidate<T> of(T subject, Key key, long bytes, long written, NamespaceCapacity capacity) {
             if (bytes > capacity.bytesMax(key.database())) {
                 return new Candidate<>(subject, bytes, 0, Cutoff.OVERSIZED, written);
             }
@@ -44,14 +44,13 @@ public final class Victims {
     /// Returns the least recently used candidates that the cutoff does not spare, until they have `bytesWanted` or
     /// reach their share of the page. A candidate that exceeds a whole limit is the only victim, even if no
     /// bytes are wanted.
-    public static <T> List<Candidate<T>> choose(List<Candidate<T>> candidates, long bytesWanted, Cutoff cutoff) {
+    static <T> List<Candidate<T>> choose(List<Candidate<T>> candidates, long bytesWanted, Cutoff cutoff) {
         return chooseAtMost(Math.ceilDiv(candidates.size(), CANDIDATES_PER_VICTIM), candidates, bytesWanted, cutoff);
     }
 
     /// Like [#choose], but goes beyond that share while the candidates are at least half as idle as the last one
     /// within it. This needs fewer candidates, and still spares the keys that are in frequent use.
-    public static <T> List<Candidate<T>> chooseUpToHalf(
-            List<Candidate<T>> candidates, long bytesWanted, Cutoff cutoff) {
+    static <T> List<Candidate<T>> chooseUpToHalf(List<Candidate<T>> candidates, long bytesWanted, Cutoff cutoff) {
         List<Candidate<T>> oldest = chooseAtMost(
                 Math.ceilDiv(candidates.size(), CANDIDATES_PER_VICTIM_MIN), candidates, bytesWanted, cutoff);
         int share = Math.ceilDiv(candidates.size(), CANDIDATES_PER_VICTIM);

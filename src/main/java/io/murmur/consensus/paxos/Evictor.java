@@ -1,16 +1,15 @@
 package io.murmur.consensus.paxos;
 
-import io.murmur.capacity.Cutoff;
 import io.murmur.capacity.EvictionPace;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
+import io.murmur.capacity.VictimSearch;
+import io.murmur.capacity.VictimSearch.Found;
 import io.murmur.capacity.Victims;
-import io.murmur.capacity.Victims.Candidate;
 import io.murmur.consensus.group.rows.WantedRows;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.lock.Eviction;
 import io.murmur.machine.Key;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -27,9 +26,6 @@ final class Evictor {
     // The limits on the number of candidates among which a step chooses.
     private static final int CANDIDATES_MIN = 16;
     private static final int CANDIDATES_MAX = 256;
-
-    /// The version of a key that a step has examined.
-    private record Examined(Key key, Ballot ballot) {}
 
     /// The state of a database that has exceeded a limit.
     private static final class Database {
@@ -52,12 +48,16 @@ final class Evictor {
         private final Database database;
         private final long bytesWanted;
         private final int candidatesWanted;
-        private final Map<Key, Candidate<Examined>> candidates = new LinkedHashMap<>();
+
+        /// Each candidate has the ballot of the version that was examined.
+        private final VictimSearch<Ballot> candidates;
+
         private int pageRows;
         private int lapEnds;
 
-        private Search(Database database, long bytesWanted, int candidatesWanted) {
+        private Search(Database database, long bytesWanted, int candidatesWanted, VictimSearch<Ballot> candidates) {
             this.database = database;
+            this.candidates = candidates;
             this.bytesWanted = bytesWanted;
             this.candidatesWanted = candidatesWanted;
             this.pageRows = Math.max(CANDIDATES_MIN, candidatesWanted);
@@ -174,12 +174,16 @@ final class Evictor {
         if (bytes == 0 && !needsSample) {
             return null;
         }
-        long keys = (long) Math.ceil((double) bytes * usage.keys() / Math.max(1, usage.bytes()));
+
         int candidates = Math.clamp(
-                keys * Victims.CANDIDATES_PER_VICTIM,
+                VictimSearch.keysIn(bytes, usage) * Victims.CANDIDATES_PER_VICTIM,
                 needsSample ? Victims.SAMPLE_CANDIDATES : CANDIDATES_MIN,
                 CANDIDATES_MAX);
-        return new Search(database, bytes, (int) Math.min(candidates, evictableKeys));
+        return new Search(
+                database,
+                bytes,
+                (int) Math.min(candidates, evictableKeys),
+                VictimSearch.inPartition(sizes.capacity(), number, sizes.partition()));
     }
 
     private void examine(Search current, List<PaxosMessage.Listed> page) {
@@ -190,14 +194,12 @@ final class Evictor {
             Proposal proposal = listed.proposal();
             Item item = Register.itemOfKey(proposal);
             if (item != null && eviction.allows(key, item, capacity.evictable(database.number))) {
-                current.candidates.put(
+                current.candidates.add(new Found<>(
+                        proposal.ballot(),
+                        sizes.partition(),
                         key,
-                        Candidate.of(
-                                new Examined(key, proposal.ballot()),
-                                key,
-                                RegisterSizes.sizeOf(key, item, proposal),
-                                proposal.ballot().round(),
-                                capacity));
+                        RegisterSizes.sizeOf(key, item, proposal),
+                        proposal.ballot().round()));
             }
         }
         database.position = page.isEmpty() ? null : page.getLast().key();
@@ -206,19 +208,17 @@ final class Evictor {
         current.pageRows = Math.min(CANDIDATES_MAX, 2 * current.pageRows);
         if (!isResponsible() || capacity.excessShare(database.number) == 0) {
             search = null;
-        } else if (current.candidates.size() >= current.candidatesWanted || current.lapEnds > 1) {
+        } else if (current.candidates.hasEnough(current.candidatesWanted) || current.lapEnds > 1) {
             search = null;
-            Cutoff cutoff = capacity.cutoff(database.number);
-            List<Candidate<Examined>> candidates = List.copyOf(current.candidates.values());
-            List<Candidate<Examined>> victims = Victims.choose(candidates, current.bytesWanted, cutoff);
-            capacity.recordSample(sizes.partition(), database.number, candidates, victims);
-            victims.forEach(victim -> evict(database, victim));
+            current.candidates
+                    .choose(current.bytesWanted, capacity.cutoff(database.number))
+                    .forEach(victim -> evict(database, victim));
         }
     }
 
-    private void evict(Database database, Candidate<Examined> victim) {
+    private void evict(Database database, Found<Ballot> victim) {
         pendingRounds++;
-        proposer.evict(victim.subject().key(), victim.subject().ballot(), isEvicted -> {
+        proposer.evict(victim.key(), victim.subject(), isEvicted -> {
             pendingRounds--;
             if (isEvicted) {
                 mayStart = true;

@@ -6,8 +6,9 @@ import io.murmur.capacity.EvictionPace;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Room;
 import io.murmur.capacity.Usage;
+import io.murmur.capacity.VictimSearch;
+import io.murmur.capacity.VictimSearch.Found;
 import io.murmur.capacity.Victims;
-import io.murmur.capacity.Victims.Candidate;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.machine.NodeId;
@@ -253,7 +254,7 @@ public final class LaneEvictor {
 
     private void serve(Pool pool, ClusterState cluster, int victimsMax, Now now) {
         Evictable evictable = pool.namespace.capacity().evictable(pool.database);
-        long dueKeys = (long) Math.ceil((double) pool.dueBytes * pool.usage.keys() / pool.usage.bytes());
+        long dueKeys = VictimSearch.keysIn(pool.dueBytes, pool.usage);
         int candidates = Victims.CANDIDATES_PER_VICTIM * Math.clamp(dueKeys, VICTIMS_MIN, victimsMax);
         if (!pool.sweep.search(pool.partitions, sizes.namespaces(), evictable, candidates)) {
             hasMoreWork = true;
@@ -268,8 +269,8 @@ public final class LaneEvictor {
         evict(pool, pool.sweep.choose(pool.dueBytes, cutoff, now), cluster, now);
     }
 
-    private void evict(Pool pool, List<Candidate<Sweep.Examined>> victims, ClusterState cluster, Now now) {
-        for (Candidate<Sweep.Examined> victim : victims) {
+    private void evict(Pool pool, List<Found<Sweep.Examined>> victims, ClusterState cluster, Now now) {
+        for (Found<Sweep.Examined> victim : victims) {
             if (checks.start(victim.subject(), cluster, now)) {
                 pool.pace.recordEvicted(victim.bytes());
                 hasMoreWork = true;

@@ -2,22 +2,19 @@ package io.murmur.leaderless.eviction;
 
 import io.murmur.capacity.Cutoff;
 import io.murmur.capacity.Evictable;
+import io.murmur.capacity.VictimSearch;
+import io.murmur.capacity.VictimSearch.Found;
 import io.murmur.capacity.Victims;
-import io.murmur.capacity.Victims.Candidate;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.leaderless.replica.event.IndexRow;
 import io.murmur.leaderless.replica.event.Provenance;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
-import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.TreeMap;
 
-/// Searches the keys of one namespace in one database for victims. It reads the index of one partition after the other,
-/// and starts again after the last. Mutable, owned by one [LaneEvictor].
+/// Supplies a [VictimSearch] with the keys of one namespace in one database. It reads the index of one partition after
+/// the other, and starts again after the last. Mutable, owned by one [LaneEvictor].
 ///
 /// The index also has tombstones and the keys of other namespaces, so a step may find few candidates. They are kept
 /// until there are enough to choose from, or until all partitions have been searched.
@@ -25,9 +22,6 @@ final class Sweep {
 
     /// The total size of the objects that one step evicts, unless a single one is larger. The lane loads them all.
     private static final int OBJECT_BYTES_MAX = 1 << 20;
-
-    /// The total length of the candidates' names at which the choice is made.
-    private static final int KEY_BYTES_MAX = 1 << 20;
 
     /// The number of index rows that one step may read: a minimum, and a multiple of the candidates that it needs.
     private static final int ROWS_MIN = 1024;
@@ -49,19 +43,19 @@ final class Sweep {
     private final LaneNamespace namespace;
     private final int database;
     private final LaneRows rows;
-    private final Map<Key, Examined> candidates = new LinkedHashMap<>();
+    private final VictimSearch<Examined> candidates;
     private Evictable evictable = Evictable.NONE;
     private IndexCursor cursor = new IndexCursor(-1);
     /// The following counters cover the search since the last choice.
     private int partitionsEnded;
 
     private long rowsRead;
-    private long keyBytes;
 
     Sweep(LaneNamespace namespace, int database, LaneRows rows) {
         this.namespace = namespace;
         this.database = database;
         this.rows = rows;
+        this.candidates = new VictimSearch<>(namespace.capacity(), database);
     }
 
     /// Continues the search for one step.
@@ -79,7 +73,7 @@ final class Sweep {
             position++;
         }
         // The first partition may have been entered in its middle, so it is searched a second time.
-        while (!hasEnough(candidatesWanted) && partitionsEnded <= partitions.size()) {
+        while (!candidates.hasEnough(candidatesWanted) && partitionsEnded <= partitions.size()) {
             if (rowsRead >= rowsMax) {
                 return false;
             }
@@ -99,10 +93,6 @@ final class Sweep {
         return true;
     }
 
-    private boolean hasEnough(int candidatesWanted) {
-        return candidates.size() >= candidatesWanted || keyBytes >= KEY_BYTES_MAX;
-    }
-
     private boolean mayHaveCandidates(PartitionSize size) {
         Tally tally = size.counted();
         return tally == null
@@ -115,10 +105,9 @@ final class Sweep {
         rowsRead += IndexCursor.ROWS_PER_SEEK;
         IndexCursor.PageEnd end = cursor.readPage(rows, (key, row) -> {
             if (isCandidate(key, row, namespaces, evictable)) {
-                candidates.put(key, new Examined(cursor.partition(), key, row));
-                keyBytes += key.length();
+                candidates.add(found(cursor.partition(), key, row));
             }
-            return ++rowsRead < rowsMax && !hasEnough(candidatesWanted);
+            return ++rowsRead < rowsMax && !candidates.hasEnough(candidatesWanted);
         });
         return end == IndexCursor.PageEnd.MORE_ROWS;
     }
@@ -133,24 +122,34 @@ final class Sweep {
     /// Records the first keys of a partition as its sample, because the search may not get there for a long time.
     ///
     /// @return the victims that go although nothing is owed
-    List<Candidate<Examined>> sample(int partition, Namespaces namespaces, Evictable allowed) {
-        List<Candidate<Examined>> page = new ArrayList<>();
+    List<Found<Examined>> sample(int partition, Namespaces namespaces, Evictable allowed) {
+        VictimSearch<Examined> page = VictimSearch.inPartition(namespace.capacity(), database, partition);
         int[] rowsLeft = {SAMPLE_ROWS_MAX};
         new IndexCursor(partition).readPage(rows, (key, row) -> {
             if (isCandidate(key, row, namespaces, allowed)) {
-                page.add(candidateOf(new Examined(partition, key, row)));
+                page.add(found(partition, key, row));
             }
-            return --rowsLeft[0] > 0 && page.size() < Victims.SAMPLE_CANDIDATES;
+            return --rowsLeft[0] > 0 && !page.hasEnough(Victims.SAMPLE_CANDIDATES);
         });
-        List<Candidate<Examined>> victims = Victims.choose(page, 0, Cutoff.NONE);
-        namespace.capacity().recordSample(partition, database, page, victims);
-        return victims;
+        return page.choose(0, Cutoff.NONE);
     }
 
-    private Candidate<Examined> candidateOf(Examined examined) {
-        Provenance arrival = examined.row().provenance();
-        long written = arrival == null ? 0 : arrival.wallMillis();
-        return Candidate.of(examined, examined.key(), examined.bytes(), written, namespace.capacity());
+    private static Found<Examined> found(int partition, Key key, IndexRow row) {
+        Examined examined = new Examined(partition, key, row);
+        Provenance arrival = row.provenance();
+        return new Found<>(examined, partition, key, examined.bytes(), arrival == null ? 0 : arrival.wallMillis());
+    }
+
+    /// Chooses the victims and forgets the other candidates.
+    List<Found<Examined>> choose(long bytesWanted, Cutoff cutoff, Now now) {
+        List<Found<Examined>> victims = candidates.chooseExpiredFirst(
+                bytesWanted,
+                cutoff,
+                examined -> !examined.row().isLiveAt(now.wallMillis()),
+                examined -> examined.row().size(),
+                OBJECT_BYTES_MAX);
+        clear();
+        return victims;
     }
 
     boolean hasCandidates() {
@@ -162,44 +161,10 @@ final class Sweep {
         return rowsRead;
     }
 
-    /// Chooses the victims and forgets the other candidates. Keys that have expired are all taken, before any other
-    /// key.
-    List<Candidate<Examined>> choose(long bytesWanted, Cutoff cutoff, Now now) {
-        List<Candidate<Examined>> victims = new ArrayList<>();
-        List<Candidate<Examined>> living = new ArrayList<>(candidates.size());
-        Map<Integer, List<Candidate<Examined>>> pages = new TreeMap<>();
-        long expiredBytes = 0;
-        for (Examined examined : candidates.values()) {
-            Candidate<Examined> candidate = candidateOf(examined);
-            pages.computeIfAbsent(examined.partition(), _ -> new ArrayList<>()).add(candidate);
-            if (examined.row().isLiveAt(now.wallMillis())) {
-                living.add(candidate);
-            } else {
-                victims.add(candidate);
-                expiredBytes += candidate.bytes();
-            }
-        }
-        victims.addAll(Victims.choose(living, bytesWanted - expiredBytes, cutoff));
-        clear();
-        int count = 0;
-        for (long bytes = 0; count < victims.size() && bytes < OBJECT_BYTES_MAX; count++) {
-            bytes += victims.get(count).subject().row().size();
-        }
-        List<Candidate<Examined>> chosen = victims.subList(0, count);
-        pages.forEach((partition, page) -> {
-            List<Candidate<Examined>> ofPage = chosen.stream()
-                    .filter(victim -> victim.subject().partition() == partition)
-                    .toList();
-            namespace.capacity().recordSample(partition, database, page, ofPage);
-        });
-        return chosen;
-    }
-
     /// Forgets the candidates. The position stays.
     void clear() {
         candidates.clear();
         partitionsEnded = 0;
         rowsRead = 0;
-        keyBytes = 0;
     }
 }

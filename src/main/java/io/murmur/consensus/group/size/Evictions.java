@@ -4,8 +4,9 @@ import io.murmur.capacity.Evictable;
 import io.murmur.capacity.EvictionPace;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.capacity.Usage;
+import io.murmur.capacity.VictimSearch;
+import io.murmur.capacity.VictimSearch.Found;
 import io.murmur.capacity.Victims;
-import io.murmur.capacity.Victims.Candidate;
 import io.murmur.consensus.group.locks.LockTable;
 import io.murmur.consensus.group.message.GroupStep;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -18,7 +19,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.LookupTable;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -180,30 +180,28 @@ public final class Evictions {
                 // A step grows with the writes since the last one, so that it keeps up with pipelines.
                 int keysMax = (int) Math.min(STEP_KEYS_MAX, step.stepRows() + 2 * writtenKeys);
                 writtenKeys = 0;
-                List<Candidate<KeyedRow>> page = candidates(database, bytes, keysMax, step);
-                List<Candidate<KeyedRow>> victims = Victims.chooseUpToHalf(page, bytes, capacity.cutoff(number));
-                capacity.recordSample(partition, number, page, victims);
+                List<Found<KeyedRow>> victims =
+                        search(database, bytes, keysMax, step).chooseUpToHalf(bytes, capacity.cutoff(number));
                 delete(database, victims, workspace);
-                return victims.stream().mapToLong(Candidate::written).max().orElse(0);
+                return victims.stream().mapToLong(Found::written).max().orElse(0);
             }
         }
         return 0;
     }
 
-    private List<Candidate<KeyedRow>> candidates(Database database, long bytesWanted, int keysMax, GroupStep step) {
-        Usage usage = sizes.usage(database.number);
-        double keysWanted = Math.ceil((double) bytesWanted * usage.keys() / Math.max(1, usage.bytes()));
+    private VictimSearch<KeyedRow> search(Database database, long bytesWanted, int keysMax, GroupStep step) {
+        long keysWanted = VictimSearch.keysIn(bytesWanted, sizes.usage(database.number));
         int countMin = capacity.needsSample(partition, database.number) ? Victims.SAMPLE_CANDIDATES : CANDIDATES_MIN;
         List<KeyedRow> found = database.sweep.next(
                 Math.max(countMin, Victims.CANDIDATES_PER_VICTIM_MIN * (int) Math.min(keysWanted, keysMax)),
                 Math.max(countMin, Victims.CANDIDATES_PER_VICTIM * keysMax),
                 row -> eviction.allows(row.key(), row.row().item(), database.rule));
-        List<Candidate<KeyedRow>> candidates = new ArrayList<>(found.size());
+        VictimSearch<KeyedRow> candidates = VictimSearch.inPartition(capacity, database.number, partition);
         for (KeyedRow row : found) {
             Key key = row.key();
             if (!isInUse(key)) {
                 long bytes = row.row().item().size(key);
-                candidates.add(Candidate.of(row, key, bytes, row.row().index(), capacity));
+                candidates.add(new Found<>(row, partition, key, bytes, row.row().index()));
             }
         }
         if (candidates.isEmpty() && !found.isEmpty()) {
@@ -220,7 +218,7 @@ public final class Evictions {
                         && safeguards.has(Safeguard.EVICTION_SPARES_TRANSACTIONS));
     }
 
-    private void delete(Database database, List<Candidate<KeyedRow>> victims, Workspace workspace) {
+    private void delete(Database database, List<Found<KeyedRow>> victims, Workspace workspace) {
         LookupTable<Key, Item> deleted = new LookupTable<>();
         int evictedKeys = 0;
         for (int i = 0; i < victims.size() && workspace.changedBytes() < CHANGED_BYTES_MAX; i++) {
