@@ -31,6 +31,7 @@ public final class MemoryKeys implements CommandEnvironment {
     private boolean expiresFields = true;
     private boolean marksPlainStrings = true;
     private boolean storesSizes;
+private long lookups;
     private NamespaceCapacity capacity = NamespaceCapacity.UNLIMITED;
 
     public MemoryKeys() {
@@ -133,6 +134,7 @@ public final class MemoryKeys implements CommandEnvironment {
             @Override
             public @Nullable Item find(Key key) {
                 Item item = rows.get(key);
+lookups++;
                 readBytes.put(key, item == null ? 0 : item.weight());
                 return item;
             }
@@ -149,6 +151,13 @@ public final class MemoryKeys implements CommandEnvironment {
     /// Returns the size of the rows that the last command has read.
     long readBytes() {
         return readBytes.values().stream().mapToLong(Long::longValue).sum();
+    }
+
+    /// Returns how many rows an action looks up.
+    long lookupsOf(Runnable action) {
+        long before = lookups;
+        action.run();
+        return lookups - before;
     }
 
     /// Returns the size of all rows.

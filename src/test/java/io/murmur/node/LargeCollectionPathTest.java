@@ -68,7 +68,7 @@ final class LargeCollectionPathTest {
 
     @Test
     void servesRepairsAndRestoresLargeCollections(@TempDir Path folder) throws Exception {
-        try (OperatedNodes nodes = new OperatedNodes(folder)) {
+        try (OperatedNodes nodes = new OperatedNodes(folder).behindProxy()) {
             nodes.form(3, "murmur.redis.command-timeout = 30 s");
             nodes.awaitFeature("leaderless-commands");
             nodes.writeAll(1, "ready");
@@ -153,17 +153,22 @@ final class LargeCollectionPathTest {
         assertEquals(0, left);
     }
 
-    /// The write has too many elements to reach other replicas in one piece.
+    /// The replica misses a write, which has too many elements to reach it in one piece. It renames the key while it
+    /// catches up.
     private static void renameTakesWholeWriteAtLaggingReplica(OperatedNodes nodes, int node) throws Exception {
         String prefix = "passive:{lag}" + node;
         String members = IntStream.range(0, 11_000).mapToObj(i -> " m" + i).collect(Collectors.joining());
-        assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
+        nodes.isolate(node, true);
+await("the node is cut off", () -> nodes.reachedBy(node) == 1);
+assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
+assertEquals(List.of("0"), ask(nodes, node, prefix, "SCARD @old"));
+nodes.isolate(node, false);
         await(
                 "the key is renamed",
                 () -> ask(nodes, node, prefix, "RENAME @old @new").equals(List.of("OK")));
         await(
                 "all members have moved",
-                () -> ask(nodes, node, prefix, "SCARD @new").equals(List.of("11000")));
+                () -> ask(nodes, 1, prefix, "SCARD @new\nEXISTS @old").equals(List.of("11000", "0")));
     }
 
     private static void fill(OperatedNodes nodes, String prefix) throws IOException {
