@@ -1,11 +1,11 @@
 package io.murmur.load.programs;
 
+import io.murmur.config.settings.NodePlace;
 import io.murmur.lab.proxy.FaultProxy;
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import io.murmur.load.target.Site;
-import io.murmur.node.settings.NodePlace;
 import io.murmur.server.http.status.NodeStatus;
 import java.io.IOException;
 import java.net.InetSocketAddress;

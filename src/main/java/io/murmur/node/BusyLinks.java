@@ -4,9 +4,10 @@ import io.murmur.actor.Outbox;
 import io.murmur.leaderless.operation.message.ShardFrame;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
-import io.murmur.node.watch.ShardWatch;
+import io.murmur.replication.ConsensusGroups;
 import io.murmur.shard.peers.BusyNodes;
 import io.murmur.transport.link.LoopDispatcher;
+import io.murmur.watch.ShardWatch;
 import java.util.List;
 import java.util.function.Supplier;
 

@@ -1,7 +1,7 @@
 package io.murmur.node;
 
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.settings.DataLocation;
+import io.murmur.config.BadSettings;
+import io.murmur.config.settings.DataLocation;
 import io.murmur.storage.DataDirectory;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -8,8 +8,10 @@ import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
-import io.murmur.node.linked.LinkHost;
-import io.murmur.node.transport.FeatureTracker;
+import io.murmur.membership.peers.FeatureTracker;
+import io.murmur.membership.view.KnownCluster;
+import io.murmur.replication.LeaderlessModel;
+import io.murmur.replication.linked.LinkHost;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 

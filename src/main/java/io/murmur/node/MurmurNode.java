@@ -7,29 +7,24 @@ import io.murmur.actor.membership.BootstrapFile;
 import io.murmur.actor.replica.LaneBatch;
 import io.murmur.cluster.bootstrap.BootstrapStatus;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.config.BadSettings;
+import io.murmur.config.settings.NodePlace;
+import io.murmur.config.settings.NodeSettings;
+import io.murmur.config.settings.OpenFiles;
+import io.murmur.config.settings.PekkoSettings;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
+import io.murmur.membership.peers.PekkoTls;
+import io.murmur.membership.peers.PekkoTransport;
+import io.murmur.membership.peers.WaitingReport;
+import io.murmur.membership.recovery.NodeReplacement;
+import io.murmur.membership.recovery.RecoveryState;
+import io.murmur.membership.recovery.SecondClusterMark;
+import io.murmur.membership.rejoin.Admission;
 import io.murmur.metrics.NodeMetrics;
-import io.murmur.node.access.ProtectionFile;
-import io.murmur.node.access.SharedUsers;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.recovery.NodeReplacement;
-import io.murmur.node.recovery.RecoveryState;
-import io.murmur.node.recovery.SecondClusterMark;
-import io.murmur.node.rejoin.Admission;
-import io.murmur.node.settings.NodePlace;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.settings.OpenFiles;
-import io.murmur.node.settings.PekkoSettings;
-import io.murmur.node.transport.PekkoTls;
-import io.murmur.node.transport.PekkoTransport;
-import io.murmur.node.transport.WaitingReport;
-import io.murmur.node.watch.CertificateWatch;
-import io.murmur.node.watch.Fatal;
-import io.murmur.node.watch.NodeGuardian;
-import io.murmur.node.watch.NodeLifecycle;
-import io.murmur.node.watch.PortWatch;
-import io.murmur.node.watch.ReadinessGate;
+import io.murmur.protection.ProtectionFile;
+import io.murmur.protection.SharedUsers;
+import io.murmur.report.NodeReport;
 import io.murmur.server.http.HttpServer;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.PlanService;
@@ -40,6 +35,13 @@ import io.murmur.storage.journal.StorageExtension;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.ServerTls;
 import io.murmur.transport.tls.node.NodeTls;
+import io.murmur.watch.CertificateWatch;
+import io.murmur.watch.Departure;
+import io.murmur.watch.Fatal;
+import io.murmur.watch.NodeGuardian;
+import io.murmur.watch.NodeLifecycle;
+import io.murmur.watch.PortWatch;
+import io.murmur.watch.ReadinessGate;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.security.SecureRandom;
@@ -154,7 +156,14 @@ public final class MurmurNode implements AutoCloseable {
         this.waitingReport =
                 actors.newWaitingReport(message -> lifecycle.transitionTo(NodeView.State.FORMING, message));
         this.report = new NodeReport(
-                settings, openDirectory, localIdentity, lifecycle, actors.statistics(), certificateWatch, metrics);
+                settings,
+                openDirectory.dataDirectory(),
+                openDirectory.oldData(),
+                localIdentity,
+                lifecycle,
+                actors.statistics(),
+                certificateWatch,
+                metrics);
         this.admission = newAdmission(openDirectory.dataDirectory());
     }
 

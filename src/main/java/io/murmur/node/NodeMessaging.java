@@ -1,12 +1,16 @@
 package io.murmur.node;
 
+import io.murmur.config.settings.NodeSettings;
 import io.murmur.machine.Safeguards;
+import io.murmur.membership.view.KnownCluster;
+import io.murmur.messaging.hosting.BrokerHost;
+import io.murmur.messaging.hosting.MonitorHost;
+import io.murmur.messaging.hosting.TrackingHost;
 import io.murmur.messaging.monitor.Monitors;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.messaging.pubsub.Loop;
 import io.murmur.messaging.pubsub.RelayedService;
 import io.murmur.messaging.tracking.Tracking;
-import io.murmur.node.settings.NodeSettings;
 
 /// The services that push messages to clients: publish and subscribe, client-side caching and `MONITOR`. The last two
 /// reach other nodes through the broker of the first.

@@ -1,9 +1,13 @@
 package io.murmur.node;
 
-import io.murmur.node.rejoin.Refill;
-import io.murmur.node.settings.MembershipSettings;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.watch.ReadinessGate;
+import io.murmur.config.settings.MembershipSettings;
+import io.murmur.config.settings.NodeSettings;
+import io.murmur.membership.rejoin.Refill;
+import io.murmur.membership.view.KnownCluster;
+import io.murmur.replication.RebuildWatch;
+import io.murmur.replication.ReplicationModels;
+import io.murmur.report.NodeReport;
+import io.murmur.watch.ReadinessGate;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.concurrent.TimeUnit;

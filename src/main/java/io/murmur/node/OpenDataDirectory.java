@@ -1,13 +1,13 @@
 package io.murmur.node;
 
 import io.murmur.cluster.features.Feature;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.recovery.SecondClusterMark;
-import io.murmur.node.rejoin.OldData;
-import io.murmur.node.settings.DataLocation;
-import io.murmur.node.settings.NodeResources;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.transport.FeatureTracker;
+import io.murmur.config.BadSettings;
+import io.murmur.config.settings.DataLocation;
+import io.murmur.config.settings.NodeResources;
+import io.murmur.config.settings.NodeSettings;
+import io.murmur.membership.peers.FeatureTracker;
+import io.murmur.membership.recovery.SecondClusterMark;
+import io.murmur.membership.rejoin.OldData;
 import io.murmur.storage.AcceptLossFile;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Identity;

@@ -2,7 +2,7 @@ package io.murmur.node;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.murmur.node.settings.ShutdownSettings;
+import io.murmur.config.settings.ShutdownSettings;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;

@@ -1,6 +1,6 @@
 package io.murmur.tool;
 
-import io.murmur.node.watch.Fatal;
+import io.murmur.watch.Fatal;
 
 /// The exit codes of all commands. Scripts depend on these numbers.
 public final class ExitCode {

@@ -3,7 +3,7 @@ package io.murmur.cli;
 import com.sun.net.httpserver.HttpServer;
 import io.murmur.cli.node.RefusedStart;
 import io.murmur.cli.node.RunningNode;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.settings.NodeSettings;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetAddress;

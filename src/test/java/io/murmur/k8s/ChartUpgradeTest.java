@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import io.murmur.node.watch.CertificateWatch;
+import io.murmur.watch.CertificateWatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

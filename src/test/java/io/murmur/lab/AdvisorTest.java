@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import com.typesafe.config.ConfigFactory;
 import io.murmur.cluster.namespace.Namespace;
+import io.murmur.config.settings.NodeSettings;
 import io.murmur.lab.probe.History;
 import io.murmur.lab.probe.Protocol;
 import io.murmur.machine.Key;
-import io.murmur.node.settings.NodeSettings;
 import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.settings.DataLocation;
+import io.murmur.config.BadSettings;
+import io.murmur.config.settings.DataLocation;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.typesafe.config.ConfigFactory;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.transport.FeatureTracker;
+import io.murmur.config.settings.NodeSettings;
+import io.murmur.membership.peers.FeatureTracker;
 import io.murmur.storage.DataDirectories;
 import io.murmur.storage.Directories;
 import io.murmur.storage.DurableFile;

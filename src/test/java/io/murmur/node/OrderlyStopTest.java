@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigFactory;
-import io.murmur.node.settings.ShutdownSettings;
+import io.murmur.config.settings.ShutdownSettings;
 import org.junit.jupiter.api.Test;
 
 final class OrderlyStopTest {

@@ -1,6 +1,6 @@
 package io.murmur.cli.command;
 
-import io.murmur.node.configuration.BadSettings;
+import io.murmur.config.BadSettings;
 import io.murmur.storage.failure.FileErrors;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;

@@ -2,8 +2,8 @@ package io.murmur.cli.command;
 
 import io.murmur.access.rules.User;
 import io.murmur.bytes.ByteOrderMark;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.BadSettings;
+import io.murmur.config.settings.NodeSettings;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;

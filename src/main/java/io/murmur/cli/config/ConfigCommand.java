@@ -1,16 +1,16 @@
 package io.murmur.cli.config;
 
-import io.murmur.node.access.OpenNodeCheck;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.configuration.ConfigurationFile;
-import io.murmur.node.configuration.EffectiveValue;
-import io.murmur.node.configuration.MemoryPlan;
-import io.murmur.node.settings.NodeResources;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.transport.Network;
-import io.murmur.node.transport.NetworkCheck;
-import io.murmur.node.watch.CertificateWatch;
+import io.murmur.config.BadSettings;
+import io.murmur.config.ConfigurationFile;
+import io.murmur.config.EffectiveValue;
+import io.murmur.config.MemoryPlan;
+import io.murmur.config.settings.NodeResources;
+import io.murmur.config.settings.NodeSettings;
+import io.murmur.membership.peers.Network;
+import io.murmur.membership.peers.NetworkCheck;
+import io.murmur.protection.OpenNodeCheck;
 import io.murmur.tool.ExitCode;
+import io.murmur.watch.CertificateWatch;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.nio.file.Path;

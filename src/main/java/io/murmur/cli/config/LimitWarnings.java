@@ -1,8 +1,8 @@
 package io.murmur.cli.config;
 
 import io.murmur.cluster.bootstrap.durable.ClusterTerms;
-import io.murmur.node.settings.DiskDemand;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.settings.DiskDemand;
+import io.murmur.config.settings.NodeSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

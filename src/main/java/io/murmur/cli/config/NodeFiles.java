@@ -1,6 +1,6 @@
 package io.murmur.cli.config;
 
-import io.murmur.node.configuration.EffectiveValue;
+import io.murmur.config.EffectiveValue;
 import io.murmur.transport.tls.TlsFiles;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -1,8 +1,8 @@
 package io.murmur.cli.config;
 
 import io.murmur.cluster.namespace.ReplicationProtocol;
-import io.murmur.node.configuration.EffectiveValue;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.EffectiveValue;
+import io.murmur.config.settings.NodeSettings;
 import java.util.List;
 import java.util.Locale;
 

@@ -1,12 +1,12 @@
 package io.murmur.cli.node;
 
+import io.murmur.config.settings.NodeSettings;
 import io.murmur.node.MurmurNode;
 import io.murmur.node.StartRefused;
-import io.murmur.node.settings.NodeSettings;
-import io.murmur.node.watch.Fatal;
-import io.murmur.node.watch.HeapGrowth;
-import io.murmur.node.watch.NativeHeap;
 import io.murmur.storage.failure.FileErrors;
+import io.murmur.watch.Fatal;
+import io.murmur.watch.HeapGrowth;
+import io.murmur.watch.NativeHeap;
 import java.io.IOException;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;

@@ -6,7 +6,7 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.encoder.JsonEncoder;
 import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.core.ConsoleAppender;
-import io.murmur.node.settings.LogSettings;
+import io.murmur.config.settings.LogSettings;
 import org.slf4j.LoggerFactory;
 
 /// Configures Logback from a node's log settings. Before that, `logback.xml` applies, which writes text to standard

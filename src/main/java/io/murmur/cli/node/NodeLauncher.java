@@ -1,6 +1,6 @@
 package io.murmur.cli.node;
 
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.settings.NodeSettings;
 import java.io.IOException;
 
 /// Starts a node in this process.

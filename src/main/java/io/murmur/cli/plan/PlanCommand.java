@@ -1,7 +1,7 @@
 package io.murmur.cli.plan;
 
 import io.murmur.cli.command.NodeAddressOptions;
-import io.murmur.node.configuration.BadSettings;
+import io.murmur.config.BadSettings;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.tool.CommandFailed;

@@ -2,7 +2,7 @@ package io.murmur.cli.plan;
 
 import io.murmur.cluster.bootstrap.durable.SettingsText;
 import io.murmur.cluster.linked.LinkRules;
-import io.murmur.node.settings.ClusterRules;
+import io.murmur.config.settings.ClusterRules;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.PlanDocument.Node;
 import java.util.ArrayList;

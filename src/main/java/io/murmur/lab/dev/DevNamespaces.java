@@ -1,8 +1,8 @@
 package io.murmur.lab.dev;
 
 import com.typesafe.config.Config;
-import io.murmur.node.configuration.BadSettings;
-import io.murmur.node.configuration.ConfigurationFile;
+import io.murmur.config.BadSettings;
+import io.murmur.config.ConfigurationFile;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

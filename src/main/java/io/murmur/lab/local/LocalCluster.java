@@ -1,7 +1,7 @@
 package io.murmur.lab.local;
 
+import io.murmur.config.settings.NodePlace;
 import io.murmur.lab.proxy.FaultProxy;
-import io.murmur.node.settings.NodePlace;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,6 +1,6 @@
 package io.murmur.lab.proxy;
 
-import io.murmur.node.settings.NodePlace;
+import io.murmur.config.settings.NodePlace;
 import io.murmur.tool.PortProbe;
 import java.io.Closeable;
 import java.io.IOException;

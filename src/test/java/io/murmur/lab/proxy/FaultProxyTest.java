@@ -7,10 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cluster.bootstrap.heartbeat.LinkOffered;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.config.settings.NodePlace;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.load.target.Ports;
 import io.murmur.machine.NodeId;
-import io.murmur.node.settings.NodePlace;
 import io.murmur.tool.PortProbe;
 import io.murmur.transport.wire.FrameEncoder;
 import io.murmur.transport.wire.FrameHeader;

@@ -24,7 +24,19 @@ final class Modules {
     private static final String ANYTHING = "*";
 
     /// The modules that [#ANYTHING] does not include. A row must name them to use them.
-    private static final List<String> TOP = List.of("node", "tool", "backup", "lab", "cli");
+    private static final List<String> TOP = List.of(
+            "config",
+            "watch",
+            "membership",
+            "protection",
+            "messaging.hosting",
+            "replication",
+            "report",
+            "node",
+            "tool",
+            "backup",
+            "lab",
+            "cli");
 
     /// The modules that include their other subpackages, although one subpackage is a module of its own.
     private static final List<String> UNDIVIDED = List.of("storage", "lab");
@@ -156,9 +168,28 @@ final class Modules {
         module("examples", "client");
         module("lab.linear", "machine", "resp", "engine", "access");
         module("sim", ANY_CORE);
-        module("node", ANYTHING);
+
+        // The parts of a running node, from the bottom up.
+        module("config", ANYTHING);
+        module("watch", ANYTHING, "config");
+        module("membership", ANYTHING, "config", "watch");
+        module("protection", ANYTHING, "config", "watch", "membership");
+        module("messaging.hosting", ANYTHING);
+        module("replication", ANYTHING, "config", "watch", "membership");
+        module("report", ANYTHING, "config", "watch", "membership", "replication");
+        module(
+                "node",
+                ANYTHING,
+                "config",
+                "watch",
+                "membership",
+                "protection",
+                "messaging.hosting",
+                "replication",
+                "report");
+
         // These modules run in the process of a command, as clients of the nodes.
-        module("tool", "transport.redis", "machine", "resp", "transport.tls", "server.http", "node");
+        module("tool", "transport.redis", "machine", "resp", "transport.tls", "server.http", "watch");
         module(
                 "backup",
                 "transport.redis",
@@ -191,8 +222,8 @@ final class Modules {
                 "transport.wire",
                 "storage",
                 "server.http",
-                "node");
-        module("cli", ANYTHING, "node", "tool", "backup", "lab");
+                "config");
+        module("cli", ANYTHING, "config", "watch", "membership", "protection", "node", "tool", "backup", "lab");
     }
 
     private final String root;

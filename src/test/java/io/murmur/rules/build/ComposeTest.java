@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.typesafe.config.Config;
 import com.typesafe.config.ConfigValueFactory;
-import io.murmur.node.settings.NodeSettings;
+import io.murmur.config.settings.NodeSettings;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;

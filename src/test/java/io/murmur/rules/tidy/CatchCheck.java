@@ -9,13 +9,14 @@ import java.util.ArrayList;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// Only the servers, the node, the command line, the backup tools, the storage plug-in and the shard may catch all
-/// exceptions.
+/// Only the servers, the node, its connections to other nodes, the command line, the backup tools, the storage plug-in
+/// and the shard may catch all exceptions.
 final class CatchCheck implements Check {
 
     private static final List<String> EDGES = List.of(
             "io.murmur.server",
             "io.murmur.node",
+            "io.murmur.membership.peers",
             "io.murmur.cli",
             "io.murmur.backup",
             "io.murmur.storage",

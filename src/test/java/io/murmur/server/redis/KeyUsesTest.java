@@ -9,7 +9,7 @@ import io.murmur.capacity.WhenFull;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.Partitions;
-import io.murmur.node.CapacityHost;
+import io.murmur.replication.CapacityHost;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import java.io.IOException;

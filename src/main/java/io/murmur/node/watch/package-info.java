@@ -1,9 +1,0 @@
-/// Lets a node monitor itself. The node reports that it is ready only when it takes part in the cluster, and it stops
-/// when one of its components has failed.
-///
-/// The entry points are [io.murmur.node.watch.ReadinessGate], [io.murmur.node.watch.PortWatch] and
-/// [io.murmur.node.watch.Fatal].
-@NullMarked
-package io.murmur.node.watch;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,110 @@
+package io.murmur.replication;
+
+import io.murmur.actor.Inbox;
+import io.murmur.actor.Outbox;
+import io.murmur.actor.capacity.CapacityActor;
+import io.murmur.capacity.Capacities;
+import io.murmur.capacity.IdleInquiries;
+import io.murmur.capacity.IdleTime;
+import io.murmur.capacity.Limits;
+import io.murmur.capacity.NodeCapacities;
+import io.murmur.cluster.namespace.Namespace;
+import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.Partitions;
+import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
+import io.murmur.shard.GroupPlan;
+import io.murmur.watch.NodeGuardian;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.apache.pekko.actor.typed.ActorRef;
+import org.apache.pekko.actor.typed.Props;
+
+/// Connects this node's [NodeCapacities] to the epochs, the clock and the other nodes. Thread-safe.
+public final class CapacityHost {
+
+    /// The maximum number of queued messages. Further messages are dropped, and sizes are sent again later.
+    private static final int QUEUE_CAPACITY = 4_096;
+    /// The generation of all leaderless namespaces. The same lanes store them, whatever their protocol.
+    private static final int LEADERLESS_GENERATION = -1;
+
+    private final long startNanos = System.nanoTime();
+    private final Inbox<CapacityActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY, CapacityActor.Command::readBytes);
+    private final long boot;
+    private final Partitions partitions;
+    private final NodeCapacities capacities;
+
+    /// @param boot identifies this process of the node
+    /// @param useBytesMax the memory for the uses of keys
+    public CapacityHost(long boot, Partitions partitions, long useBytesMax, Namespaces namespaces) {
+        this.boot = boot;
+        this.partitions = partitions;
+        this.capacities = new NodeCapacities(
+                boot, partitions.count(), useBytesMax, this::millis, limitsOf(namespaces, partitions));
+    }
+
+    /// Returns the limits that the namespaces of an epoch have.
+    public static Limits limitsOf(Namespaces namespaces, Partitions partitions) {
+        List<Limits.OfNamespace> limits = new ArrayList<>();
+        for (int index = 0; index < namespaces.all().size(); index++) {
+            Namespace namespace = namespaces.all().get(index);
+            int generation = namespace.isLeaderless() ? LEADERLESS_GENERATION : namespaces.groupRangeAt(index);
+            limits.add(new Limits.OfNamespace(namespace.name(), generation, namespace.limit()));
+        }
+        return new Limits(
+                limits,
+                IntStream.range(0, Key.DATABASES)
+                        .mapToObj(namespaces::limitOfDatabase)
+                        .toList(),
+                namespaces::indexOf,
+                key -> GroupPlan.homeOf(key, namespaces, partitions));
+    }
+
+    private long millis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
+    }
+
+    public Capacities capacities() {
+        return capacities;
+    }
+
+    public Inbox<CapacityActor.Command> inbox() {
+        return inbox;
+    }
+
+    /// Starts to exchange sizes and uses.
+    ///
+    /// @param reachable see [CapacityActor.Dependencies]
+    /// @param outbox an outbox that only the actor uses
+    public void start(
+            ActorRef<NodeGuardian.Command> guardian,
+            Supplier<List<NodeId>> reachable,
+            BooleanSupplier comparesAges,
+            Outbox outbox) {
+        var dependencies = new CapacityActor.Dependencies(
+                capacities, new IdleInquiries(capacities, this::millis, boot), reachable, comparesAges, outbox);
+        NodeGuardian.start(guardian, CapacityActor.create(dependencies, inbox), "capacity", Props.empty());
+    }
+
+    /// Applies the namespaces of a later epoch. Must be called before the replicas of that epoch are created, because
+    /// they look up their namespace.
+    public void applyEpoch(Namespaces namespaces) {
+        capacities.configure(limitsOf(namespaces, partitions));
+    }
+
+    /// Asks the replicas of a key when it was last used.
+    public CompletionStage<IdleTime> findIdleTime(Key key) {
+        CompletableFuture<IdleTime> result = new CompletableFuture<>();
+        if (!inbox.offer(new CapacityActor.Command.FindIdleTime(key, result::complete))) {
+            result.completeExceptionally(new RejectedExecutionException("too many idle times are being looked up"));
+        }
+        return result;
+    }
+}

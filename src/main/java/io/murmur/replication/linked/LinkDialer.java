@@ -1,0 +1,118 @@
+package io.murmur.replication.linked;
+
+import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.plan.PlanRefused;
+import io.murmur.config.settings.LinkAddress;
+import io.murmur.config.settings.LinkLogin;
+import io.murmur.resp.Reply;
+import io.murmur.transport.redis.LoginRefused;
+import io.murmur.transport.redis.RedisConnection;
+import io.murmur.transport.redis.RedisLogin;
+import io.murmur.transport.redis.Resp;
+import io.murmur.transport.tls.Certificates;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.ConnectException;
+import java.net.SocketTimeoutException;
+import java.net.UnknownHostException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+
+/// Opens connections to linked clusters, and explains why one has failed.
+record LinkDialer(LinkLogin login) {
+
+    /// A connection that has carried no reply for this long is given up.
+    private static final Duration TIMEOUT = Duration.ofSeconds(5);
+
+    /// How long a cluster may take to search its replicas for keys.
+    private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
+
+    /// Connects and logs in. The certificates are read each time, so renewed ones apply.
+    RedisConnection connect(String url) throws IOException {
+        return connect(url, TIMEOUT);
+    }
+
+    private RedisConnection connect(String url, Duration timeout) throws IOException {
+        LinkAddress address = Objects.requireNonNull(LinkAddress.parse(url));
+        SSLContext tls = address.usesTls() ? Certificates.read(login.files()).context() : null;
+        return new RedisConnection(
+                address.host(), address.port(), new RedisLogin(tls, login.user(), login.password()), timeout);
+    }
+
+    /// What a cluster says of itself before it is linked.
+    record Probe(Greeting greeting, boolean hasKeys) {}
+
+    /// @throws PlanRefused if the cluster cannot be asked
+    Probe probe(String url) {
+        try (RedisConnection connection = connect(url, PROBE_TIMEOUT)) {
+            Greeting greeting = Greeting.decode(
+                    Hello.of(connection.call("KV.LINK", "HELLO", "0")).greeting());
+            return new Probe(
+                    greeting,
+                    !requireSuccess(connection.call("KV.LINK", "KEYS")).equals(Reply.number(0)));
+        } catch (IOException | MalformedBytes failed) {
+            throw new PlanRefused(explain(url, failed) + ". A link needs the other cluster's murmur.ports.single"
+                    + (url.startsWith("rediss") ? "" : ", and rediss:// if that requires TLS"));
+        }
+    }
+
+    /// The reply to `KV.LINK HELLO`.
+    ///
+    /// @param content the encoded greeting; empty if it has not changed
+    record Hello(long wallMillis, Reply.Bulk content) {
+
+        static Hello of(Reply reply) throws IOException {
+            List<Reply> parts = Resp.elements(requireSuccess(reply));
+            if (parts.size() == 2
+                    && parts.get(0) instanceof Reply.Int(var wallMillis)
+                    && parts.get(1) instanceof Reply.Bulk content) {
+                return new Hello(wallMillis, content);
+            }
+            throw new MalformedBytes("its reply is not a greeting");
+        }
+
+        byte[] greeting() {
+            return content.bytes();
+        }
+    }
+
+    static Reply requireSuccess(Reply reply) throws IOException {
+        if (reply instanceof Reply.Failure failure) {
+            throw new IOException(
+                    switch (failure.code()) {
+                        case "NOAUTH" ->
+                            "it needs a password; set murmur.links.user and murmur.links.password on all nodes of this"
+                                    + " cluster";
+                        case "NOPERM" -> "the user of murmur.links.user needs the rules allkeys and +kv.link there";
+                        default ->
+                            failure.text().contains("unknown command")
+                                    ? "it does not know KV.LINK, which needs Murmur 0.7 or later"
+                                    : "it has replied " + failure.text();
+                    });
+        }
+        return reply;
+    }
+
+    /// Returns a message for operators.
+    static String explain(String url, Exception failure) {
+        String reason = switch (failure) {
+            case UnknownHostException _ -> "its host name is unknown";
+            case ConnectException _ -> "nothing accepts connections there";
+            case SocketTimeoutException _ -> "it does not answer";
+            case LoginRefused _ ->
+                "it has refused murmur.links.user and murmur.links.password (" + failure.getMessage() + ")";
+            case SSLException _ ->
+                "TLS has failed (" + failure.getMessage()
+                        + "); check that this port uses TLS, that its certificate names this host, and that"
+                        + " murmur.links.authorities has its authority";
+            case EOFException _ -> "it has closed the connection";
+            default -> String.valueOf(failure.getMessage());
+        };
+        // The other side has chosen a part of this text.
+        return url + " cannot be used: " + reason.replaceAll("\\p{Cntrl}", " ");
+    }
+}

@@ -1,0 +1,5 @@
+/// Tests of the connections to other nodes.
+@NullMarked
+package io.murmur.membership.peers;
+
+import org.jspecify.annotations.NullMarked;

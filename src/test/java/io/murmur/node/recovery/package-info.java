@@ -1,5 +1,0 @@
-/// Tests of recovery after too many data directories were lost.
-@NullMarked
-package io.murmur.node.recovery;
-
-import org.jspecify.annotations.NullMarked;

@@ -1,5 +1,0 @@
-/// Tests of the connections to other nodes.
-@NullMarked
-package io.murmur.node.transport;
-
-import org.jspecify.annotations.NullMarked;
