@@ -4,6 +4,9 @@ on:
   push:
     branches: [main]
   pull_request:
+  # Each night, with the profile "full".
+  schedule:
+    - cron: "17 2 * * *"
   workflow_call:
     inputs:
       full:
@@ -17,11 +20,11 @@ permissions:
 jobs:
   test:
     runs-on: ubuntu-24.04
-    timeout-minutes: ${{ inputs.full && 135 || 75 }}
+    timeout-minutes: ${{ (inputs.full || github.event_name == 'schedule') && 135 || 75 }}
     steps:
       - uses: actions/checkout@v5
         with:
-          # The linter chooses its files from the history.
+          # The linter compares with an earlier commit.
           fetch-depth: 0
           persist-credentials: false
       - uses: actions/setup-java@v5
@@ -35,7 +38,7 @@ jobs:
       - uses: mamba-org/setup-micromamba@v2
       - name: Test
         env:
-          PROFILE: ${{ inputs.full && '-Pfull' || '' }}
+          PROFILE: ${{ (inputs.full || github.event_name == 'schedule') && '-Pfull' || '' }}
         # Only root can install the missing packages, and create the network namespaces that some tests use.
         run: sudo env PATH="$PATH" JAVA_HOME="$JAVA_HOME" JAVA17_HOME="$JAVA_HOME_17_X64" .ci/run ${PROFILE:+"$PROFILE"}
       - uses: actions/upload-artifact@v6

@@ -12,37 +12,30 @@ import java.util.Set;
 import java.util.function.Predicate;
 
 /// Selects the sources that the formatter and the linter check. Both judge a file almost entirely by its own text, so
-/// the default tier leaves out the files that many builds have checked before.
+/// the default tier checks only the files that differ from a commit in which `-Pfull` has checked all of them.
 public final class RecentFiles {
 
-    private static final int FILES_MIN = 300;
+    private static final Path CHECKED_COMMIT = Path.of("src", "test", "resources", "linted-commit.txt");
 
     private RecentFiles() {}
 
     /// Returns a test for paths relative to the repository's root. With `-Pfull`, it accepts every file.
     public static Predicate<Path> ofTier() throws IOException {
-        return Tier.isFull() ? _ -> true : find(Path.of("."), FILES_MIN);
+        return Tier.isFull() ? _ -> true : find(Path.of("."), Files.readString(CHECKED_COMMIT).strip());
     }
 
-    /// Accepts the uncommitted Java files, and those of the newest commits, until there are at least `filesMin`.
-    /// Accepts every file if Git or the history is missing.
-    static Predicate<Path> find(Path root, int filesMin) throws IOException {
-        Optional<String> untracked = git(root, "ls-files --others --exclude-standard -- *.java");
-        Optional<String> modified = git(root, "diff --name-only HEAD -- *.java");
-        Optional<String> log = git(root, "log --name-only --no-renames --format=%x00 -n " + filesMin + " -- *.java");
-        if (untracked.isEmpty() || modified.isEmpty() || log.isEmpty()) {
-            return _ -> true;
-        }
-        Set<Path> files = new HashSet<>(paths(untracked.get() + modified.get()));
-        for (String commit : log.get().split("\0", -1)) {
-            if (files.size() < filesMin) {
-                files.addAll(paths(commit));
-            }
-        }
-        return files::contains;
-    }
 
-    private static List<Path> paths(String lines) {
+    /// Accepts the Java files that differ from a commit. Accepts every file if Git or that commit is missing.
+static Predicate<Path> find(Path root, String commit) throws IOException {
+Optional<String> untracked = git(root, "ls-files --others --exclude-standard -- *.java");
+Optional<String> modified = git(root, "diff --name-only --no-renames " + commit + " -- *.java");
+if (untracked.isEmpty() || modified.isEmpty()) {
+return _ -> true;
+}
+return Set.copyOf(paths(untracked.get() + modified.get()))::contains;
+}
+
+private static List<Path> paths(String lines) {
         return lines.lines().filter(line -> !line.isEmpty()).map(Path::of).toList();
     }
 

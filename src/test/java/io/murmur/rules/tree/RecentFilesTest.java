@@ -19,7 +19,7 @@ final class RecentFilesTest {
     private Path root;
 
     @Test
-    void selectsUncommittedFilesAndWholeCommits() throws IOException {
+    void selectsEveryFileThatDiffersFromTheCommit() throws IOException {
         git("init");
         for (List<String> commit : List.of(List.of("A", "B"), List.of("C", "D"))) {
             write(commit, "first");
@@ -30,20 +30,20 @@ final class RecentFilesTest {
         git("add .");
         write(List.of("B", "F"), "not staged");
 
-        assertEquals("BEF", selected(1));
-        assertEquals("BCDEF", selected(4));
-        assertEquals("ABCDEF", selected(6));
+        assertEquals("BEF", selected("HEAD"));
+assertEquals("BCDEF", selected("HEAD~1"));
+assertEquals("ABCDEF", selected("0123456789"));
     }
 
     @Test
     void selectsAllFilesWithoutAHistory() throws IOException {
-        assertEquals("ABCDEF", selected(1));
+        assertEquals("ABCDEF", selected("HEAD"));
         Files.writeString(root.resolve(".git"), "damaged");
-        assertEquals("ABCDEF", selected(1));
+        assertEquals("ABCDEF", selected("HEAD"));
     }
 
-    private String selected(int filesMin) throws IOException {
-        Predicate<Path> isRecent = RecentFiles.find(root, filesMin);
+    private String selected(String commit) throws IOException {
+        Predicate<Path> isRecent = RecentFiles.find(root, commit);
         return Stream.of("A", "B", "C", "D", "E", "F")
                 .filter(name -> isRecent.test(Path.of("src", name + ".java")))
                 .collect(Collectors.joining());
