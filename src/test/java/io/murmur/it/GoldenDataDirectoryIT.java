@@ -65,17 +65,16 @@ final class GoldenDataDirectoryIT {
     void repliesMatchVersionThatWroteTheData(String name) throws Exception {
         Path dataDirectory = unpack(GOLDEN.resolve(name + ".zip"));
         SingleNode node = SingleNode.on(dataDirectory);
-        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
+        try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             int plainPort = Ports.free(1).getFirst();
-            Path configuration = nodes.configure(
-                    "node",
+            nodes.start("node",
                     Files.readString(GOLDEN.resolve("node.conf")) + node.configuration() + "murmur.ports.single = "
                             + plainPort);
-            Process process = nodes.startServing("node", configuration, node);
+            nodes.awaitReady("node", node);
             Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(node.redisPort()));
             switchDatabasesOn(node, plainPort);
             growCollections(name, plainPort);
-            nodes.assertStopsCleanly(process, "node");
+            nodes.assertProcessesStopCleanly();
         }
     }
 
@@ -136,8 +135,9 @@ final class GoldenDataDirectoryIT {
             configuration.append(Files.readString(GOLDEN.resolve(settings)));
         }
         configuration.append(node.configuration() + "murmur.ports.single = " + port);
-        try (NodeRuns nodes = new NodeRuns(folder, MurmurFleet.SHORT_LIVED)) {
-            nodes.startServing("node", nodes.configure("node", configuration.toString()), node);
+        try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
+            nodes.start("node", configuration.toString());
+nodes.awaitReady("node", node);
             String key = "--key-file=" + GOLDEN.resolveSibling("online-backup/key.txt");
             assertRestores("3-all-backups", "plain", port, addressOf(node));
             assertRestores("3-all-backups", "encrypted", port, addressOf(node), key);
@@ -173,9 +173,7 @@ final class GoldenDataDirectoryIT {
                     .formatted(index, members.getLast().ports().getLast()));
         }
         List<Integer> plainPorts = Ports.free(count);
-        Map<String, String> environment = new HashMap<>(MurmurFleet.SHORT_LIVED);
-        environment.putAll(clock);
-        try (NodeRuns nodes = new NodeRuns(folder, environment)) {
+        try (GoldenNodes nodes = new GoldenNodes(folder, clock)) {
             for (int index = 0; index < count; index++) {
                 String own = """
                     murmur { node.name = n%d, ports.single = %s, cluster { nodes = %s, replicas = %d } }
@@ -184,21 +182,21 @@ final class GoldenDataDirectoryIT {
                         + members.get(index).configuration()
                         + PATIENT
                         + own;
-                nodes.start("n" + index, nodes.configure("n" + index, configuration));
+                nodes.start("n" + index, configuration);
             }
             for (int index = 0; index < count; index++) {
-                String log = "n" + index;
-                await(() -> nodes.log(log), LIMIT, members.get(index)::isReady);
+                nodes.awaitReady("n" + index, members.get(index));
             }
             if (DIVERGED.contains(name)) {
                 await("all replicas agree", LIMIT, members.getFirst()::findsReplicasEqual);
             }
             Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), plainPorts);
-            for (int index = 0; index < count; index++) {
-                String log = nodes.log("n" + index);
+            for (String log : nodes.logs()) {
                 boolean hadOwnLevel = LEVELS.getOrDefault(name, 0) == Feature.ownLevel();
                 assertEquals(!hadOwnLevel, log.contains("have reached feature level " + Feature.ownLevel()), log);
-                assertEquals(2, DataDirectories.identityFormat(dataDirectories.get(index)));
+                }
+for (Path directory : dataDirectories) {
+assertEquals(2, DataDirectories.identityFormat(directory));
             }
             Tools.output(Tools.MURMUR, "verify", addressOf(members.getFirst()));
             growCollections(name, plainPorts.getFirst());
