@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.Full;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -39,7 +40,7 @@ final class DevIT {
     private static final String HOST = "127.0.0.1";
     private static final String MURMUR = Tools.MURMUR.toString();
     private static final Pattern LINKED = Pattern.compile("\nmurmur_frames_linked_total [1-9]");
-    private static final Pattern README_STEP = Pattern.compile("(?m)^\\$ (.*)\n((?:[^$`].*\n)*)");
+    private static final Pattern STEP = Pattern.compile("(?m)^\\$ (.*)\n((?:[^$`].*\n)*)");
     private static final Pattern SECOND_NODE = Pattern.compile("murmur-2 .* pid ([0-9]+)");
 
     @TempDir
@@ -70,8 +71,7 @@ final class DevIT {
     private void awaitLine(String log, String part) {
         await(
                 () -> log + " says " + part + "\n" + text(log) + nodeLogTails(),
-                Duration.ofSeconds(90),
-                () -> text(log).contains(part));
+                Duration.ofSeconds(180), () -> text(log).contains(part));
     }
 
     private String nodeLogTails() {
@@ -109,7 +109,7 @@ final class DevIT {
                     "k", Tools.output(cli, "-p", port(300 + node), "--scan").strip());
         }
         assertExamplesWork(cli);
-        assertReadmeShowsConvergence();
+        assertStepsOf("src/docs/start/playground.md");
 
         Matcher line = SECOND_NODE.matcher(text("dev"));
         assertTrue(line.find(), () -> text("dev"));
@@ -147,17 +147,26 @@ final class DevIT {
         }
     }
 
-    /// Runs the README's commands that follow a `$`, with this cluster's ports, and compares their output.
-    private void assertReadmeShowsConvergence() throws IOException {
-        List<MatchResult> steps = README_STEP
-                .matcher(Files.readString(Path.of("README.md")))
+    @Test
+@Full
+void twoRegionsBehaveAsTheReadmeShows() throws Exception {
+Process dev = start("dev", MURMUR, "dev", "--two-regions", "--data", folder.resolve("data").toString(), "--base-port", Integer.toString(basePort));
+awaitLine("dev", "Both regions are ready");
+assertStepsOf("README.md");
+stop(dev);
+}
+
+/// Runs a page's commands that follow a `$`, with this cluster's ports, and compares their output.
+    private void assertStepsOf(String page) throws IOException {
+        List<MatchResult> steps = STEP
+                .matcher(Files.readString(Path.of(page)))
                 .results()
                 .toList();
         assertTrue(steps.stream().anyMatch(step -> step.group(1).contains("--heal")));
         for (MatchResult step : steps) {
             String command = step.group(1).replace("murmur dev", "murmur dev --base-port " + basePort);
-            for (int node = 1; node <= 3; node++) {
-                command = command.replace("-p 730" + node + " ", "--no-raw -p " + port(300 + node) + " ");
+            for (int node = 1; node <= 6; node++) {
+command = command.replace("-p 730" + node + " ", "--no-raw -p " + port(300 + node) + " ");
             }
             assertEquals(step.group(2), Tools.output(Tools.installed("sh"), "-c", command), command);
         }
