@@ -1,5 +1,6 @@
 package io.murmur.load.crowd;
 
+import io.murmur.testing.Full;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
@@ -15,6 +16,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /// Checks that a server keeps serving regular clients while a crowd is connected, and releases the crowd's connections
 /// afterwards. `load-tests/run resources many-clients` measures the same on real nodes, with thousands of clients.
+@Full
 class ManyClientsTest {
 
     private static final int SIZE = 200;

@@ -1,5 +1,6 @@
 package io.murmur.load.generator;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -107,6 +108,7 @@ final class GeneratorTest {
 
     /// The first replies may arrive together with the last messages of the TLS handshake.
     @Test
+    @Full
     void encryptsRequestsAndAnswers(@TempDir Path folder) throws Exception {
         SSLContext context = Certificates.read(new TestCertificates(folder).issue("node", "127.0.0.1"))
                 .context();

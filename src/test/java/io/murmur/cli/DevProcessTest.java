@@ -26,6 +26,7 @@ final class DevProcessTest {
     private Path folder = Path.of("");
 
     @Test
+    @Full
     void restartsKilledNodeAndStopsCluster() throws Exception {
         try (Program dev = start()) {
             dev.awaitLine("All 3 nodes are ready.");
@@ -65,6 +66,7 @@ final class DevProcessTest {
     }
 
     @Test
+    @Full
     void showsLastLogLinesOfRefusedNode() throws Exception {
         Files.createDirectories(folder.resolve("murmur-1"));
         Files.createFile(folder.resolve("murmur-1/refuse"));

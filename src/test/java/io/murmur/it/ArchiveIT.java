@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
@@ -74,6 +75,7 @@ final class ArchiveIT {
     /// Runs the second and third steps of the installation page. The directories of the first machine are replaced
     /// by paths in this test's directory.
     @Test
+    @Full
     void installationPageProducesValidSecureConfiguration() throws Exception {
         Path etc = Files.createDirectory(folder.resolve("etc"));
         String lines = Pattern.compile("(?ms)^   ```\n(.*?)^   ```$")

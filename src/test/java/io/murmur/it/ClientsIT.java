@@ -32,6 +32,7 @@ import redis.clients.jedis.exceptions.JedisException;
 
 /// Runs unmodified Redis and Redis Cluster clients against three real nodes. One of the nodes is killed and
 /// restarted.
+@Full
 final class ClientsIT {
 
     private static final int KEYS = 200;
@@ -313,7 +314,6 @@ final class ClientsIT {
     /// they time out, so the test gives it a short timeout.
     @Test
     @SuppressWarnings("deprecation") // See above.
-    @Full
     void clientsKeepWorkingWhileNodeRestarts() {
         try (RedisClusterClient client = lettuce(Duration.ofSeconds(1));
                 var connection = client.connect();

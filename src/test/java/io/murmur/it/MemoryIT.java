@@ -1,5 +1,6 @@
 package io.murmur.it;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,6 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /// Tests that `murmur.node.memory` in a configuration file reaches the JVM of a node.
+@Full
 final class MemoryIT {
 
     /// The debugger's agent stands for every option that binds a port, or that may be given only once.

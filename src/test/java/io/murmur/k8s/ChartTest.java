@@ -1,5 +1,6 @@
 package io.murmur.k8s;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -359,6 +360,7 @@ final class ChartTest {
         tls: {trustBundle: {secret: a, configMap: b}}      | only one of
         links: {regions: {west: "rediss://west:6379"}}     | needs links.secret
         """)
+    @Full
     void refusesWrongValues(String values, String reason) throws IOException {
         String refusal = Helm.in(folder).refusal(values);
         assertTrue(refusal.contains(reason), refusal);

@@ -1,5 +1,6 @@
 package io.murmur.storage;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -179,6 +180,7 @@ class OfflineCopyTest {
     }
 
     @Test
+    @Full
     void neverAcceptsInterruptedCopyAsBackup() throws Exception {
         int all = whole(OfflineCopy.copy(data, folder.resolve("other"))).files() + 1;
         for (int files = 0; files <= all; files++) {

@@ -1,5 +1,6 @@
 package io.murmur.cli.plan;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -196,6 +197,7 @@ final class ReconcilerTest {
 
     /// Executes the steps as a node does, from every variant of a namespace to every other one.
     @Test
+    @Full
     void stepsEndInTheGoal() {
         List<String> variants = List.of(
                 "protocol = active, write-quorum = 3, read-quorum = 1, durability = os, read-repair = off, sloppy = on",

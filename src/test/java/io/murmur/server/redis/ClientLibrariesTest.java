@@ -1,5 +1,6 @@
 package io.murmur.server.redis;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -122,6 +123,7 @@ class ClientLibrariesTest {
     }
 
     @Test
+    @Full
     void phpredisMatchesRepliesToCommandsAfterErrors() throws Exception {
         InstalledTool php = InstalledTool.find("php");
         assumeTrue(php.run("-m").contains("redis"), "phpredis is not installed");

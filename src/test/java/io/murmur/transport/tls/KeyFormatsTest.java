@@ -1,5 +1,6 @@
 package io.murmur.transport.tls;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -80,6 +81,7 @@ final class KeyFormatsTest {
                 "pkcs8 -topk8 -in @key -passout file:@password -v2 aes-128-cbc -v2prf hmacWithSHA1",
                 "pkcs8 -topk8 -in @key -passout file:@password -v2 aes-192-cbc -v2prf hmacWithSHA512",
             })
+    @Full
     void readsEachFormatOfEllipticKeys(String convert) throws Exception {
         certify("ecparam -name prime256v1 -genkey");
         openssl.run(convert + " -out @written");
@@ -95,6 +97,7 @@ final class KeyFormatsTest {
                 "rsa -traditional -in @key -aes128 -passout file:@password",
                 "rsa -in @key -des3 -passout file:@password",
             })
+    @Full
     void readsEachFormatOfRsaKeys(String convert) throws Exception {
         certify("genrsa");
         openssl.run(convert + " -out @written");

@@ -1,5 +1,6 @@
 package io.murmur.transport.wire;
 
+import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -50,6 +51,7 @@ class HostileFramesTest {
     }
 
     @Test
+    @Full
     void handlesChangedBytesWithAValidChecksum() {
         Random random = new Random(7);
         for (long seed = 0; seed < 400; seed++) {
