@@ -53,8 +53,8 @@ zones:
 namespaces:
   default:
     protocol: raft
-# Murmur cannot remove a namespace. If this is false, an upgrade is refused while the cluster has a namespace that the
-# values lack. If it is true, such a namespace stays as it is.
+# The chart never removes a namespace; "murmur plan" does. If this is false, an upgrade is refused while the cluster has
+# a namespace that the values lack. If it is true, such a namespace stays as it is.
 keepUnlistedNamespaces: false
 
 # Further settings in HOCON, which override those of the chart. They are stored in a ConfigMap, so refer to variables

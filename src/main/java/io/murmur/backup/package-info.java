@@ -2,7 +2,8 @@
 ///
 /// [OnlineBackup] reads a cluster (`export`) and writes its keys to a backup target (`archive`). [ArchiveActions]
 /// lists, verifies and prunes the backups in a target. `restore` reads keys from a backup, and `migrate` reads them
-/// from Redis. Both check the keys with `fit` and write them to the cluster with `load`.
+/// from Redis. Both check the keys with `fit` and write them to the cluster with `load`. [FeedFollower]
+/// copies change feeds to a target, and `changes` replays them. `aws` has the settings and credentials for S3.
 ///
 /// The commands and their options are in `io.murmur.cli`. An offline copy of a data directory is made by
 /// `io.murmur.storage`.

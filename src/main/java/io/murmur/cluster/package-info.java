@@ -2,7 +2,7 @@
 ///
 /// Both replication models, `leaderless` and `consensus`, build on these packages. The members, the partition map and
 /// the namespaces change together, in numbered versions called *epochs*. All code here is pure: state machines and
-/// functions without I/O. The actors in `io.murmur.actor` run it.
+/// functions without I/O. The packages `actor` and `membership` run it.
 ///
 /// | package | responsibility |
 /// |---|---|
@@ -13,6 +13,9 @@
 /// | `namespace` | the settings of namespaces, and which namespace a key belongs to |
 /// | `features` | agrees on the features that all members support, for rolling upgrades |
 /// | `gossip` | spreads each node's load, free disk space and latencies |
+/// | `load` | collects the requests of the whole cluster, for the dashboard |
+/// | `selfrepair` | decides when an absent member is declared lost |
+/// | `linked` | decides which clusters may be linked, and when a link may be used |
 ///
 /// To follow the life of a cluster, read these classes in order:
 ///

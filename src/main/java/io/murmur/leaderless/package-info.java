@@ -11,6 +11,9 @@
 /// | `operation` | coordinates a client's read or write, and waits for the quorum |
 /// | `replica` | executes the coordinator's requests on one replica |
 /// | `value` | the state of a key, its merge, and the data types |
+/// | `rows` | stores each element of a large collection in a row of its own |
+/// | `execution` | runs scripts, transactions and other commands with the engine |
+/// | `eviction` | counts the size of keys, and evicts keys above a limit |
 /// | `version` | event ids (dots), version vectors and clocks |
 /// | `antientropy` | compares replicas in the background, and fetches missing writes |
 /// | `merkle` | the Merkle trees and sketches with which replicas are compared |

@@ -124,7 +124,7 @@ record OpenDataDirectory(DataDirectory dataDirectory, boolean wasCleanShutdown, 
                     + clusterLevel + ", but this release has level " + Feature.ownLevel()
                     + ". Start the release that the other nodes run.");
         }
-        // This release writes data that releases before 520e5395 cannot read, regardless of the cluster's feature
+        // This release writes data that releases before 0.4 cannot read, regardless of the cluster's feature
         // level.
         boolean mayHaveOldFormat = directory.level() == Identity.LEVEL_OF_FORMAT_1 && clusterLevel < directory.level();
         if (mayHaveOldFormat) {

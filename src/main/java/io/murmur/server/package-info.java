@@ -14,7 +14,8 @@
 /// | `connection`, `session` | decode requests, write replies in order, and hold the state of each connection |
 /// | `command` | finds the handler of a request, and checks permissions |
 /// | `group` | sends commands on `raft` and `paxos` keys to their consensus group, and handles transactions |
-/// | `data`, `collection`, `sortedset`, `copy` | handle commands on leaderless keys |
+/// | `leaderless`, `scripts` | handle commands on leaderless keys, and keep their scripts |
+/// | `link` | handles the commands of linked clusters |
 /// | `causal` | holds the state of causal sessions and of `WAIT` |
 /// | `keyspace`, `backup` | handle commands that iterate over all keys |
 /// | `cluster`, `sentinel` | describe the cluster to clients of Redis Cluster and Redis Sentinel |

@@ -22,7 +22,7 @@ public record Identity(NodeId node, long incarnation, long cleanChain, long chai
     /// The value of `cleanChain` while the node runs, and after it did not stop cleanly.
     public static final long UNCLEAN = -1;
 
-    /// The level assumed for format 1, which stores no level. It is the level of `520e5395`, the last release that
+    /// The level assumed for format 1, which stores no level. It is the level of release 0.4, the last release that
     /// wrote format 1.
     public static final int LEVEL_OF_FORMAT_1 = 9;
 

@@ -9,7 +9,7 @@ import java.util.TreeMap;
 /// The common level rises when every member has reported a higher one, or when one member reports that it has risen.
 public final class FeatureAgreement {
 
-    /// The level assumed for a joining node that reports none. Release `b0c0f80f` has this level, and does not report
+    /// The level assumed for a joining node that reports none. Release 0.3 has this level, and does not report
     /// it when it asks to join.
     private static final int UNREPORTED_APPLICANT_LEVEL = 3;
 

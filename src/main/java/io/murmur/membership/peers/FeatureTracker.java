@@ -83,7 +83,7 @@ public final class FeatureTracker implements CommonFeatures {
         return feature == Feature.DATABASES ? hasDatabases() : feature.isAvailableAt(stored.commonLevel());
     }
 
-    /// Returns whether a member ran release `b0c0f80f` or earlier when this node last heard from it. Returns false in
+    /// Returns whether a member ran release 0.3 or earlier when this node last heard from it. Returns false in
     /// a new cluster, whose level is not known yet.
     boolean hasEarlierRelease() {
         return has(Feature.SLOTS_IN_RUNS) && !has(Feature.PROTOCOL_CHANGES);

@@ -6,7 +6,7 @@
 /// 1. [io.murmur.server.redis.connection.Connection] decodes the request from the socket.
 /// 2. [io.murmur.server.redis.command.CommandRegistry] finds the handler and checks the user's permissions.
 /// 3. For a key of a `raft` or `paxos` namespace, the package `group` sends the command to the key's consensus group.
-///    For a leaderless key, a handler (in `data` for `SET` and `GET`) turns the command into an operation and submits
+///    For a leaderless key, a handler in the package `leaderless` turns the command into an operation and submits
 ///    it to a coordinator (`io.murmur.actor.coordinator`).
 /// 4. The connection writes the replies in the order of the commands. All replies that are ready are written
 ///    together.

@@ -12,7 +12,7 @@ import org.rocksdb.MutableDBOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 
-/// Limits the memory of the table files that releases up to `d527b2a6` wrote. Used by one thread at a time.
+/// Limits the memory of the table files that releases up to 0.5 wrote. Used by one thread at a time.
 ///
 /// While such a file is open, its whole index and filter are in memory, outside the cache: up to 1 MB. Those releases
 /// therefore kept at most 256 files open. That limit stays until so few old files are left that all may be open. The

@@ -7,7 +7,7 @@ import io.murmur.machine.NodeId;
 import java.util.ArrayList;
 import java.util.List;
 
-/// The fields of a [Heartbeat] that release `d527b2a6` and earlier ones lack. They follow it in the same frame as an
+/// The fields of a [Heartbeat] that release 0.5 and earlier ones lack. They follow it in the same frame as an
 /// optional message, which those releases skip.
 ///
 /// @param sentNanos the sender's monotonic time. It rises with each heartbeat to the same receiver

@@ -60,7 +60,7 @@ public sealed interface GroupOperation
 
     /// Counts the keys of each database among the next `rows` rows.
     ///
-    /// @param databases the set of databases to count. Leaders of release `b0c0f80f` count all databases
+    /// @param databases the set of databases to count. Leaders of release 0.3 count all databases
     record CountKeys(long fromHash, long rows, int databases) implements Walk {
         public CountKeys(long fromHash, long rows) {
             this(fromHash, rows, Key.ALL_DATABASES);

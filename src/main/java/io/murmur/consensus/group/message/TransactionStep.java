@@ -48,7 +48,7 @@ public sealed interface TransactionStep extends GroupOperation {
     /// fit into [StagedChanges#BYTES_MAX].
     long PAGE_NUMBERS = 1 << 18;
 
-    /// Stands for a missing time, in the forms of the steps that release `520e5395` understands. Each leader then
+    /// Stands for a missing time, in the forms of the steps that release 0.4 understands. Each leader then
     /// uses its own time.
     long UNTIMED = 0;
 
