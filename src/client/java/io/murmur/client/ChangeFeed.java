@@ -81,8 +81,8 @@ public final class ChangeFeed {
         }
     }
 
-    /// Without this check, a feed that was switched off would look idle. Only `KV.CHANGES` tells the cause, but
-    /// it writes to the log.
+    /// Throws if the feed was switched off. Without this check, such a feed would look idle. Only `KV.CHANGES`
+    /// reports the cause, but it writes to the log, so it is sent only if the stream is missing.
     private void checkIsOn() {
         if (client.call("EXISTS", streams.get(0)).asLong() == 0) {
             client.call("KV.CHANGES", namespace);

@@ -95,8 +95,9 @@ public final class RegionalClient implements Commands, AutoCloseable {
         }
     }
 
-    /// Returns the first untried region that is up and may execute the command, or null if there is none. A first
-    /// region that has not answered yet gets its chance, so that a program does not begin in a distant one.
+    /// Returns the first untried region that is up and may execute the command, or null if there is none. Shortly
+    /// after the start, the preferred region counts as up while it is still connecting. Otherwise a program could
+    /// send its first commands to a distant region.
     private @Nullable MurmurClient nextRegion(Command command, Set<MurmurClient> tried) {
         for (MurmurClient region : regions) {
             boolean mayServe = region.equals(regions.get(0)) || Boolean.TRUE.equals(region.isLeaderless(command));

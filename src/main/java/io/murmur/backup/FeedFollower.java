@@ -41,7 +41,9 @@ public final class FeedFollower {
     /// The rounds after which the start of the restorable period is looked up again, because a prune may have moved it.
     private static final int ROUNDS_PER_LISTING = 60;
 
-    /// A cluster whose time is further ahead may set it back, so it must not claim that period.
+    /// How far the cluster's time may be ahead of this machine's clock, or may go back between rounds. A cluster
+    /// that is further ahead may set its time back later, so a segment never claims to be complete beyond this
+    /// limit.
     private static final long CLOCK_TOLERANCE_MILLIS = 60_000;
 
     private final Connector connector;

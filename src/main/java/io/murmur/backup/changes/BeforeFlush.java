@@ -14,15 +14,16 @@ import java.util.function.Predicate;
 /// In each stream, these are the entries before the flush's first marker. A time would not do, because a write can be
 /// acknowledged in the millisecond of the flush. A stream that the flush has not reached ends at the time of the flush.
 ///
-/// A flush waits only for the transactions of its own databases. Another one can be before the marker in one stream,
-/// and after it in another. It is then selected as a whole.
+/// A flush waits only for the transactions of its own databases. Any other transaction can be before the marker in
+/// one stream, and after it in another. Such a transaction is selected as a whole.
 final class BeforeFlush implements BiPredicate<FeedPosition, FeedEntry> {
 
     private final Changes.Flush flush;
     private final Set<String> marked = new HashSet<>();
     private final Set<String> passed = new HashSet<>();
 
-    /// The transactions that have an entry after the end of a stream, although they are not later than the flush.
+    /// The transactions across groups that have an entry after the flush in some stream, although the time of that
+    /// entry is not later than the flush's last marker.
     private final Set<String> late = new HashSet<>();
 
     private final Set<String> split = new HashSet<>();

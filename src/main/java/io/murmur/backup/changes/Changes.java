@@ -42,9 +42,10 @@ final class Changes {
     private final SortedMap<String, String> positions = new TreeMap<>();
     private final SortedMap<String, Long> completeMillis = new TreeMap<>();
     private final Map<String, Long> flushes = new LinkedHashMap<>();
-    /// The flush that each stream has marked last, and the time of the last deletion of each flush.
+    /// The id of the flush whose marker came last, for each stream.
     private final Map<String, String> flushByStream = new TreeMap<>();
 
+    /// The time of the last deletion of each flush.
     private final Map<String, Long> flushEnds = new TreeMap<>();
     private final Map<String, Long> tokens = new TreeMap<>();
 
@@ -79,7 +80,7 @@ final class Changes {
                 .anyMatch(end -> flushes.getOrDefault(end.getKey(), 0L) <= millis && millis < end.getValue());
     }
 
-    /// Returns the highest fencing token of each namespace, even after the moment of the restore.
+    /// Returns the highest fencing token of each namespace. Entries after the moment of the restore count too.
     Map<String, Long> tokens() {
         return tokens;
     }

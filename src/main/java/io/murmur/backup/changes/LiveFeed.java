@@ -44,9 +44,9 @@ public final class LiveFeed {
         return streams;
     }
 
-    /// Returns the next entries of a stream, but none beyond the status.
+    /// Returns the entries of a stream that follow `from`, but none after the last position in `status`.
     ///
-    /// @param earlierMillis the complete time that the stream had at `from`, or 0
+    /// @param earlierMillis the time up to which the stream was known to be complete at `from`, or 0
     public FeedPage read(FeedStatus status, String from, long earlierMillis)
             throws FeedGap, CommandFailed, InterruptedException {
         if (FeedPosition.ORDER.compare(from, status.last()) > 0) {

@@ -143,7 +143,8 @@ public final class ReplayedKeys {
         return new Workspace(rows, millis, ENVIRONMENT, () -> 0, Long.MAX_VALUE);
     }
 
-    /// Visits the changed keys of a namespace that existed at the moment, or else its changed fences.
+    /// Visits the changed keys of a namespace that existed at the moment of the restore. If `visitsFences` is true,
+    /// it visits the changed fences instead.
     public void forEach(String namespace, boolean visitsFences, Visitor visitor)
             throws CommandFailed, InterruptedException {
         Scratch.Rows keys = changed.get(namespace);

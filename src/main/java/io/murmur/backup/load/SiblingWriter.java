@@ -44,7 +44,8 @@ record SiblingWriter(TargetSession session) {
         return reply;
     }
 
-    /// Returns a context that covers the placeholder. A read could miss it if the quorums are small.
+    /// Writes the placeholder again, and returns a context that covers it. A read would not be enough to get that
+    /// context, because it could miss the placeholder if the quorums are small.
     private Reply rewritePlaceholder(DumpedKey key) throws CommandFailed, InterruptedException {
         List<Object> arguments = new ArrayList<>(List.of(LoadingMark.PLACEHOLDER));
         if (key.lastExpiresAt() != DumpedKey.NEVER) {

@@ -20,7 +20,8 @@ import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that `restore --exact` deletes: those in the target of the selection that the restore does not write.
+/// The keys that `restore --exact` deletes. These are the keys of the target cluster that match the selection, but
+/// that the restore does not write.
 public final class SurplusKeys {
 
     private static final String START = "0";
@@ -59,7 +60,8 @@ public final class SurplusKeys {
         return lacksFeed ? "at a moment needs a change feed, which " + namespace + " did not have" : null;
     }
 
-    /// Notes a key that the restore writes. One that has expired since must not keep a newer value.
+    /// Protects a key that the restore writes from deletion. A key that has expired since the backup is not
+    /// protected, because the target must not keep a newer value of it.
     void keep(DumpedKey key) {
         if (key.lastExpiresAt() > startMillis) {
             restored.add(key.key());

@@ -10,8 +10,8 @@ import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 
-/// Receives `murmur dev --cut` and `--heal` for two running regions. It takes the place of the playground, and has its
-/// paths.
+/// Receives `murmur dev --cut` and `--heal` for two running regions. It runs instead of the playground server, and
+/// serves the same URL paths.
 final class RegionControl implements AutoCloseable {
 
     private static final int OK = 200;
@@ -40,7 +40,8 @@ final class RegionControl implements AutoCloseable {
         }
     }
 
-    /// Returns why the action has failed, or an empty text. A page in a browser cannot send the header, or this host.
+    /// Executes the action, and returns why it has failed, or an empty text. The request must have the action
+    /// header and this server's address as its `Host`. A page in a browser cannot send both.
     private String execute(HttpExchange exchange) throws InterruptedException {
         String action = exchange.getRequestURI().getPath().substring(PlaygroundServer.PATH_PREFIX.length());
         boolean isOwn = exchange.getRequestHeaders().containsKey(PlaygroundServer.ACTION_HEADER)

@@ -20,7 +20,7 @@ final class RegionOptions {
     private static final int DEFAULT_REGION_SIZE = 3;
     private static final int REGION_SIZE_MAX = DevDirectory.NODES_MAX / 2;
 
-    /// The regions are reached at the plain ports of these node numbers, which no node has.
+    /// Each region is reached at the plain port that a node with this number would have. No node has these numbers.
     private static final List<Integer> ENTRANCE_NUMBERS = List.of(11, 12);
 
     @Option(

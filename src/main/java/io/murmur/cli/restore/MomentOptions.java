@@ -52,7 +52,7 @@ final class MomentOptions {
         return time != null || isBeforeFlush;
     }
 
-    /// Also fixes what a relative time means.
+    /// Checks the options, and converts a relative time to an absolute one.
     void validate(CommandLine command) throws CommandFailed {
         if (time != null && isBeforeFlush) {
             throw new ParameterException(command, "Give only one of --at and --before-flush.");

@@ -147,7 +147,8 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
                         && peer.links().includes(third.cluster()));
     }
 
-    /// Returns the links without one. This cluster also remembers which clusters that one had unlinked.
+    /// Returns the links without the named one. This cluster also remembers the clusters that the removed cluster
+    /// had unlinked.
     ///
     /// @throws PlanRefused if there is no such link
     public Links unlink(String name) {

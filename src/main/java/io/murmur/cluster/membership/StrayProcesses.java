@@ -7,15 +7,16 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 
-/// Finds the processes that Pekko Cluster lists although they belong to no member, or have a successor. It would wait
-/// for them for ever.
+/// Finds stray processes: those that Pekko Cluster lists although they belong to no member, or have a successor.
+/// Pekko Cluster would otherwise wait for them forever.
 ///
 /// A removed process cannot join again, so a mistake must be impossible. After a stray process is noticed, every member
 /// must confirm a new heartbeat, and must not know a later epoch. So the stray process is neither the successor of one
 /// of these processes, nor a new member.
 final class StrayProcesses {
 
-    /// Pekko Cluster needs less to replace a process that has restarted at the same address.
+    /// The wait before the members are probed. Pekko Cluster takes less time than this to replace a process that
+    /// has restarted at the same address.
     private static final long GRACE_MILLIS = 3_000;
 
     private final long ownBoot;

@@ -52,8 +52,8 @@ public record LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId>
         return cluster == null ? null : cluster.state();
     }
 
-    /// Returns whether messages may be exchanged with a node of a linked cluster. They may if its link works, and its
-    /// cluster hears it.
+    /// Returns whether messages may be exchanged with a node of a linked cluster. That requires that the link
+    /// works, and that the node's own cluster receives messages from it.
     public boolean isConnected(NodeId node) {
         ClusterState state = stateOf(node);
         return state != null && state.processIdOf(node) != ClusterState.SILENT;
@@ -86,9 +86,9 @@ public record LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId>
                         && state.replicasOf(partition).nodes().stream().allMatch(state::isReachable));
     }
 
-    /// Extends the digest of a partition's incarnations to all clusters. The sum does not depend on which cluster is
-    /// the
-    /// own one. So equal digests prove that two nodes know the same clusters, replicas and incarnations.
+    /// Extends the digest of a partition's incarnations to all clusters. The result is a sum, so it does not depend
+    /// on which cluster computes it. Equal digests therefore prove that two nodes know the same clusters, replicas
+    /// and incarnations.
     long incarnationDigestOf(int partition, long ownDigest) {
         long sum = digestOf(own, ownDigest);
         for (LinkedCluster cluster : all) {

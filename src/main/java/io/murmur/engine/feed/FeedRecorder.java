@@ -328,7 +328,8 @@ public final class FeedRecorder implements EffectLog {
         stepsOf(key).join(isLeft ? "LPUSH" : "RPUSH", value);
     }
 
-    /// The commands that remove from the middle of a list describe themselves.
+    /// Records a removal at either end of a list. Commands that remove from the middle are their own effect
+    /// (`OwnEffects`).
     @Override
     public void removeItems(Key key, long from, long to) {
         if (from < to) {

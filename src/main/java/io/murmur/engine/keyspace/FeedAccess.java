@@ -7,8 +7,8 @@ import io.murmur.resp.FeedNames;
 import java.util.Arrays;
 import java.util.List;
 
-/// Leads the commands of clients from the name of a change feed to its hidden row. Because the row is hidden, listings,
-/// flushes, eviction, size limits and backups all skip it.
+/// Maps the name of a change feed in a client's command to the feed's hidden row. Because the row is hidden,
+/// listings, flushes, eviction, size limits and backups all skip it.
 final class FeedAccess {
 
     private static final List<String> COMMANDS = List.of(

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/// One change, as a Redis command without conditions, relative times or chance.
+/// One change, as a Redis command without conditions, relative times or randomness.
 ///
 /// @param key the first key of the command, in the database that the command must run in. Its name is empty if the
 ///     command has no key

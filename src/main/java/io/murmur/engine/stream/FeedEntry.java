@@ -56,7 +56,8 @@ public record FeedEntry(Effect effect, long millis, String transaction, boolean 
                 : null;
     }
 
-    /// Returns whether the transaction has entries in other streams too. Any other one is named after a position.
+    /// Returns whether the transaction has entries in other streams too. The id of a transaction within one group
+    /// is a position, which has only one hyphen.
     public boolean isAcrossGroups() {
         return transaction.indexOf('-') != transaction.lastIndexOf('-');
     }

@@ -52,7 +52,7 @@ public final class FeedStream {
 
     /// Appends an entry.
     public void append(long wallMillis, FeedEntry entry) {
-        // The deletions of a flush must not push out the history that undoes them.
+        // A deletion by a flush counts as one byte. Otherwise a flush could trim the history needed to undo it.
         long bytes = entry.effect().cause() == Cause.FLUSHED
                 ? 1
                 : FeedEntry.OVERHEAD_BYTES + entry.effect().bytes();
@@ -113,8 +113,8 @@ public final class FeedStream {
 
     /// Returns the id after which a reader continues. In a feed, 0 stands for the position before the oldest entry.
     ///
-    /// An id beyond the end passes, because a replica may be behind. It fails when entries follow that it is not
-    /// among.
+    /// An id beyond the end is accepted, because this replica may be behind. Once the feed has grown past that id,
+    /// the id is refused unless it belongs to an entry.
     ///
     /// @throws CommandError if a reader of a feed would miss entries
     static EntryId checkedPosition(StoredStream stream, EntryId id) {

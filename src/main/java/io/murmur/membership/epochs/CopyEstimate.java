@@ -14,7 +14,8 @@ import org.jspecify.annotations.Nullable;
 /// @param secondsLeft null while the copying nodes do not grow
 record CopyEstimate(double bytesPerSecond, @Nullable Double secondsLeft) {
 
-    /// Estimates from the growth of the nodes that copy data, for a plan whose completed moves predict nothing.
+    /// Estimates from the growth of the nodes that copy data. This is used when the rate of the completed moves is
+    /// not representative.
     ///
     /// Nodes do not report the size of a single replica. A node that copies a large one is therefore expected to
     /// grow to the size of the smallest node that already has it.

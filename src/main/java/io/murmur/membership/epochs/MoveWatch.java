@@ -11,7 +11,8 @@ public final class MoveWatch {
     private static final long REPORT_SECONDS = 30;
 
     private Map<Integer, Long> unfinished = Map.of();
-    /// Nobody checks between two plans, so the time must start again after an idle check.
+    /// Whether the last check found nothing to wait for. No check runs between two plans, so the timer must restart
+    /// after such a check.
     private boolean wasIdle = true;
 
     private long sinceNanos;

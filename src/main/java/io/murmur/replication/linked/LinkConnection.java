@@ -34,10 +34,12 @@ final class LinkConnection {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RECONNECT_MILLIS_MAX = 2_000;
 
-    /// After this many greetings that leave the link down, another node of that cluster may know better.
+    /// After this many greetings that leave the link down, the connection is opened again. It may then reach a node
+    /// of that cluster that has newer information.
     private static final int USELESS_GREETINGS_MAX = 10;
 
-    /// Further messages are dropped. Pulls wait for their replies, so only retries on a stalled link get this far.
+    /// Messages are dropped when the queue has this size. Pulls wait for their replies, so only retries on a
+    /// stalled link can fill it.
     private static final long QUEUE_BYTES_MAX = 32L << 20;
 
     /// The size at which a batch is written, so that it does not delay a greeting.
@@ -103,13 +105,13 @@ final class LinkConnection {
                             : Math.min(2 * pauseMillis, RECONNECT_MILLIS_MAX);
                 } catch (IOException failed) {
                     listener.onFailure(this, LinkDialer.explain(link.address(), failed));
-                    // Each refused login is logged at the other side.
+                    // Wait longer after a refused login, because the other cluster logs each one.
                     pauseMillis = failed instanceof LoginRefused
                             ? 5 * RECONNECT_MILLIS_MAX
                             : Math.min(2 * pauseMillis, RECONNECT_MILLIS_MAX);
                 }
                 while (take(0) != null) {
-                    // The protocols repeat what is still needed.
+                    // Drop the queued messages. The protocols resend those that are still needed.
                 }
             }
         } catch (InterruptedException _) {
@@ -141,7 +143,7 @@ final class LinkConnection {
             this.connection = connection;
         }
 
-        /// Writes until the connection ends. The reader reports why it has.
+        /// Writes until the connection ends. The reader thread reports the cause.
         ///
         /// @return whether the link has worked
         boolean run() throws InterruptedException {

@@ -5,7 +5,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 import org.jspecify.annotations.Nullable;
 
-/// Lists the keys of the whole cluster for the dashboard. The `node` package implements this interface. Thread-safe.
+/// Lists the keys of the whole cluster for the dashboard. The `report` package implements this interface.
+/// Thread-safe.
 public interface KeyListing {
 
     /// A position among the keys of a database, which are sorted by partition and by unsigned hash.

@@ -50,7 +50,7 @@ public final class ScratchTable implements AutoCloseable {
         }
     }
 
-    /// Stores a value, or deletes the key if that is null.
+    /// Stores a value, or deletes the key if `value` is null.
     public void put(byte[] key, byte @Nullable [] value) {
         try {
             if (value == null) {

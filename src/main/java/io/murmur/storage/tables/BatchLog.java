@@ -73,12 +73,13 @@ final class BatchLog implements AutoCloseable {
         return (1 + SPARE_SEGMENTS) * segmentBytes(settings);
     }
 
-    /// Each segment keeps a file open, and two generations take at most about 40.
+    /// Returns the size of a segment. Each segment keeps a file open, so the size is chosen such that two
+    /// generations need at most about 40 segments.
     private static long segmentBytes(StorageSettings settings) {
         return Math.clamp(settings.checkpointLogBytes() / 18 / PAGE_BYTES * PAGE_BYTES, 64 << 10, 16 << 20);
     }
 
-    /// Creates a log with one empty record, so that a [LogMark] can demand that record.
+    /// Creates a log with one empty record, so that a [LogMark] can require that the log contains this record.
     static BatchLog create(Path databaseDirectory, StorageSettings settings, LongPredicate hasSpaceFor)
             throws IOException {
         ExecutorService creator = Executors.newSingleThreadExecutor(

@@ -45,7 +45,7 @@ final class ChunkPool implements AutoCloseable {
         return all[Chunk.numberIn(address)];
     }
 
-    /// Returns an empty chunk, or null if generations have all.
+    /// Returns an empty chunk, or null if the generations use all chunks.
     @Nullable
     Chunk take(boolean isCacheable) {
         Chunk chunk = removeNext();

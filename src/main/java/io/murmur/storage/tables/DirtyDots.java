@@ -20,7 +20,7 @@ final class DirtyDots {
 
     private static final int INITIAL_CAPACITY = 8;
 
-    /// The rows of one writer. A row that is in both lists was put last.
+    /// The rows of one writer. A row that is among both the new and the deleted rows was put after its deletion.
     private static final class Writer {
         private final long node;
         private final long incarnation;

@@ -22,7 +22,7 @@ record DirtyPartition(int number, DirtyRows objects, DirtyRows localDots, DirtyD
                 new AtomicInteger());
     }
 
-    /// Returns the entries of a table, or null if it has dot rows.
+    /// Returns the entries of a table, or null if its changes are in `dots`.
     @Nullable
     DirtyRows rowsOf(Family table) {
         return table != Family.DOTS ? objects : number >= Keys.LOCAL_PARTITIONS ? localDots : null;

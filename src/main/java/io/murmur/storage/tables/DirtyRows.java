@@ -21,7 +21,8 @@ final class DirtyRows {
 
     private final RowMemory memory;
     private final boolean holdsObjects;
-    /// The latest entry of each key, as far as they are sorted. The array is replaced, never changed.
+    /// The latest entry of each key at the time of the last sort, in key order. The array is replaced, never
+    /// changed.
     private int[] sorted = {};
     /// The later entries, oldest first.
     private int[] unsorted = new int[INITIAL_CAPACITY];

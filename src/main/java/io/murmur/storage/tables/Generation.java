@@ -142,7 +142,8 @@ final class Generation {
         return address;
     }
 
-    /// Returns an entry whose key ends with a user's key. The dot rows of a write follow its object, which is one.
+    /// Returns an entry whose key ends with `userKey`. The dot rows of a write follow its object, so the entry of
+    /// the last object usually fits. Otherwise a new entry is added.
     private int entryOfKey(ByteSlice userKey) {
         ByteSlice last = object == null ? null : object.key();
         if (last != null
@@ -207,8 +208,9 @@ final class Generation {
         }
     }
 
-    /// Visits the changes of the families that are not [#TABLES], oldest first, but no row that a later one deletes.
-    /// Most journal records and snapshots are deleted soon. The generation must be sealed.
+    /// Visits the changes of the families that are not [#TABLES], oldest first. It skips a row if one of the latest
+    /// deletions removes it afterwards, because most journal records and snapshots are deleted soon. The generation
+    /// must be sealed.
     void visitOthers(Visitor visitor) throws StorageFailure {
         List<OtherChange> deletions = new ArrayList<>();
         List<OtherChange> kept = new ArrayList<>();

@@ -40,7 +40,7 @@ final class KeySort {
         return length;
     }
 
-    /// Sorts the first `count` addresses, which is at least one.
+    /// Sorts the first `count` addresses. `count` must be at least 1.
     static void sort(RowMemory memory, int[] addresses, int count) {
         KeySort keys = new KeySort(memory, Arrays.copyOf(addresses, count));
         int[] order = new int[count];
@@ -51,7 +51,7 @@ final class KeySort {
         }
     }
 
-    /// Sorts a range of positions into `target`. Both arrays must have the same range at first.
+    /// Sorts a range of positions into `target`. On entry, both arrays must have the same content in that range.
     private void sort(int[] source, int[] target, int from, int end) {
         if (end - from < 2) {
             return;

@@ -19,8 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// a key selects a set of slots, each with a hash and an address. The cache may forget any object, and two keys with
 /// the same hash evict each other.
 ///
-/// A write leaves a dead entry behind. A sparse chunk is therefore compacted instead of evicted, so that they do
-/// not displace objects.
+/// A write leaves a dead entry behind. A sparse chunk is therefore compacted instead of evicted, so that dead
+/// entries do not displace live objects.
 final class ObjectCache implements AutoCloseable {
 
     /// A set is one line of the CPU's cache.
@@ -38,7 +38,7 @@ final class ObjectCache implements AutoCloseable {
     /// A set uses the lock with its number, modulo their count.
     private final List<Object> locks = Stream.generate(Object::new).limit(LOCKS).toList();
 
-    /// They are allocated for the first object, because many nodes have no leaderless keys.
+    /// The slots are allocated when the first object arrives, because many nodes have no leaderless keys.
     private volatile @Nullable ByteBuffer slots;
 
     /// The chunk to which objects are appended that were read or moved.
@@ -173,7 +173,8 @@ final class ObjectCache implements AutoCloseable {
         }
     }
 
-    /// Moves a live entry to the open chunk. When that is full, the beginning of the entry's own chunk takes its place.
+    /// Moves a live entry to the open chunk. If that is full, the entry's own chunk becomes the open one, and is
+    /// filled again from its beginning.
     private void move(Chunk chunk, int offset) {
         int hash = chunk.hashAt(offset);
         synchronized (lockOf(hash)) {

@@ -20,7 +20,8 @@ final class RowJournal {
     /// A partition used the buffer with its number, modulo this count.
     private static final int BUFFERS = 256;
 
-    /// The kinds of records: operations on table rows, and the buffers whose earlier rows the tables have.
+    /// The kinds of records. `ROWS` holds operations on table rows. `SETTLED` lists the buffers whose earlier rows
+    /// are already in the tables.
     private static final int ROWS = 1;
 
     private static final int SETTLED = 2;

@@ -39,7 +39,7 @@ public final class Tables implements BatchWriter, Reclaimable {
 
     private record Sealed(Generation generation, LogMark mark) {}
 
-    /// The most inspections for which a busy database keeps changes from RocksDB.
+    /// A database counts as busy if its write rate makes a checkpoint due within this many calls of `inspectSpace`.
     private static final int INSPECTIONS_MAX = 8;
 
     private final Database database;
@@ -268,8 +268,10 @@ public final class Tables implements BatchWriter, Reclaimable {
         }
     }
 
-    /// RocksDB can free a deleted object only after it has the delete. So changes that no checkpoint has followed since
-    /// the previous inspection are written now, unless so much is written that one is due within a few more.
+    /// Runs a checkpoint if that helps to free disk space, and then inspects the database. RocksDB can free a
+    /// deleted object only after a checkpoint has written the delete. So this method runs a checkpoint if none has
+    /// begun since the previous inspection, unless the database is so busy that one is due soon. It always tries
+    /// one if the disk is short of space.
     @Override
     public void inspectSpace(boolean isShortOfSpace, LongPredicate hasSpaceFor) throws IOException {
         boolean isBusy = writtenBytes - writtenBytesAtInspection > settings.checkpointLogBytes() / INSPECTIONS_MAX;

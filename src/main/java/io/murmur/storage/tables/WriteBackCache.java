@@ -73,8 +73,8 @@ public final class WriteBackCache implements AutoCloseable {
 
     private volatile Generations generations;
 
-    /// Increases when changes can reach RocksDB that are not in the active generation. A read from RocksDB that has
-    /// overlapped this may have returned an outdated row.
+    /// Increases when a generation is sealed, or a batch goes directly to RocksDB. If it increases during a read
+    /// from RocksDB, that read may have returned an outdated row.
     private final AtomicLong handovers = new AtomicLong();
 
     /// Is set under all locks.
@@ -167,7 +167,8 @@ public final class WriteBackCache implements AutoCloseable {
     void dropSealed() {
         Generations old = generations;
         generations = new Generations(old.active(), null);
-        // A read of one row does not retain the generation, but holds a lock.
+        // A read of one row holds a lock instead of retaining the generation. Taking each lock waits for such
+        // reads.
         for (ReentrantLock lock : locks) {
             lock.lock();
             lock.unlock();

@@ -58,7 +58,7 @@ final class ChangeFeed {
     /// Whether the feed must begin anew, because changes may be missing in it.
     private boolean hasGap;
 
-    /// The key of a client that has the name of the stream, or null.
+    /// A client's key that has the same name as the stream and so keeps the feed from starting, or null.
     private @Nullable Key obstacle;
 
     private @Nullable Now offSince;
@@ -193,7 +193,7 @@ final class ChangeFeed {
     }
 
     private static void append(FeedStream stream, Pending changes, long wallMillis) {
-        // A transaction within the group is named after the position before it.
+        // A transaction within one group has no id of its own, so it uses the position before its first entry.
         String transaction = changes.isTransaction()
                 ? Objects.requireNonNullElseGet(changes.transaction(), stream::lastPosition)
                 : "";

@@ -4,8 +4,8 @@ import io.murmur.machine.Now;
 
 /// Limits the writes of a group while a snapshot transfer catches up with them. Mutable.
 ///
-/// After each page, clients may change half as many rows as it has carried, so the backlog shrinks with every page. A
-/// replica that does not ask for the next page within a second delays nobody any more.
+/// After each page, clients may change half as many rows as the page has carried, so the backlog shrinks with every
+/// page. The limit ends if the replica does not ask for the next page within a second.
 final class WritePace {
     /// The longest time for which a command waits, and for which a page limits the writes. A caller resends a command
     /// after 3 s.
@@ -17,7 +17,7 @@ final class WritePace {
 
     /// Limits the writes until the next page.
     void limit(int sentRows, Now now) {
-        // A command may overdraw the allowance, which the next page then makes up for.
+        // A command may write more rows than were left. The excess is subtracted from the next allowance.
         rowsLeft = sentRows / 2 + (isLimitedAt(now) ? Math.min(0, rowsLeft) : 0);
         endNanos = now.nanos() + WAIT_NANOS_MAX;
         isLimited = true;

@@ -65,8 +65,9 @@ record ScriptBroadcast(GroupSender sender, ScriptSubcommands scripts) {
                 .orElse(null);
     }
 
-    /// Completes one `SCRIPT EXISTS`. After a 1, clients send `EVALSHA` for any key, even in a transaction. But `EVAL`
-    /// stores its script only where it runs, so such a script is first loaded into all groups.
+    /// Completes one `SCRIPT EXISTS`. After the reply 1, clients send `EVALSHA` for any key, even in a transaction,
+    /// so every group must have the script. But `EVAL` stores its script only where it runs. A script that some
+    /// groups lack is therefore loaded into all groups before the reply.
     private final class Existence {
         private final Call call;
         private final List<Reply> ofGroups;

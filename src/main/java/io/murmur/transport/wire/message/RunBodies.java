@@ -21,7 +21,7 @@ import java.util.function.ToLongFunction;
 /// Encodes the messages of runs (`src/main/java/io/murmur/transport/wire/FORMATS.md`, "Runs").
 final class RunBodies {
 
-    /// Takes the place of the type of an element.
+    /// Written instead of the type of an element when a request is for the whole key.
     private static final int WHOLE_KEY = 0;
 
     private RunBodies() {}

@@ -103,7 +103,7 @@ final class KeyCopy {
         } else if (elements == null) {
             next.run();
         } else {
-            // During an upgrade, readers see each page.
+            // During an upgrade, the copy cannot be staged, so readers see each page as soon as it is written.
             var write = new WriteContent(elements.content(), elements.expiry());
             call.submit(dependencies.newWrite(target, write, CausalPast.EMPTY), outcome -> {
                 if (outcome instanceof Outcome.Written written && written.existed()) {
@@ -130,7 +130,8 @@ final class KeyCopy {
             if (!(outcome instanceof Outcome.Written) || first.identity() == 0) {
                 call.answer(outcome instanceof Outcome.Written ? done : OLD_KEY_MAY_REMAIN);
             } else {
-                // One replica has held the sums that were copied. A read takes them to a quorum.
+                // One replica has kept the counter sums that were copied (`HeldSums`). A read spreads them to a
+                // quorum.
                 ContentReader.ofPages(call, dependencies, 0)
                         .read(source, LAST_CURSOR, (_, _) -> call.answer(done), _ -> call.answer(done));
             }

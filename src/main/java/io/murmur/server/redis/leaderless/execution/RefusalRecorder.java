@@ -9,13 +9,15 @@ import java.util.List;
 /// Counts the commands and transactions that this package refuses, with the change that would let them run.
 record RefusalRecorder(ExecutionDependencies dependencies) {
 
-    /// Returns the name of a command that decides on a value, for its error and for the operator.
+    /// Returns the name under which a command that depends on a stored value appears in its error and in the
+    /// reports for operators.
     static String nameOfDecision(KeyedCommand command) {
         String name = command.facts().name();
         return command.facts().state() == CommandState.CONDITIONAL ? name : name + " with a condition";
     }
 
-    /// Returns the name of a transaction: that of its first decision, or else `MULTI`.
+    /// Returns the name under which a transaction is reported. It is named after its first command that depends on
+    /// a stored value, or `MULTI` if it has none.
     static String nameOfTransaction(List<KeyedCommand> queued) {
         return queued.stream()
                 .filter(command -> command.kind() == CommandKind.DECISION)
@@ -24,7 +26,7 @@ record RefusalRecorder(ExecutionDependencies dependencies) {
                 .orElse("MULTI");
     }
 
-    /// Counts a refusal for lack of conditions.
+    /// Counts a refusal in a namespace that does not have `conditions = best-effort`.
     ///
     /// @param isSplit whether the keys are in several slots, so that conditions would only change the error
     void needsConditions(String name, Collection<Key> keys, boolean isSplit) {
