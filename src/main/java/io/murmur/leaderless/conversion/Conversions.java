@@ -25,7 +25,7 @@ import java.util.Objects;
 import java.util.SequencedMap;
 import org.jspecify.annotations.Nullable;
 
-/// The keys that one coordinator converts. One step runs at a time:
+/// Queues the keys that one coordinator converts, and runs their steps one at a time. A step has two phases:
 ///
 /// 1. In a sloppy namespace, all fallback nodes confirm that they do not hold the key.
 /// 2. The coordinator executes the [Step] on the general route, with all replicas as its read and write quorum.
@@ -33,7 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// A linked cluster converts nothing, because the replicas of other regions do not confirm the steps. Its heads stay
 /// small anyway: each region adds at most a head's limit of elements before it starts rows.
 ///
-/// The queue is not durable. A key leaves it after some failures, and later commands on any replica add it again.
+/// The queue is not durable. A key is dropped from it after `FAILURES_MAX` consecutive failures, and later commands
+/// on any replica add it again.
 public final class Conversions {
     private static final int KEYS_MAX = 32;
     private static final int FAILURES_MAX = 3;
@@ -74,7 +75,7 @@ public final class Conversions {
         this.correlation = DialogueTable.prefixOf(requester);
     }
 
-    /// Queues a key that a write has left in this state, if that is necessary.
+    /// Queues a key if its head needs a conversion after a write, unless the queue is full.
     public void consider(Key key, StoredObject head, Now now) {
         if (keys.size() < KEYS_MAX
                 && (keys.isEmpty() || !keys.containsKey(key))
@@ -83,8 +84,8 @@ public final class Conversions {
         }
     }
 
-    /// Works like [#consider] for a sample of all reads. One read may belong to a `RENAME`, which a conversion would
-    /// disturb.
+    /// Works like [#consider], but only for a sample of the reads. A single read should not start a conversion,
+    /// because it may belong to a `RENAME`, which the conversion would disturb.
     public void considerRead(Key key, StoredObject head, Now now) {
         if (++reads % READS_PER_CHECK == 0) {
             consider(key, head, now);
@@ -143,7 +144,8 @@ public final class Conversions {
         }
     }
 
-    /// A node that is no replica agrees to a purge if it does not hold the key. Its vote changes nothing.
+    /// Asks the fallback nodes whether they hold the key, by requesting a purge vote. A node that is not a replica
+    /// agrees to a purge if it does not hold the key, and its vote has no side effect.
     private static void ask(Running step, Poll poll, Now now, Outputs<?> out) {
         poll.send(new ReplicaRequest.PurgeVote(step.routing, step.key, 0), now, out);
     }

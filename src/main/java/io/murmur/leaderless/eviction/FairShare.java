@@ -12,7 +12,8 @@ import io.murmur.machine.Now;
 /// any of their evictions. It waits again only after one has arrived.
 final class FairShare {
 
-    /// It is shorter than the time after which waiting writes are refused.
+    /// How long a lane waits for the evictions of other nodes. This is shorter than the time after which waiting
+    /// writes are refused.
     private static final long WAIT_MILLIS = 750;
 
     private long evictionsReceived;

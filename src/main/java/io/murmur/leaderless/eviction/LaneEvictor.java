@@ -20,12 +20,13 @@ import java.util.function.BooleanSupplier;
 /// Chooses the keys that a lane evicts, in the partitions of which this node is the first reachable replica. Each side
 /// of a network partition therefore chooses for itself. Two nodes may evict the same key, which is like two deletes.
 ///
-/// The amount is pooled over these partitions, separately for each namespace and database. A step serves one pool, and
-/// its victims join a batch of the lane when [VictimChecks] has confirmed them, so they share its sync. A larger batch
-/// takes more evictions, so eviction keeps up with clients. Not thread-safe.
+/// A *pool* is one database of one namespace in all of these partitions. The amount to evict is computed for each
+/// pool, and a step serves one pool. Once [VictimChecks] has confirmed the victims, their deletes join a batch of
+/// the lane and share its sync. A larger batch takes more evictions, so eviction keeps up with clients. Not
+/// thread-safe.
 public final class LaneEvictor {
 
-    /// A pool evicts when it owes this part of a batch ([EvictionPace]).
+    /// A pool evicts when the amount that is due reaches this fraction of a batch of evictions ([EvictionPace]).
     private static final double PHASE = 0.5;
 
     /// A step examines enough candidates for this number of victims, even if it needs fewer.
@@ -36,7 +37,8 @@ public final class LaneEvictor {
 
     private static final int STEP_VICTIMS_MAX = 1024;
 
-    /// The number of waiting requests above which a lane pushes few deletes, and the victims of such a step.
+    /// While more than `BACKLOG_REQUESTS` requests wait, a step aims for only `STEP_VICTIMS_BACKLOG` victims if the
+    /// namespace replicates its writes before the reply.
     private static final int BACKLOG_REQUESTS = 2048;
 
     private static final int STEP_VICTIMS_BACKLOG = 64;
@@ -44,8 +46,9 @@ public final class LaneEvictor {
     /// The number of partitions that one step samples.
     private static final int STEP_SAMPLES_MAX = 8;
 
-    /// Below this excess share, a lane exceeds its [FairShare] while writes wait. The other nodes may have only keys
-    /// that the cutoff spares. A larger excess, if every node removed it, would cost too many keys.
+    /// While writes wait for eviction, a lane ignores its [FairShare] if the excess is below this fraction of the
+    /// data. The reason is that the other nodes may have only keys that are too recently used to evict. With a
+    /// larger excess, too many keys would be lost if every node removed all of it.
     private static final double TAKEOVER_SHARE_MAX = 0.1;
 
     /// The pause after a search that found nothing. It grows with the work of that search.

@@ -13,12 +13,13 @@ import org.jspecify.annotations.Nullable;
 
 /// The size of this node's replica of one partition. Mutable, owned by one [ReplicaSizes].
 ///
-/// A *count* reads the index page by page, while the lane continues to write. A change of a key that the count has
-/// passed is added to its sums, and the count will find any other change in the index. The result of the previous
-/// count stays in use until the new count is complete.
+/// A *count* reads the index page by page, while the lane continues to write. If the count has already passed a
+/// key, a change of that key is applied to the count's sums. The count finds all other changes in the index. The
+/// result of the previous count stays in use until the new count is complete.
 final class PartitionSize {
 
-    /// The work of reading an object, as a number of index rows, and the bytes that take as long as one more row.
+    /// Work is measured in index rows. Reading an object costs `ROWS_PER_OBJECT` rows, and one more row for every
+    /// `OBJECT_BYTES_PER_ROW` bytes.
     private static final int ROWS_PER_OBJECT = 16;
 
     private static final int OBJECT_BYTES_PER_ROW = 1024;

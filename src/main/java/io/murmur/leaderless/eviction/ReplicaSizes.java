@@ -273,7 +273,8 @@ public final class ReplicaSizes {
         }
     }
 
-    /// Judges a write by its timestamp, because a `passive` replica fetches new and old writes in the same way.
+    /// Returns whether the key has a recent write other than a delete. This is decided by the write's timestamp,
+    /// because a `passive` replica fetches new and old writes in the same way.
     private static boolean hasRecentWrite(RowChange row, Now now) {
         for (Sibling sibling : row.after().siblings()) {
             if (!sibling.isDelete()

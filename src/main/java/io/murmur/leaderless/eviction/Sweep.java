@@ -121,7 +121,7 @@ final class Sweep {
 
     /// Records the first keys of a partition as its sample, because the search may not get there for a long time.
     ///
-    /// @return the victims that go although nothing is owed
+    /// @return the keys that must be evicted even if no bytes are due, because each exceeds a whole limit by itself
     List<Found<Examined>> sample(int partition, Namespaces namespaces, Evictable allowed) {
         VictimSearch<Examined> page = VictimSearch.inPartition(namespace.capacity(), database, partition);
         int[] rowsLeft = {SAMPLE_ROWS_MAX};

@@ -51,7 +51,8 @@ public final class VictimChecks {
     /// Attempts are counted instead of the time, so that a pause of this process does not make its peers look silent.
     private static final int ATTEMPTS_MAX = 6;
 
-    /// For how long a reachable replica that has not answered is not awaited, unless it answers again.
+    /// How long the checks do not wait for a reachable replica that has failed to answer. An answer ends this
+    /// period early.
     private static final long SILENT_MILLIS = 5_000;
 
     /// No further victims are chosen while the checks exceed one of these limits.
@@ -171,8 +172,10 @@ public final class VictimChecks {
         out.send(replica, read, (int) RESEND_MILLIS * ATTEMPTS_MAX);
     }
 
-    /// Handles a reply. A refusal counts as no answer, and keeps a silent replica from being awaited again. No batch
-    /// may be in flight.
+    /// Handles a reply. No batch may be in flight.
+    ///
+    /// A refusal does not count as an answer. If the checks have stopped waiting for its sender, it extends that
+    /// period.
     ///
     /// @return the request with which the lane catches up, or null if the replica has reported nothing new
     public ReplicaRequest.@Nullable Merge onReply(NodeId from, ReplicaReply reply, Now now) {
@@ -204,7 +207,8 @@ public final class VictimChecks {
         return null;
     }
 
-    /// The own object may have changed since it was examined, but the lane then refuses the eviction anyway.
+    /// Returns whether a replica's object has anything that the local object lacks. The local object may have
+    /// changed since it was examined, but the lane then refuses the eviction anyway.
     private boolean addsToOwnObject(StoredObject object, Sweep.Examined victim) {
         if (!object.isKnown()) {
             return false;

@@ -39,8 +39,8 @@ import java.util.SequencedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// The content of a key, or a part of a large collection. Pages follow the hashes of the names, like those of `HSCAN`.
-/// Together they have each element that exists all the time exactly once.
+/// The content of a key, or one page of a large collection. Pages are ordered by the hashes of the element names,
+/// like those of `HSCAN`. An element that exists during the whole scan is in exactly one page.
 ///
 /// @param content null if the key does not exist, or if the page has no element
 /// @param past the history of the key when the page was read
@@ -68,8 +68,8 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
 
     /// Returns the program that reads a page, possibly of a collection that will be deleted after the last page.
     ///
-    /// @param moved the history that will be deleted, which is that of the first page. Empty for that page, and
-    ///     null if the collection is only copied
+    /// @param moved null if the collection is only copied. Otherwise the history that the delete will supersede,
+    ///     which is the `past` of the first page. It is empty in the request for the first page
     public static Value programFor(long cursor, int wholeElementsMax, @Nullable CausalPast moved) {
         List<Value> words = new ArrayList<>(List.of(
                 Value.of(COMMAND), Value.of(Long.toString(cursor)), Value.of(Integer.toString(wholeElementsMax))));
@@ -153,7 +153,7 @@ public record ContentPage(@Nullable KeyContent content, CausalPast past, long ne
         return XxHash64.hash(out.buffer(), 0, out.size(), 0) | 1;
     }
 
-    /// Returns whether this page is from the same collection as `first`, and from a replica that knows as much.
+    /// Returns whether this page is from the same collection as `first`, and its history includes that of `first`.
     public boolean continues(ContentPage first) {
         return identity == first.identity && past.context().dominates(first.past.context());
     }

@@ -19,9 +19,9 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// The program with which `COPY`, `RENAME` and `RESTORE` write a collection together with its expiry time, or one of
-/// its pages. The reply is `OK` after the last page, the `progress` for the next page after any other, and 0 if the key
-/// exists but must not.
+/// The program with which `COPY`, `RENAME` and `RESTORE` write a collection together with its expiry time, or one
+/// of its pages. The reply is `OK` after the last page. After any other page, it is the `progress` for the next
+/// one. It is 0 if `needsAbsentKey` is set and the key exists.
 ///
 /// @param content the elements and the expiry time of the key. Null only for a further page without elements
 /// @param progress the reply to the previous page, and empty for the first one

@@ -37,9 +37,10 @@ import java.util.function.Supplier;
 
 /// Turns the effects that the engine reports into mutations. Use one instance per workspace.
 ///
-/// The effects of a command count when the command ends. A key that it has deleted, or has written without an effect,
-/// is then replaced by the value that it has at that moment. That supersedes the key's earlier effects. Later ones stay
-/// increments or changes of elements, so `SET k 0 NX` and `INCR k` on two replicas still add up to 2.
+/// The effects of a command are recorded when the command ends. If the command has deleted a key, or has written it
+/// without reporting an effect, the recorder replaces the key with its state at that moment. That supersedes the
+/// key's earlier effects. Later effects are still recorded as increments or changes of elements, so `SET k 0 NX`
+/// and `INCR k` on two replicas still add up to 2.
 public final class EffectRecorder implements EffectLog {
 
     /// What the running command has done to one key.
@@ -99,7 +100,7 @@ public final class EffectRecorder implements EffectLog {
 
     @Override
     public void onCommandEnd(Workspace workspace) {
-        // The lookup of a key whose time has passed deletes it, and so adds it again.
+        // Looking up an expired key deletes it, which adds the key to `pending` again.
         while (!pending.isEmpty()) {
             Map.Entry<Key, Pending> next = pending.pollFirstEntry();
             Key key = next.getKey();

@@ -38,8 +38,10 @@ import org.jspecify.annotations.Nullable;
 /// Executes the [Program]s of one lane with the engine. Not thread-safe.
 ///
 /// A program blocks its lane. So it has a time limit, and a batch takes no further programs after
-/// [#BATCH_MILLIS_MAX]. A write or a copy of many elements must also succeed on a node that is busy or has just
-/// started. Its limit is therefore longer, but only while it has done no more work than the largest write needs.
+/// [#BATCH_MILLIS_MAX].
+///
+/// A write or a copy of many elements must also succeed on a node that is busy or has just started. Such a program
+/// therefore gets a longer time limit, as long as it has done no more work than the largest write needs.
 public final class EngineRunner implements CommandRunner {
 
     private static final long BATCH_MILLIS_MAX = 20;
@@ -138,7 +140,8 @@ public final class EngineRunner implements CommandRunner {
             return facts != null && facts.group().equals("scripting") && command.size() > 2 && !command.is(2, "0");
         }
 
-        /// Returns a [QueryResult]. The result is empty for a single key without rows, whose object serves as well.
+        /// Returns an encoded [QueryResult]. For a single key without element rows it returns an empty value,
+        /// because the key's object is enough to answer the query.
         Value query() {
             Key first = keys.declared().getFirst();
             if (declared.size() == 1 && treeOf(first) == null) {

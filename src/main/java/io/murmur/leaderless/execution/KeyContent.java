@@ -75,8 +75,8 @@ public record KeyContent(Content content, long expiry) {
         return expiresAt == Expiry.NEVER ? Lifetime.PLAIN : expiresAt;
     }
 
-    /// Returns the writes that replace a key with this content. Only an expiry event applies to elements that are added
-    /// concurrently, so a collection that expires needs one too.
+    /// Returns the writes that replace a key with this content. A collection that expires also gets an expiry
+    /// event, because only such an event applies to elements that are added concurrently.
     public List<Mutation> toWrites() {
         if (content instanceof Content.Text(var value)) {
             return List.of(new Mutation.Set(value, expiry));

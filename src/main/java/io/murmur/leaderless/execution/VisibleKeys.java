@@ -91,7 +91,8 @@ public final class VisibleKeys implements StoredKeys {
     private final Map<Key, Optional<Item>> rows = new TreeMap<>();
     private final OpenTrees openTrees = new OpenTrees();
 
-    /// The large collections. Each numbers its own pages, so it counts as a group, with its position as the number.
+    /// The keys of the large collections. Each collection numbers its own pages, so its hidden rows form a separate
+    /// group. The number of that group is the key's index in this list.
     private final List<Key> treeOwners = new ArrayList<>(1);
 
     /// @param commands the commands that the workspace will execute

@@ -57,7 +57,8 @@ public record ConversionMark(KeyType type, long from, long to, VersionVector sou
         return sealed;
     }
 
-    /// Returns whether a write with this history may supersede originals, but would spare their sealed copies.
+    /// Returns whether `history` lacks sealed copies that have not been deleted. A write with such a history could
+    /// supersede the original elements in the head, but would leave their copies in the rows.
     public static boolean outdates(StoredObject head, VersionVector history) {
         VersionVector sealed = head.hasRows() && !history.isEmpty() ? sealedIn(allIn(head)) : VersionVector.EMPTY;
         for (int i = 0; i < sealed.size(); i++) {

@@ -16,9 +16,10 @@ import org.jspecify.annotations.Nullable;
 /// does no harm. The rules are:
 ///
 /// 1. An expiry event applies to the values that its replica showed.
-/// 2. A deadline also applies to an addition that its writer had not seen, if that was made before the deadline passed
-///    and had not expired when the deadline was issued. Renewals count as issued when the first one was. The time of a
-///    plain value applies only to the sums and HyperLogLogs that readers combine with it.
+/// 2. A deadline also applies to an addition that the deadline's writer had not seen. The addition must have been
+///    made before the deadline passed, and must not have expired when the deadline was issued. A renewal counts as
+///    issued when the first deadline of its series was. The time of a plain value applies only to the sums and
+///    HyperLogLogs that readers combine with it.
 /// 3. A deadline replaces those that its writer had seen. Among the others, the latest time wins.
 ///
 /// A value that no deadline applies to keeps the time that is stored with it, if any. Before feature level 19, writers
@@ -112,7 +113,8 @@ public final class Deadlines {
     }
 
     private Subject subjectOf(Sibling value) {
-        // Having seen a part that is deleted says nothing about the rest.
+        // Use the first event that is not superseded. A writer that saw only superseded events has not seen the
+        // rest of the value.
         return new Subject(
                 value.dot(),
                 superseded.firstKeptEventOf(value),
@@ -179,9 +181,10 @@ public final class Deadlines {
 
     /// Returns the time at which a deadline counts as issued, when it is compared with an earlier one.
     ///
-    /// A series that spans a concurrent deadline normally has a renewal that came in time. That is not so if the
-    /// other writer has shortened a time that both knew, and only the last renewal is then known to be unseen by
-    /// it.
+    /// Normally this is the start of its series, because a series that spans a concurrent deadline has a renewal
+    /// that came in time. The exception is that the writer of `other` has shortened an expiry time that both
+    /// writers knew. Only the last renewal is then certain to be unseen by that writer, so the time of that renewal
+    /// counts.
     private static long issuedAgainst(Deadline deadline, Deadline other) {
         boolean isShortened = other.expiry != null
                 && other.sinceMillis == deadline.sinceMillis
@@ -227,8 +230,8 @@ public final class Deadlines {
         return false;
     }
 
-    /// Returns the expiry events that have ended the key: an element that was made just before has expired, even if
-    /// the writers of all other deadlines had seen it.
+    /// Returns the expiry events that have ended the key. An event has ended the key if an element that was made
+    /// just before the event passed has expired, even if the writers of all other deadlines had seen that element.
     public List<Sibling> inForce(long wallMillis) {
         List<Sibling> events = new ArrayList<>(0);
         for (Deadline deadline : deadlines) {

@@ -23,11 +23,13 @@ public record Expiry(
     /// The expiry time of a value that does not expire.
     public static final long NEVER = Long.MAX_VALUE;
 
-    /// What the writer of an expiry event knew about earlier expiry times. The events that told it may be gone.
+    /// What the writer of an expiry event knew about earlier expiry times. It is stored with the event, because the
+    /// earlier events may have been removed since.
     ///
-    /// @param floorMillis the values that it had seen had expired if they were made before this time
+    /// @param floorMillis of the values that the writer had seen, those made before this time had expired
     /// @param longestMillis the latest expiry time of the series, including this event
-    /// @param alsoExpired the first events of further values that had expired, although an older one was alive
+    /// @param alsoExpired the first event of each value that had expired although it was made at or after
+    ///     `floorMillis`. That happens if an older value was still alive
     public record View(long floorMillis, long longestMillis, List<Dot> alsoExpired) {
         /// The most events in [#alsoExpired].
         public static final int EXCEPTIONS_MAX = 64;

@@ -19,8 +19,9 @@ public final class ListNames {
 
     private ListNames() {}
 
-    /// Returns the name of a pushed element. The dot makes it unique, and orders the elements of one position: those
-    /// of one push stay together, with the last one at the end that it was pushed to.
+    /// Returns the name of a pushed element. The dot makes the name unique, and orders elements with the same
+    /// position. The elements of one push therefore stay together, and the last one is nearest to the end that was
+    /// pushed to.
     public static Value ofPush(long position, Dot dot, boolean isLeft) {
         BytesWriter out = begin(position);
         dot.actor().writeTo(out);

@@ -12,8 +12,9 @@ import java.util.Objects;
 /// Hides the rows that a copy has written so far, until its last page removes this event from the head
 /// (`src/docs/internals/types.md`, "Copying keys").
 ///
-/// Each page replaces it, directly after the writer's [RowSpan]. So a delete that supersedes it also deletes the rows
-/// that it hides. That of a failed copy stays until then, even after its rows are freed.
+/// Each page replaces this event, directly after the writer's [RowSpan]. So a delete that supersedes this event
+/// also deletes the rows that it hides. The event of a failed copy stays until such a delete, even after its rows
+/// are freed.
 ///
 /// @param counters the writer's events that are hidden
 /// @param bytes the size of their elements

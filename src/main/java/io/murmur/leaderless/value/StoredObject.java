@@ -239,8 +239,8 @@ public final class StoredObject {
         return firstExpiresAt <= wallMillis;
     }
 
-    /// Returns the time that `TTL` shows: that of the last value to expire with the key, even if a value of another
-    /// type hides it now. The result is [Long#MIN_VALUE] if the key does not exist.
+    /// Returns the expiry time that `TTL` shows, or [Long#MIN_VALUE] if the key does not exist. It is the latest
+    /// time at which a value expires with the key. A value counts even while a value of another type hides it.
     public long expiryTimeAt(ConflictRule rule, long wallMillis) {
         return keyExpiryTime(lostToLastWriter(rule).negate(), wallMillis);
     }

@@ -142,8 +142,8 @@ public record Totals(List<Entry> entries, ElementTotals ofElements) {
         return ofElements.hasFractions() || entries.stream().anyMatch(entry -> entry.fraction != null);
     }
 
-    /// Writes the binary form. The totals of elements are preceded by a 0, and totals with fractions by two. A 0 is
-    /// otherwise never written in these positions.
+    /// Writes the binary form. If there are totals of elements, it begins with a 0 byte. If any total has a
+    /// fraction, it begins with two. A 0 is otherwise never written in these positions.
     public void writeTo(BytesWriter out) {
         boolean hasFractions = hasFractions();
         if (hasFractions) {

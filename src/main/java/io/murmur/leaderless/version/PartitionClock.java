@@ -107,8 +107,8 @@ public final class PartitionClock {
         return ALL_COUNTERS.minus(appliedOf(actor));
     }
 
-    /// Returns the number of dots. The dots of a writer that creates no more events are not counted once all of them
-    /// are in the clock.
+    /// Returns the number of dots. The dots of a writer are not counted if the clock contains its `LAST_COUNTER`,
+    /// which means that the writer creates no more events.
     public long size() {
         long size = 0;
         for (int i = 0; i < actorCount; i++) {

@@ -134,7 +134,6 @@ public final class VersionVector {
         return j == other.actors.length ? -1 : actors[i].compareTo(other.actors[j]);
     }
 
-    /// Writes the canonical binary form. Equal vectors have equal bytes.
     /// Returns this vector without the events of `actor` after `counter`.
     public VersionVector loweredTo(ActorId actor, long counter) {
         VersionVector lowered = EMPTY;
@@ -145,6 +144,7 @@ public final class VersionVector {
         return lowered;
     }
 
+    /// Writes the canonical binary form. Equal vectors have equal bytes.
     public void writeTo(BytesWriter out) {
         out.varint(actors.length);
         for (int i = 0; i < actors.length; i++) {

@@ -53,7 +53,8 @@ public final class Addition {
         return after.withSiblings(siblings);
     }
 
-    /// Replaces the selected siblings with `written`. An expired value goes too if it would be alive without them.
+    /// Replaces the selected siblings with `written`. Also removes each expired value that this change would
+    /// otherwise revive.
     static StoredObject supersede(
             StoredObject current, Predicate<Sibling> selector, List<Sibling> written, Terms terms) {
         long wallMillis = terms.wallMillis();
@@ -75,8 +76,9 @@ public final class Addition {
                 : supersede(current, selector.or(value -> revived.contains(value.dot())), written, terms);
     }
 
-    /// Returns the expiry time of the values that `added` joins, if readers could not derive it. That is so for readers
-    /// of earlier releases, and for values that have their time only as a copy.
+    /// Returns the expiry time to store with `added`, or null if none is needed. It is the time of the values that
+    /// `added` joins, and is needed only if readers could not derive it. Readers of earlier releases cannot, and no
+    /// reader can if those values have only a stored time and no deadline.
     private static @Nullable Expiry expiryToCopy(StoredObject before, Sibling added, StoredObject after, Terms terms) {
         if (!before.holdsExpiredAt(Expiry.NEVER - 1)) {
             return null;
@@ -132,14 +134,15 @@ public final class Addition {
         return false;
     }
 
-    /// The spans of a large collection have a limit of their own. Under last-writer-wins, an expired plain value may
-    /// still hide a concurrent one.
+    /// Returns whether the limits on expired values apply to a sibling. They do not apply to the spans of a large
+    /// collection, which have their own limit. They do not apply to plain values either, because under
+    /// last-writer-wins an expired plain value may still hide a concurrent one.
     private static boolean isDroppable(Sibling sibling) {
         return sibling.isValue() && sibling.part() != null && !(sibling.part() instanceof RowSpan);
     }
 
-    /// Returns the time after which values must not have expired in order to be kept. The earliest ones are kept,
-    /// because other replicas are the most likely to have seen and renewed them.
+    /// Returns the latest expiry time of the expired values to keep. Values that expired after it are dropped. The
+    /// earliest ones are kept, because other replicas are the most likely to have seen and renewed them.
     private static long lastKeptExpiryTime(StoredObject current, Terms terms) {
         long wallMillis = terms.wallMillis();
         if (!current.holdsExpiredAt(wallMillis)) {

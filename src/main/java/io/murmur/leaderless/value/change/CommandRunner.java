@@ -31,7 +31,8 @@ public interface CommandRunner {
     /// The keys of one execution.
     interface Keys {
 
-        /// Returns the keys that the program has declared, and those that its trials have used. There is at least one.
+        /// Returns the keys that the program has declared, and those that it has used in trial runs (see
+        /// `isTrial`). There is at least one.
         List<Key> declared();
 
         /// Makes an undeclared key usable like a declared one. Returns false if it is in another slot, namespace or
@@ -41,7 +42,8 @@ public interface CommandRunner {
         /// Returns whether the program will run again, so that this run must have no effect.
         boolean isTrial();
 
-        /// Returns whether the program has the time for large work. If not, it must end at once, and will run again.
+        /// Asks for the longer time limit of a large program, and returns whether it is granted. If not, the
+        /// program must end at once, and will run again.
         boolean claimTime();
 
         /// Returns the object of a declared key with the changes so far, or null if it was too large to load together
@@ -59,8 +61,9 @@ public interface CommandRunner {
         /// Returns whether the head of a large collection stands for rows that this replica may not have.
         boolean lacksRows(Key key);
 
-        /// Returns whether the program may take the elements of a key away. It may not while it cannot see the numbers
-        /// of some counts. It must then end at once, and will run again.
+        /// Returns whether the program may remove the elements of a key. It may not while this replica lacks the
+        /// sums of some counters in the key, because their increments would be lost. The program must then end at
+        /// once, and will run again.
         boolean mayTake(Key key);
 
         /// Returns the history of a declared key that the program can see.

@@ -7,11 +7,11 @@ import org.jspecify.annotations.Nullable;
 /// Takes the next step of a conversion, which moves the elements of a head into rows (`rows.HeadConversion`). It
 /// changes nothing for readers.
 ///
-/// The number in its [WriteResult] is the counter of the new mark, or 0 if no step follows. The flag says whether the
-/// next step must wait.
+/// In its [WriteResult], `number` is the counter of the new `ConversionMark`, or 0 if no step follows. `existed`
+/// says whether the next step must wait.
 ///
-/// @param confirmed the counter of this replica's last mark, if all replicas have stored it before the local one has
-///     merged their state for this step. Otherwise 0
+/// @param confirmed the counter of this replica's last mark, if all replicas had stored that mark before this
+///     replica merged their state for this step. Otherwise 0
 /// @param abandonedBeforeMillis the time before which another replica's mark counts as abandoned
 public record ConvertHead(long confirmed, long abandonedBeforeMillis) implements Mutation.Recorded {
 

@@ -19,7 +19,8 @@ import org.jspecify.annotations.Nullable;
 /// @param upToMillis the time up to which values must have expired
 public record DropExpired(long upToMillis) implements Mutation.Recorded {
 
-    /// A few expired sums take less space than their removal takes work. Each window of a rate limiter leaves one.
+    /// Up to this many expired sums are left in place, because they take little space and removing them takes work.
+    /// Each window of a rate limiter leaves one.
     private static final int SUMS_MAX = 3;
 
     /// Returns whether an object has expired values that should be removed.
@@ -36,7 +37,8 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
         return false;
     }
 
-    /// A span whose fields have all expired does not count. It ends with its collection, which needs all rows.
+    /// Returns whether a sibling is an expired value. A span counts only if it has expired with the key. If only
+    /// its fields have expired, it ends with its collection, and ending that needs all rows.
     private static boolean hasExpired(Sibling value, StoredObject object, long wallMillis) {
         return value.isValue()
                 && (value.part() instanceof RowSpan ? object.keyExpiryTimeOf(value) : object.expiryTimeOf(value))
@@ -75,9 +77,9 @@ public record DropExpired(long upToMillis) implements Mutation.Recorded {
         List<Sibling> marker = List.of(events.asMarker(terms));
         StoredObject after = Addition.supersede(
                 current, values.or(event -> event.isExpiry() && event.storedExpiryTime() <= upToMillis), marker, terms);
-        // A deadline that has passed may have kept a value alive until a concurrent one was issued. It may also hide
-        // the
-        // rows of a writer that has added further ones without knowing it.
+        // A deadline that has passed may still be needed. It may have kept a value alive until a concurrent
+        // deadline was issued. It may also hide the rows of a writer that has added more rows without knowing of
+        // the deadline.
         boolean needsDeadlines = keepsRows
                 || after.siblings().stream()
                         .anyMatch(value ->

@@ -67,8 +67,9 @@ public record FirstRound(
         } else if (applied.isEmpty() || !reported.context().covers(applied.getFirst())) {
             return merge.merge(local, reported);
         }
-        // A replica had the write already, for example from a resend. It cannot tell whether the values that the write
-        // has superseded were still there. They are taken for gone if the key was replaced without our knowledge.
+        // A replica already had the write, for example from a resend. Its report does not show whether the values
+        // that the write has superseded were still there. Assume that they were gone if a plain value or a delete
+        // that the local replica had not seen has replaced the key.
         Dot first = applied.getFirst();
         StoredObject merged = merge.merge(written, reported);
         List<Sibling> siblings = new ArrayList<>(merged.siblings());
@@ -88,7 +89,8 @@ public record FirstRound(
                 .anyMatch(later -> later.includes(sum.dot()) && Objects.equals(later.element(), sum.element()));
     }
 
-    /// Returns why the quorum's state refuses the write, or null. A merge may exceed the limits of a key anyway.
+    /// Returns why the write must be refused on the quorum's state, or null. The limits on elements and siblings
+    /// are ignored, because a merge may exceed them anyway.
     public @Nullable Refusal refusalOf(Mutation write, StoredObject before, Terms terms) {
         Refusal refusal = write.replacesKey() ? null : write.refusalOf(before, terms);
         return refusal == Refusal.TOO_MANY_ELEMENTS
@@ -98,7 +100,8 @@ public record FirstRound(
                 : refusal;
     }
 
-    /// Returns the reply. If two clients add or remove the same element at once, one of them must be told so:
+    /// Returns the reply. If two clients add or remove the same element at once, one of them must be told that it
+    /// has made the change:
     ///
     /// - A removal counts only what the local replica still has.
     /// - Of two additions on different replicas, the one with the earlier timestamp ignores the other.
@@ -140,7 +143,8 @@ public record FirstRound(
                                 .noneMatch(sibling -> isOwn(sibling, terms) && hasWrongTime(sibling, current)));
     }
 
-    /// A copied time may be outdated. A derived one has passed only if the clocks differ.
+    /// Returns whether a value of this write may have a wrong expiry time. A time that was copied into the value
+    /// may be outdated. A time that is derived from deadlines has already passed only if the clocks differ.
     private boolean hasWrongTime(Sibling own, StoredObject current) {
         return own.isValue() && (own.expiry() != null || current.expiryTimeOf(own) <= wallMillis);
     }
@@ -148,7 +152,7 @@ public record FirstRound(
     /// Executes a write that does not replace the key again, in place of its first events.
     public StoredObject redo(Mutation write, StoredObject before, StoredObject current, NewEvents events, Terms terms) {
         if (write.isIncrement() && !hasJoinedExpiredSum(before) && terms.isEnabled(Safeguard.ADD_ONCE)) {
-            // The amount still counts, or a delete has taken it.
+            // Do not add the amount again. It is either still part of the sum, or a delete has superseded it.
             return correctTimes(write, before, current, events, terms);
         }
         // A first expiry event that was in time stays, because it may be all that keeps a value alive.
@@ -244,8 +248,8 @@ public record FirstRound(
         return Objects.requireNonNull(written.find(applied.getFirst()));
     }
 
-    /// Takes the write back with one new event. A sum loses only the amount of this write, because later increments
-    /// may be in it.
+    /// Undoes the write with one new event. For an increment, only its own amount is subtracted from the sum,
+    /// because the sum may include later increments.
     public StoredObject withdraw(
             Mutation write, StoredObject before, StoredObject current, NewEvents event, Terms terms) {
         Sibling sum = write.isIncrement() ? latestSumIn(current, terms) : null;
@@ -254,7 +258,8 @@ public record FirstRound(
             Dot first = applied.getFirst();
             long amount = current.superseded().hasSuperseded(sum, first) ? 0 : increment.amount();
             RunningTotal left = total.plus(-amount, total.inheritedFieldExpiry());
-            // The sum keeps its earlier timestamp, which must not decide the type of the key.
+            // The sum gets its earlier timestamp back, so that the withdrawn write does not decide the type of the
+            // key.
             Sibling earlier = before.siblings().stream()
                     .filter(other -> sum.includes(other.dot()) && Objects.equals(other.element(), sum.element()))
                     .findFirst()

@@ -42,7 +42,8 @@ public sealed interface Mutation permits Mutation.OfWholeKey, Mutation.Recorded,
         }
     }
 
-    /// A change that exists only as the effect of a command at the replica that executes it. It is never sent.
+    /// A change that is never sent to another node, such as the effect of a command at the replica that executes
+    /// it.
     non-sealed interface Recorded extends Mutation {}
 
     /// Replaces all contents of the key with a value.

@@ -16,8 +16,8 @@ public final class UnseenBySender {
 
     /// Returns an empty object if the sender knows enough. Otherwise returns the object that the replica held before.
     ///
-    /// A repair and a plain value get only the causal history. A `SET` has to supersede the other values, but need
-    /// not see them.
+    /// If the sender has sent a repair or a plain value, the result has only the causal history, without siblings.
+    /// A `SET` has to supersede the other values, but need not see them.
     ///
     /// @param before the object that the replica held before the merge
     /// @param merged the object that it holds now
@@ -39,8 +39,9 @@ public final class UnseenBySender {
         return StoredObject.of(past.context(), List.of(), past.totals());
     }
 
-    /// Combines the reports of two replicas. If one has only a history, so has the result: a merge would take all
-    /// siblings in that history for superseded. Earlier releases send a history in more cases than this one.
+    /// Combines the reports of two replicas. If one report has only a history, the result also has only a history,
+    /// because a merge would treat all siblings in that history as superseded. Earlier releases send only a history
+    /// in more cases than this release does.
     public static StoredObject combine(StoredObject left, StoredObject right, ObjectMerge merge) {
         boolean lacksSiblings = left.isKnown()
                 && right.isKnown()

@@ -111,8 +111,9 @@ final class WholeKey {
         return after;
     }
 
-    /// Returns whether a value has expired at the time of an event, or would have without a concurrent later one. A
-    /// delete that this replica has not seen may remove that later one.
+    /// Returns whether an expiry event has ended an expired value, or would have ended it without a concurrent,
+    /// later expiry event. The second case matters because a delete that this replica has not seen may remove the
+    /// later event.
     private static boolean mayEndExpiredValue(Sibling event, StoredObject current, Terms terms) {
         long wallMillis = terms.wallMillis();
         long atMillis = event.storedExpiryTime();
@@ -130,8 +131,8 @@ final class WholeKey {
         return object.holdsExpiredAt(wallMillis) && sibling.isValue() && object.keyExpiryTimeOf(sibling) <= wallMillis;
     }
 
-    /// After concurrent writes, an expired value can be newer than a live one. The view names such values up to its
-    /// limit. Further ones are dropped.
+    /// Returns the view that records which values have expired. After concurrent writes, an expired value can be
+    /// newer than a live one. The view lists such values up to its limit, and further ones are dropped.
     private static Expiry.View viewOf(StoredObject current, Terms terms, long longestMillis) {
         long wallMillis = terms.wallMillis();
         long floorMillis = floorOf(current, wallMillis);

@@ -61,9 +61,9 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         return sibling.isValue() && current.expiryTimeOf(sibling) > terms.wallMillis();
     }
 
-    /// Selects what a removal must take along: the pending deadlines with the last element, and the hidden values of
-    /// other types before they would show. A change of lifetimes takes those values too, because no write happens
-    /// when a field expires.
+    /// Selects the further siblings that a removal must supersede. These are the pending deadlines if it removes
+    /// the last element, and the hidden values of other types if they would become visible. A change of field
+    /// lifetimes also supersedes those hidden values, because no write happens when a field expires.
     private Predicate<Sibling> endsWithKey(Predicate<Sibling> replaced) {
         if (!(change instanceof RemoveElements || change instanceof ExpireFields)
                 || !terms.isEnabled(Safeguard.END_KEY_WITH_LAST_ELEMENT)) {
@@ -88,8 +88,9 @@ record CollectionStep(ElementRule change, StoredObject current, Terms terms) {
         return sibling -> isInPast(sibling) && (pending.contains(sibling) || (uncovers && isHidden.test(sibling)));
     }
 
-    /// Selects the lifetimes that the change replaces, and those whose field has no value any more. It also selects the
-    /// expired values of the former, which would come back without their lifetime.
+    /// Selects the lifetimes that the change replaces, and those whose field has no value any more. It also selects
+    /// the expired values of the fields whose lifetimes are replaced, because they would otherwise become visible
+    /// again.
     private Predicate<Sibling> endedLifetimes(Set<Value> names) {
         if (!current.hasFieldLifetimes()) {
             return _ -> false;

@@ -18,9 +18,10 @@ import org.jspecify.annotations.Nullable;
 
 /// Pushes values to one end of a list, one after another (`LPUSH`, `RPUSH`).
 ///
-/// Their position ([ListNames]) is the timestamp, negated on the left. So concurrent pushes merge in the order of
-/// time, and `LTRIM` keeps the newest entries of a feed. The position is also beyond all that the replica holds, so
-/// the order of pushes that know of each other does not depend on clocks.
+/// The position of the values ([ListNames]) is the timestamp, negated for a push to the left. So concurrent pushes
+/// merge in the order of time, and `LTRIM` keeps the newest entries of a feed. If necessary, the position is moved
+/// beyond those of all elements that the replica holds. So a push that has seen another is ordered correctly even
+/// if the clocks differ.
 public record PushItems(boolean isLeft, List<Value> values) implements Mutation.Recorded {
 
     public PushItems {

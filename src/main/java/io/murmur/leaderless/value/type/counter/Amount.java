@@ -53,7 +53,8 @@ public record Amount(
         return 0;
     }
 
-    /// Returns false. A key has at most one running total per writer, just as it has one value per concurrent writer.
+    /// Returns false. A key normally has one running total per writer, just as it has one value per concurrent
+    /// writer.
     @Override
     public boolean isOneOfMany() {
         return false;
@@ -119,7 +120,8 @@ public record Amount(
 
     @Override
     public Amount plus(long amount, long fieldExpiry) {
-        // A whole total may wrap around, which cancels out only in a sum of 64-bit integers.
+        // `total` may wrap around, which is harmless only in a sum of 64-bit integers. So once the count has a
+        // fraction, whole amounts are added to the fraction too.
         return fraction == null
                 ? new Amount(total + amount, since, sinceMillis)
                 : plusFraction(BigDecimal.valueOf(amount));

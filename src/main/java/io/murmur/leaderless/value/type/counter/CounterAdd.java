@@ -53,8 +53,8 @@ public record CounterAdd(long amount) implements TypeChange {
         return add(current, events, terms, total -> total.plus(amount, Expiry.NEVER));
     }
 
-    /// Replaces the writer's latest sum with a greater one. Begins a new sum if there is none, or if it may have
-    /// expired.
+    /// Replaces the writer's latest sum with one that includes the increment. Begins a new sum if the writer has
+    /// none, or if its latest sum may have expired.
     static StoredObject add(StoredObject current, NewEvents events, Terms terms, UnaryOperator<Amount> increment) {
         Sibling last = null;
         for (Sibling sibling : current.siblings()) {

@@ -31,7 +31,9 @@ public record CounterAddFraction(BigDecimal result) implements Mutation.Recorded
                 : Decimals.parse(visible.getFirst().value());
     }
 
-    /// Includes the whole increments that a fractional plain value has hidden so far. They count from now on.
+    /// Returns the number from which the increment is computed. Integer increments are hidden while the plain value
+    /// is not an integer. The result includes them, because they become visible with the first fractional
+    /// increment.
     private static BigDecimal sumIn(StoredObject current, Terms terms) {
         BigDecimal visible = Objects.requireNonNull(numberIn(current, terms));
         Increments increments = CounterView.incrementsOf(current, terms.wallMillis());
