@@ -27,13 +27,14 @@ import org.jspecify.annotations.Nullable;
 /// Steps:
 /// 1. Wait for writes that are still in flight.
 /// 2. Read this node's clocks. They are read again periodically, because client writes keep arriving.
-/// 3. Request a page of the events that the peer has beyond these clocks, with room for the [HotObjects].
+/// 3. Request a page of the events that the peer has beyond these clocks. The page is enlarged for large objects
+///    that keep changing ([HotObjects]).
 /// 4. Store the page while the next page is requested. If the node is busy with clients, pause after each page
 ///    ([Budget]).
 /// 5. When no partition is left, wait until all pages are stored.
 ///
-/// Under heavy writes, the last page may never come. If a [KeySweep] can follow, this phase therefore watches its
-/// [Lag], and leaves the partitions in which the clients outrun it to that sweep.
+/// Under heavy writes, clients may add events faster than this phase fetches them. If a [KeySweep] can follow, this
+/// phase therefore measures its [Lag]. It leaves a partition to the sweep if the lag does not shrink fast enough.
 ///
 /// Once all pages of a partition are stored, this node *adopts* the requested dots: it adds them to its clock. This
 /// is safe for the following reason. Each dot was either live at the peer, and is now stored here, or it was
@@ -89,8 +90,9 @@ public final class ClockCatchUp implements ExchangePhase {
         private ReplicaClock localClock;
         private final PartitionClock firstClock;
 
-        /// Whether a joining node counts the writes that have reached it since the first page. Its older dots may
-        /// belong to rows that it has handed off.
+        /// Whether `known` includes the events that the local replica has applied since `firstClock` was read. This
+        /// matters only on a joining node, which otherwise ignores its own clock. The older dots in that clock may
+        /// belong to rows that the node has handed off.
         private boolean trustsArrivals;
 
         /// The dots that the peer need not send: those that this node has, and those in `looked`.
@@ -285,7 +287,8 @@ public final class ClockCatchUp implements ExchangePhase {
                     .sum();
             hotObjects.onFetched(fetched.key(), fetched.object());
             if (hotObjects.hasRows()) {
-                // Clients can change more than a page between two requests, but their writes arrive here too.
+                // Clients can change more than a page of rows between two requests. Their writes also reach this
+                // node directly, so read the local clock again to avoid fetching them.
                 progress.trustsArrivals = true;
                 nextClockReadNanos = now.nanos();
             }
@@ -315,8 +318,9 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    /// Returns the events that the clock will have after the adoption, if this is the last page of the partition. A
-    /// large collection is then whole at once, and need not hide its new rows until the adoption.
+    /// Returns the events that the clock will cover after the adoption, or an empty vector unless this page
+    /// completes the partition. With these events, a large collection can show its new rows without waiting for the
+    /// adoption.
     private VersionVector reachedWith(SyncReply.MissingSent page, PartitionProgress progress) {
         int partition = progress.localClock.partition();
         for (SyncReply.Looked looked : page.replicas()) {
@@ -332,7 +336,8 @@ public final class ClockCatchUp implements ExchangePhase {
         return VersionVector.EMPTY;
     }
 
-    /// Returns each object alone, except that the rows of a large collection stay with the head before them.
+    /// Splits the objects into groups. The head of a large collection and the rows that follow it form one group.
+    /// Every other object is a group of its own.
     private static List<List<KeyedObject>> groupByOwner(List<KeyedObject> objects) {
         List<List<KeyedObject>> groups = new ArrayList<>();
         for (KeyedObject object : objects) {
@@ -344,8 +349,9 @@ public final class ClockCatchUp implements ExchangePhase {
         return groups;
     }
 
-    /// Records the events that a fetched object brings. Those of a large collection count as looked up. Otherwise the
-    /// peer would send the whole collection again for each page of its events.
+    /// Records the events of a fetched object. If there are more than `FEW_SIBLINGS_MAX`, as in a big collection,
+    /// they count as looked up. Otherwise the peer would send the whole collection again for each page of its
+    /// events.
     private void recordSiblings(PartitionProgress progress, List<KeyedObject> group) {
         List<Dot> dots = group.stream()
                 .flatMap(keyed -> keyed.object().siblings().stream())
@@ -381,7 +387,8 @@ public final class ClockCatchUp implements ExchangePhase {
         if (looked.complete()) {
             classify(progress, looked);
         }
-        // No progress: the peer cannot read the rows of the missing events. Another replica may be able to.
+        // An incomplete page without dots means that the peer cannot read the rows of the missing events. Give up
+        // the partition, because another replica may be able to read them.
         if (looked.complete() || looked.dots().isEmpty()) {
             finish(looked.partition());
         }

@@ -191,8 +191,9 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
     /// nothing, and the peer will fetch from it. But both nodes may lack events, so the peer is skipped at most
     /// [#SKIPS_MAX] times in a row.
     ///
-    /// A node that is rebuilding skips no peer. It serves nothing until it has compared its data with enough peers,
-    /// and an old copy can count events that the peers do not.
+    /// A node that is rebuilding skips no peer, because it serves nothing until it has compared its data with
+    /// enough peers. Also, if it was started from an old copy, its count may include events that the peers do not
+    /// count.
     private boolean shouldExchangeWith(NodeId peer, boolean isAhead) {
         int skipCount = skipCounts.getOrDefault(peer, 0);
         boolean shouldSkip = isAhead && sourcesNeeded == 0 && skipCount < SKIPS_MAX;

@@ -26,8 +26,8 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             PurgeEvidence purgeEvidence,
             int sourcesNeeded) {
 
-        /// Creates the context for a phase that runs alone, without comparison and cleanup. A partition that moves
-        /// meanwhile does not end it.
+        /// Creates the context for a `Pull`, which neither searches for differing partitions nor removes purged
+        /// keys. If a partition moves meanwhile, it counts as incomplete, and the other partitions continue.
         ///
         /// @param requests a sender with its own correlation ids
         public static Context forSinglePhase(

@@ -12,13 +12,13 @@ import io.murmur.machine.Safeguards;
 /// @param retryMillis the timeout after which a request is retried
 /// @param attemptsMax the number of attempts before an exchange fails
 /// @param pageBytes the total size of the objects that are requested at a time
-/// @param hotBytesMax the most room that a page gets in addition, for large objects that keep changing
+/// @param hotBytesMax the maximum number of bytes by which a page is enlarged for large objects that keep changing
 /// @param rate the rate limit of all exchanges together
 /// @param compareAllMillis the time without agreement after which the Merkle trees of a partition are compared, even
 ///     if the clocks explain the differences
 /// @param partitionsMax the maximum number of trees that one exchange compares
 /// @param segmentsMax the maximum number of segments whose keys are compared at a time
-/// @param sweep when a move or a rebuild changes from clocks to keys
+/// @param sweep decides when a move or a rebuild stops fetching by clocks and starts a `KeySweep`
 /// @param safeguards the enabled safety rules. Only tests disable any
 public record ExchangeSettings(
         long intervalMillis,

@@ -27,10 +27,11 @@ import org.jspecify.annotations.Nullable;
 /// is overloaded, the request is retried, so that a long transfer does not start again.
 final class FetchedObjects {
 
-    /// The most requests that clients can find ahead of them in the lanes' queues.
+    /// The maximum number of unanswered requests. It limits how many of them a client's request can wait behind in
+    /// the lanes' queues.
     private static final int IN_FLIGHT_MAX = 1_024;
 
-    /// How long the lanes may store nothing. They may wait for a slow disk.
+    /// The time without progress after which storing fails. It is long, because the lanes may wait for a slow disk.
     private static final long TIMEOUT_MILLIS = 10_000;
 
     /// A purge epoch that no replica has.
@@ -88,7 +89,8 @@ final class FetchedObjects {
 
     /// Sends one object, or a head and its rows.
     ///
-    /// @param reached the events that the replica has when this page is stored, if it is the partition's last
+    /// @param reached the events that the replica will have once this page is stored, or an empty vector unless the
+    ///     page completes the partition
     void merge(List<KeyedObject> group, VersionVector reached, ReplicaEpochs epochsAtRequest, Now now, Outputs<?> out) {
         KeyedObject head = group.getFirst();
         if (group.size() == 1) {
@@ -204,8 +206,8 @@ final class FetchedObjects {
         }
     }
 
-    /// Returns whether an object of `partition` was not stored, because the local row of its key is corrupt or
-    /// because a purge or a move happened in the meantime.
+    /// Returns whether an object of `partition` was not stored. This happens if the local row of its key is
+    /// corrupt, if the replica lacks the state on which a delta is based, or after a concurrent purge or move.
     boolean isIncomplete(int partition) {
         return incompletePartitions.contains(partition);
     }

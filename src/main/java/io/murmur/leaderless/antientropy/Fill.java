@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// Phases:
 /// 1. [ClockCatchUp] fetches the missing events.
-/// 2. [KeySweep] runs if the clients have outrun that phase. It also runs, with the [PurgedKeyCleanup], if this node is
-///    about to count as a replica.
+/// 2. [KeySweep] runs if clients write too fast for that phase to finish. It also runs, with the
+///    [PurgedKeyCleanup], if this node is about to count as a replica.
 /// 3. After that cleanup, if the peer is the last one needed, the local replica is notified that it has joined.
 final class Fill {
 
@@ -116,7 +116,7 @@ final class Fill {
         return failure;
     }
 
-    /// Says what the fill is doing, for the log.
+    /// Returns a description of what the fill is doing, for the log.
     String describe() {
         String waiting = ", and waits for clients or the rate limit (murmur tune)";
         if (phase instanceof KeySweep sweep) {

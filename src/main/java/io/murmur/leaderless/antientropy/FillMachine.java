@@ -119,7 +119,7 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
         return running.isEmpty() ? null : running.firstEntry().getValue().peer();
     }
 
-    /// Says what the first unfinished partition waits for, or returns null if there is none.
+    /// Returns a description of what the first unfinished partition waits for, or null if all are finished.
     public @Nullable String describeWait() {
         Integer partition = !running.isEmpty()
                 ? running.firstKey()

@@ -12,10 +12,11 @@ import java.util.TreeMap;
 /// clients change between any two requests, would otherwise prevent that for as long as they write.
 final class HotObjects {
 
-    /// Smaller objects leave enough room in a page of the default size.
+    /// The size from which an object is tracked. Smaller objects leave enough room in a page of the default size.
     private static final int LARGE_BYTES = 4 * 1024;
 
-    /// The number of large objects that are remembered. One that keeps changing returns within a few pages.
+    /// The number of large objects that are remembered. An object that keeps changing is fetched again within a few
+    /// pages.
     private static final int REMEMBERED_MAX = 256;
 
     /// The room for the latest rows of a large collection.

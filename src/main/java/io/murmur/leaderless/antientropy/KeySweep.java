@@ -29,7 +29,8 @@ import org.jspecify.annotations.Nullable;
 /// The phase that visits each key in which this node and its peer differ, once. Its work is bounded by the number of
 /// keys, however fast clients write. It follows a [ClockCatchUp], and has two uses:
 ///
-/// - It completes the partitions in which the clients have [outrun][Lag] that phase.
+/// - It completes the partitions in which clients write too fast for that phase to finish. These partitions are
+///   called *outrun* ([Lag]).
 /// - It runs the [PurgedKeyCleanup].
 ///
 /// Steps:
@@ -45,7 +46,8 @@ import org.jspecify.annotations.Nullable;
 final class KeySweep implements ExchangePhase {
     private static final int KEYS_PER_REQUEST_MAX = 4_096;
 
-    /// A sweep runs beside many clients, whose queues delay each round trip. Its pages are therefore larger.
+    /// The factor by which the pages of a sweep are larger than other pages. A sweep runs under heavy client load,
+    /// where queued requests delay each round trip.
     private static final int PAGE_FACTOR = 8;
 
     /// A partition that the [ClockCatchUp] has not completed.
@@ -139,7 +141,8 @@ final class KeySweep implements ExchangePhase {
             unreadKeys.clear();
             localObjects.clear();
         }
-        // A cleanup alone fetches little, and its partition tolerates one failure less until it ends.
+        // Only outrun partitions are rate limited. A cleanup alone fetches little, and it should end soon, because
+        // its partition tolerates one failure less until then.
         boolean isPaced = outrun.containsKey(partition);
         if (!localObjects.isEmpty() && isPaced && !context.budget().mayProceed(now)) {
             phase = Phase.WAITING_FOR_BUDGET;
@@ -228,7 +231,8 @@ final class KeySweep implements ExchangePhase {
         }
     }
 
-    /// A peer that is no replica any more may have handed off its rows.
+    /// Returns whether the peer is a replica in the partition's current epoch. A former replica may have handed off
+    /// its rows.
     private boolean isPeerCurrentReplica(ReplicaClock peerState) {
         return peerState.epoch() == cluster.epochOf(peerState.partition())
                 && cluster.partitionMap().isReplica(context.peer(), peerState.partition());
@@ -242,7 +246,8 @@ final class KeySweep implements ExchangePhase {
     }
 
     private void store(SyncReply.KeysShown shown, Now now, Outputs<ExchangeNotice> out) {
-        // The objects to merge, each alone, except that rows follow their head.
+        // Group the objects to merge. The rows of a large collection are merged together with its head, and every
+        // other object is merged alone.
         TreeMap<Key, List<KeyedObject>> collections = new TreeMap<>();
         shown.heads().forEach(head -> collections.put(head.key(), new ArrayList<>(List.of(head))));
         List<List<KeyedObject>> groups = new ArrayList<>();
@@ -270,8 +275,9 @@ final class KeySweep implements ExchangePhase {
         account(compared, out);
     }
 
-    /// An object that supersedes a local sibling is new even if the local clock covers all its events. That happens
-    /// if this node has adopted them from another peer, which had already purged the key.
+    /// Returns whether the peer's object must be merged. An object that supersedes a local sibling must be merged
+    /// even if the local clock covers all its events. This node may have adopted those events from another peer,
+    /// which had already purged the key.
     private boolean bringsNews(StoredObject peers, StoredObject local) {
         Outrun unfinished = outrun.get(partition);
         return local.siblings().stream()
@@ -294,7 +300,9 @@ final class KeySweep implements ExchangePhase {
         }
     }
 
-    /// A list of keys does not say whether the peer was still a replica. Epochs only grow, so it was if it still is.
+    /// Adopts the clocks of the outrun partitions in which the peer is still a replica. The key lists do not show
+    /// whether the peer was a replica when it sent them. But epochs only grow, so a peer that is still a replica
+    /// was one during the whole sweep.
     private void onConfirmed(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (!(reply instanceof SyncReply.ClocksShown(_, var clocks))) {
             context.requests().failOnUnexpectedReply(reply);

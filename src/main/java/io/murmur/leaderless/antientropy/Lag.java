@@ -2,9 +2,10 @@ package io.murmur.leaderless.antientropy;
 
 /// Tracks whether a [ClockCatchUp] gains on the clients that keep writing to a partition. Mutable.
 ///
-/// The *lag* is the number of events that the peer has and this node lacks. It is measured every few pages. The clients
-/// have *outrun* the catch-up if they have added more than half as many events as those pages have covered. Otherwise
-/// the lag has shrunk, so a catch-up either completes or is outrun.
+/// The *lag* is the number of events that the peer has and this node lacks. It is measured every few pages. The
+/// clients have *outrun* the catch-up if, between two measurements, they have added more than half as many events
+/// as the fetched pages have covered. Otherwise the lag has shrunk. Every catch-up therefore either completes or is
+/// outrun.
 final class Lag {
     private final int pagesPerMeasurement;
     private int pages;

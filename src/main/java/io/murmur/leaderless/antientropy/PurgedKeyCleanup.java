@@ -23,7 +23,7 @@ record PurgedKeyCleanup(ExchangePhase.Context context, ClusterState cluster) {
 
     /// Removes the local siblings that enough peers know to be purged.
     ///
-    /// @param peers the peer's object, read after `local` and `peerClock`
+    /// @param peers the peer's object, which must have been read after `local` and `peerClock`
     void check(KeyedObject peers, PartitionClock peerClock, StoredObject local, Now now, Outputs<ExchangeNotice> out) {
         List<Dot> dropped = new ArrayList<>();
         for (Sibling sibling : PurgeRule.seenBefore(peers.object(), local, peerClock)) {

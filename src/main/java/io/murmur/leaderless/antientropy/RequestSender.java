@@ -17,7 +17,8 @@ public final class RequestSender {
 
     private static final int BACKOFF_FACTOR_MAX = 8;
 
-    /// How long a request waits after a part of its reply has arrived. This includes the time to decode the reply.
+    /// How long a retry is postponed after a part of the reply has arrived. This includes the time to decode the
+    /// reply.
     private static final long ARRIVING_MILLIS = 5_000;
 
     private final RetryPolicy retryPolicy;

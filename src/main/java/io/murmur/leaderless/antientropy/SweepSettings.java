@@ -12,7 +12,8 @@ public record SweepSettings(int pagesPerMeasurement, CommonFeatures features) {
 
     public static final SweepSettings DEFAULT = new SweepSettings(4, CommonFeatures.ALL);
 
-    /// Returns whether peers can show several keys at once. Otherwise a sweep is too slow to copy data.
+    /// Returns whether all nodes support `ShowKeys`, which reads several keys in one request. Without it, a sweep
+    /// is too slow to copy data.
     boolean showsKeys() {
         return features.has(Feature.KEY_SWEEPS);
     }

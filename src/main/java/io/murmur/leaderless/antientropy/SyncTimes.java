@@ -13,7 +13,7 @@ import java.util.TreeMap;
 /// compare if there are too many for one exchange. Mutable, owned by one [ExchangeMachine].
 final class SyncTimes {
 
-    /// How much longer than others a partition may go uncompared while it frees rows.
+    /// The factor by which `overdueMillis` is extended for a partition in which this node is freeing deleted rows.
     private static final int FREEING_FACTOR = 60;
 
     private final long overdueMillis;

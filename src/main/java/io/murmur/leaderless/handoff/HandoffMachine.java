@@ -38,14 +38,14 @@ public final class HandoffMachine implements ClusterMachine<HandoffInput, Handof
     private final HandoffSettings settings;
     private final Correlations correlations;
     private final ArrayDeque<ReplicaClock> duePartitions = new ArrayDeque<>();
-    /// For each partition, the events of this node of which this process has told the replicas that none is
-    /// missing.
+    /// For each partition, the counter up to which each writer of this node is accounted for: this process has
+    /// confirmed to the replicas that they lack none of these events.
     private final TreeMap<Integer, VersionVector> confirmedCounters = new TreeMap<>();
     /// The partitions that this node is leaving and in which it holds no more data, each with its epoch.
     private final TreeMap<Integer, Long> emptied = new TreeMap<>();
 
-    /// For each partition that this node is leaving, the number of rounds in which the replicas lacked some of its
-    /// events.
+    /// For each partition that this node is leaving, the number of rounds that have begun since it was last found
+    /// empty.
     private final TreeMap<Integer, Integer> waitCounts = new TreeMap<>();
 
     private long checkedEpoch;

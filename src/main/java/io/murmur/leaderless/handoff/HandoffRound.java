@@ -31,8 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// Phases:
 /// 1. `ASKING`: ask the replicas which of this node's events they have. If they have all, skip to phase 4.
 /// 2. `PUSHING`: send each key to the replicas.
-/// 3. `FILLING`: tell the replicas that stored all keys that the events of this node which they have not seen carry
-///    no data. They fill the gaps in their clocks. Each writer of this node takes one request.
+/// 3. `FILLING`: tell the replicas that stored all keys to fill the gaps in their clocks. Any event of this node
+///    that they still have not seen carries no data. One request is sent for each writer of this node.
 /// 4. `RELEASING`: send each key once more, and *release* it, that is, remove it from this node, if enough replicas
 ///    hold it.
 ///
@@ -365,12 +365,14 @@ final class HandoffRound {
         return accounts.stream().noneMatch(WriterAccount::hasGaps);
     }
 
-    /// Returns whether a leaving replica has processed all its keys.
+    /// Returns whether the `DROPPING` phase has processed all keys, and has either released some or had none to
+    /// release.
     boolean hasDroppedAll() {
         return hasDroppedAll;
     }
 
-    /// Returns the events of this node of which the replicas know that none is missing.
+    /// Returns the counter up to which each writer of this node is *accounted for*, which means that the replicas
+    /// know that they lack none of its events.
     VersionVector accounted() {
         VersionVector events = VersionVector.EMPTY;
         for (WriterAccount account : accounts) {

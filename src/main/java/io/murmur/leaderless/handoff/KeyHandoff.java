@@ -79,7 +79,8 @@ final class KeyHandoff {
     /// @param quorum the number of replicas that must hold a key before it is released
     /// @param replicas the number of replicas, N
     /// @param releases whether keys are released after they are pushed
-    /// @param accounted the events of this node of which the replicas know that none is missing
+    /// @param accounted for each writer of this node, the counter up to which the replicas know that they lack no
+    ///     event
     record Plan(
             ActorId writer,
             HandoffSettings settings,

@@ -11,7 +11,7 @@ import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// What the replicas know of the events of one of this node's writers, during one [HandoffRound]. Mutable.
+/// Tracks which events of one of this node's writers the replicas have, during one [HandoffRound]. Mutable.
 final class WriterAccount {
     private final ActorId writer;
     /// The counter of the last event that the writer created before the round.
@@ -51,15 +51,15 @@ final class WriterAccount {
 
     /// Decides from which counter gaps must be filled, once at least `quorum` replicas have sent their clocks.
     ///
-    /// @param mayWait whether anti-entropy may still spread what only some replicas know
-    /// @return whether the round must wait for that
+    /// @param mayWait whether the round may wait until anti-entropy has spread events that only some replicas have
+    /// @return whether the round must wait for anti-entropy
     boolean settle(int quorum, boolean mayWait) {
         List<Long> sortedCounters = gapFreeByReplica.values().stream().sorted().toList();
         // The highest counter that at least a quorum of replicas has reached.
         long quorumCounter = sortedCounters.get(sortedCounters.size() - quorum);
 
-        // Knowledge that fewer than a quorum of replicas have is not safe, because they may leave or lose a disk. But
-        // those replicas may be the only ones that know which events were already released.
+        // A counter that fewer than a quorum of replicas have reached is not safe, because they may leave or lose a
+        // disk. But those replicas may be the only ones that know which events were already released.
         boolean waitsForQuorum = previouslyConfirmed == null && mayWait && quorumCounter < sortedCounters.getLast();
         if (quorumCounter == ceiling || waitsForQuorum) {
             gapFreeCounter = quorumCounter;
@@ -82,7 +82,7 @@ final class WriterAccount {
         gapFreeCounter = ceiling;
     }
 
-    /// Returns `events`, and the events of the writer of which the replicas know that none is missing.
+    /// Returns `events`, with the writer's counter raised to the one up to which no gaps are left to fill.
     VersionVector addAccountedTo(VersionVector events) {
         return events.raisedTo(writer, gapFreeCounter);
     }

@@ -18,7 +18,7 @@ import java.util.function.BooleanSupplier;
 /// nothing, a replica is probably catching up, and the pause before the next wave doubles.
 final class BatchQueue implements PurgeQueue {
 
-    /// The number of keys and their total length up to which a partition always accepts keys.
+    /// The limits on the number of waiting keys and on their total length. Below them, a key is always accepted.
     private static final int KEYS_MAX = 2_048;
 
     private static final int KEY_BYTES_MAX = 64 * 1024;
@@ -122,7 +122,8 @@ final class BatchQueue implements PurgeQueue {
                 keepsAll &= retry(wave.get(i), now);
             }
         }
-        // A replica has stopped before these keys, because the objects were large. They keep their place.
+        // A replica did not examine these keys, because the objects were large. They return to the front of the
+        // queue.
         for (int i = wave.size() - 1; i >= results.size(); i--) {
             Waiting unexamined = wave.get(i);
             Key key = unexamined.key().key();

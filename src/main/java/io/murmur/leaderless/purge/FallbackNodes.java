@@ -8,9 +8,9 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import java.util.List;
 
-/// The nodes besides the replicas that may hold the sloppy keys of a partition. Such a key is purged only when none of
-/// them has it. Otherwise that node would still show the value and add to its sums, when the replicas no longer know
-/// what was deleted.
+/// The fallback nodes of a partition, which may hold its *sloppy keys*: the keys of namespaces with sloppy quorums.
+/// Such a key is purged only when no fallback node has it. Otherwise that node could still show the deleted value,
+/// or keep adding to its sums of increments, after the replicas have forgotten the delete.
 ///
 /// @param areReachable whether all these nodes are reachable
 public record FallbackNodes(List<NodeId> nodes, boolean areReachable, Namespaces namespaces) {

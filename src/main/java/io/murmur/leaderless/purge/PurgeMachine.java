@@ -31,9 +31,10 @@ import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. Of linked
-/// clusters, only one purges, and the replicas of all vote. The machine also has the replicas declare events void if
-/// their writer has ended and no node has them. Each batch of keys or range of events is handled by one [PurgeRound].
+/// The state machine that purges deleted keys, for the partitions in which this node is the first replica. If
+/// clusters are linked, only one of them starts purges, but the replicas of all clusters vote. The machine also has
+/// the replicas declare events void if their writer has ended and no node has them. Each batch of keys or range of
+/// events is handled by one [PurgeRound].
 ///
 /// The state is not persistent: after a restart, a scan of the index finds the deleted keys again. Not thread-safe.
 public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotice> {
@@ -43,7 +44,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     /// The maximum number of ranges of lost events that are voted on at once.
     private static final int LOST_RANGES_MAX = 64;
 
-    /// The number of waiting keys in all partitions up to which a busy partition may exceed its own limit.
+    /// While all partitions together have fewer waiting keys than this, a busy partition may exceed its own limit.
     private static final int SPARE_KEYS_MAX = 65_536;
 
     private final NamespaceSource namespaces;
@@ -220,7 +221,7 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
         return replicas;
     }
 
-    /// Returns whether no region moves the partition, and all linked regions can vote.
+    /// Returns whether no replica of the partition is moving in any cluster, and all linked replicas are reachable.
     private boolean isSettled(int partition, Safeguard asksLinked) {
         return cluster.replicasOf(partition).move() == null
                 && (cluster.linked().areSettled(partition)

@@ -36,7 +36,7 @@ sealed interface PurgeQueue permits BatchQueue, SingleKeyQueue {
     /// Records that `replica` holds the same data as this node.
     void markCaughtUp(NodeId replica, Now now);
 
-    /// Returns whether more keys are of use now. They are not while a replica lags.
+    /// Returns whether a scan should look for more keys. While a replica lags, only an empty queue may want more.
     boolean wantsKeys(Now now);
 
     /// Returns how long a scan pauses after it has filled the queue.

@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 ///
 /// The voters judge each key of a batch separately. The second phase then has only the keys for which all have voted.
 ///
-/// Between the phases, the [FallbackNodes] vote on the sloppy keys. If one of them fails, only those keys stay.
+/// Between the phases, the [FallbackNodes] vote on the keys of sloppy namespaces. If a fallback node does not reply
+/// or rejects the request, these keys are kept, and the other keys are still purged.
 final class PurgeRound {
 
     /// The number of correlation ids that a round uses: one for each phase.
@@ -147,8 +148,8 @@ final class PurgeRound {
         }
     }
 
-    /// Adds the votes of one replica. Only this node's own replica can make a key obsolete, because it reports the
-    /// key again when that is deleted the next time.
+    /// Adds the votes of one replica. An `OBSOLETE` vote drops a key only if it comes from this node's own replica,
+    /// which will report the key again after its next delete. From another replica, it counts as `NOT_YET`.
     private void combine(NodeId from, List<KeyVote> keyVotes) {
         votes.subList(Math.min(keyVotes.size(), votes.size()), votes.size()).clear();
         for (int i = 0; i < votes.size(); i++) {
@@ -188,7 +189,8 @@ final class PurgeRound {
         }
     }
 
-    /// The fallback nodes vote last. By then no replica can send them a deleted value any more.
+    /// Asks the fallback nodes to vote if they may hold an agreed key, and otherwise starts the purge. They vote
+    /// after the replicas, because by then no replica can send them a deleted value any more.
     private void askFallbacks(Now now, Outputs<?> out) {
         if (agreed.keys().stream().noneMatch(key -> fallbacks.mayHold(key.key()))) {
             purge(now, out);
@@ -208,7 +210,8 @@ final class PurgeRound {
         } else if (reply instanceof ReplicaReply.PurgeVoted(_, var agrees, _)) {
             keepSloppyKeys(List.of(agrees ? KeyVote.AGREES : KeyVote.NOT_YET));
         } else if (!(reply instanceof ReplicaReply.Refused(_, var reason) && reason == Refusal.NOT_AN_OWNER)) {
-            // That refusal comes from a release in which fallback nodes do not vote. It must not block an upgrade.
+            // Any other reply keeps the sloppy keys. `NOT_AN_OWNER` is exempt: it comes from a release in which
+            // fallback nodes do not vote, and must not block purges during an upgrade.
             keepSloppyKeys(List.of());
         }
         poll.agree(from);

@@ -8,8 +8,8 @@ import io.murmur.machine.Safeguards;
 ///     *wave*. By then every replica has the deletes, and the exchanges that began before the previous wave have
 ///     ended
 /// @param waveKeysMax the maximum number of keys in one wave
-/// @param roundsMax the number of keys that are being purged, in all partitions together, at which no further wave
-///     begins
+/// @param roundsMax a limit on the keys that are being purged in all partitions together. Once it is reached, no
+///     further wave begins
 /// @param requestTimeoutMillis the timeout after which a request to a replica is retried
 /// @param attemptsMax the number of attempts of a request, and the number of votes on a key of a batch
 /// @param rescanDelayMillis the minimum time until the next scan of a partition, if the last scan found keys that could

@@ -18,14 +18,14 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// Leaves the siblings that a requester knows out of a page, and puts them back at the requester. One push to a long
-/// list then crosses a link as one element.
+/// Removes from a page the siblings that the requester already has, and restores them at the requester. After one
+/// push to a long list, only the new element is then sent to the linked cluster.
 ///
 /// This is only an encoding. The requester takes the omitted siblings from its own object, and a digest proves that the
 /// result is the sender's object. If it is not, the requester asks for whole objects.
 public final class Deltas {
 
-    /// The omitted bytes from which a delta is worth a read at the requester.
+    /// The minimum number of bytes that a delta must save, because it costs the requester a read of its own object.
     private static final int SAVED_BYTES_MIN = 512;
 
     private static final int SIBLING_OVERHEAD_BYTES = 32;
@@ -45,7 +45,7 @@ public final class Deltas {
             List<Sibling> omitted = whole.object().siblings().stream()
                     .filter(sibling -> clock.covers(sibling.dot()))
                     .toList();
-            // The head of a large collection omits its known elements by itself.
+            // Skip the head of a large collection, because its known elements are already omitted.
             if (!isHead && omitted.size() < whole.object().siblings().size() && isWorthOmitting(omitted)) {
                 List<Sibling> kept = whole.object().siblings().stream()
                         .filter(sibling -> !clock.covers(sibling.dot()))
@@ -70,7 +70,8 @@ public final class Deltas {
                 >= SAVED_BYTES_MIN;
     }
 
-    /// A list of the dots would grow with the object, because the events of other keys lie between them.
+    /// Returns one range of counters for each writer, from its first sibling to its last. An exact set of dots
+    /// would grow with the object, because the events of other keys lie between them.
     private static PartitionClock spansOf(List<Sibling> sorted) {
         PartitionClock spans = new PartitionClock();
         int first = 0;
@@ -84,9 +85,8 @@ public final class Deltas {
         return spans;
     }
 
-    /// Returns the page with whole objects. A partition in which an object cannot be restored is reported as one in
-    /// which
-    /// the sender can make no progress.
+    /// Returns the page with whole objects. If an object cannot be restored, all objects of its partition are
+    /// removed from the page. That partition is reported as incomplete, with no dots looked up.
     public static SyncReply.MissingSent expand(SyncReply.DeltasSent deltas, Holdings holdings) {
         List<KeyedObject> objects = new ArrayList<>(deltas.page().objects());
         Set<Integer> failed = new TreeSet<>();

@@ -10,8 +10,8 @@ import io.murmur.machine.Key;
 import java.util.ArrayList;
 import java.util.List;
 
-/// Builds one reply to a `ShowKeys` request. Rows change while they are read, so the head of a large collection is read
-/// after its rows. No row is then ahead of its head.
+/// Builds one reply to a `ShowKeys` request. Rows change while they are read, so the head of a large collection is
+/// read after its rows. No row in the reply is then newer than its head.
 final class KeysAnswer {
     private final Holdings holdings;
     private final SyncRequest.ShowKeys request;

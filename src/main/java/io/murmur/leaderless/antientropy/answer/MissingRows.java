@@ -31,7 +31,7 @@ final class MissingRows {
     /// Returns the answer with its collections. It ends before the first row for which there is no room.
     SurveyAnswer.Missing addTo(SurveyAnswer.Missing missing, PartitionClock known) {
         Map<Key, Map<Dot, Key>> unread = new TreeMap<>();
-        // The list may end between the events of a head and those of its rows.
+        // An incomplete list of events may contain those of a head, but end before those of its rows.
         boolean mayHaveLoneHeads = !missing.isComplete() && LocalCollection.existsIn(store, missing.partition());
         for (SurveyAnswer.LiveDot live : missing.living()) {
             if (live.key().isElementRow()) {

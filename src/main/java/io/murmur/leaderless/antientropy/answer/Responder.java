@@ -113,8 +113,8 @@ public final class Responder {
                         ? new SyncReply.Declined(correlation, Refusal.NOT_AN_OWNER)
                         : new KeysAnswer(holdings, show).build(clocks.getFirst());
             case SyncRequest.ExplainKey(_, var partition, var key) -> {
-                // Read before the object: a change in between is then reported with the origin of the previous
-                // version.
+                // Read the provenance before the object. If the key changes in between, the new object is reported
+                // with the provenance of the previous version.
                 Provenance arrival = holdings.provenance(partition, key);
                 SyncReply reply = answer(new SyncRequest.ShowKey(correlation, partition, key), surveyAnswer, holdings);
                 yield reply instanceof SyncReply.KeyShown shown ? new SyncReply.KeyExplained(shown, arrival) : reply;

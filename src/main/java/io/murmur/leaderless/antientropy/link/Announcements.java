@@ -20,18 +20,21 @@ import java.util.stream.Stream;
 /// Tracks the partitions in which one linked cluster lacks writes of this node, and announces them to its gateways.
 /// Mutable, owned by one [LinkMachine].
 ///
-/// A partition is in at most one pending announcement. Writes that happen meanwhile wait for the next, so a busy link
-/// gets large batches. Announcing it again at once did not shorten the lag, and slowed down the catch-up after a cut.
+/// A partition is in at most one pending announcement. Writes that happen meanwhile wait for the next one, so a
+/// busy link gets large batches. Announcing the partition again at once does not shorten the lag, and it slows down
+/// the catch-up after a network partition.
 final class Announcements {
 
-    /// The most partitions in one announcement. A long backlog therefore becomes several pulls, which run side by side.
+    /// The maximum number of partitions in one announcement. A long backlog is thus split into concurrent pulls.
     static final int PARTITIONS_MAX = 32;
 
-    /// The most pending announcements to one node. With more, writes cross sooner, but need more bytes.
+    /// The maximum number of pending announcements to one node. A higher limit delivers writes sooner, but costs
+    /// more bytes.
     private static final int PENDING_MAX = 6;
 
-    /// The least time between pending announcements to one node, unless they are full. Without it, a few writes use up
-    /// all of them at once, and the following writes wait for a whole pull.
+    /// The minimum time between pending announcements to one node, unless enough partitions wait to fill one.
+    /// Without this pause, a few writes would reach `PENDING_MAX` at once, and later writes would wait for a whole
+    /// pull.
     private static final long SPACING_MILLIS = 25;
 
     /// @param sinceMillis the time of the oldest write in each announced partition

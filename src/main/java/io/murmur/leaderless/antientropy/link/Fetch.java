@@ -21,7 +21,8 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// The task of fetching some partitions from one node of a linked cluster. It takes several [Pull]s if other tasks
-/// hold some of its partitions, or if a delta cannot be expanded. Mutable, owned by one [LinkMachine].
+/// are already fetching some of its partitions, or if a delta cannot be expanded. Mutable, owned by one
+/// [LinkMachine].
 final class Fetch {
 
     /// The value of `announcement` if this node has begun the task by itself.
@@ -69,7 +70,8 @@ final class Fetch {
         return pull == null && !waiting.isEmpty();
     }
 
-    /// Starts a pull of the waiting partitions that are not held, if there are any.
+    /// Starts a pull of the waiting partitions that are not in `held`, if there are any, and adds them to `held`.
+    /// That set contains the partitions whose events some task is fetching.
     void start(
             BitSet held,
             Function<NodeId, ExchangePhase.Context> contexts,
@@ -115,7 +117,8 @@ final class Fetch {
         }
     }
 
-    /// Each cluster numbers the epochs of its partitions by itself, so a request must name those of the peer.
+    /// Adapts a `SendMissing` request to the linked cluster, and turns it into `SendDeltas` if the pull takes
+    /// deltas. Each cluster has its own partition epochs, so the request must name those of the peer.
     private Message translate(Message message, ClusterState cluster) {
         ClusterState other = cluster.linked().stateOf(peer);
         if (other == null || !(message instanceof SyncRequest.SendMissing(var correlation, var known, var bytesMax))) {

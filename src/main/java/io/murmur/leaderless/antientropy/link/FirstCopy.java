@@ -23,11 +23,13 @@ import java.util.stream.Stream;
 
 /// Finds out when a new region has copied the data of a linked cluster. Mutable, owned by one [LinkMachine].
 ///
-/// It reads the clocks of the linked gateways, and then polls the local replicas. A partition is copied when a majority
-/// of them, and all that are reachable, cover that clock.
+/// For each partition, it reads the clock of a linked gateway, which is the *target*. It then polls the local
+/// replicas. The partition is copied when the clocks of a majority of them, and of all reachable ones, cover the
+/// target.
 final class FirstCopy {
 
-    /// The number of polls after which the linked clocks are read again. They may cover events that were lost since.
+    /// The number of polls after which the targets are read again, because they may cover events that were since
+    /// lost.
     private static final int POLLS_PER_TARGET = 60;
 
     private final Correlations correlations;
@@ -36,7 +38,9 @@ final class FirstCopy {
     private final Map<Integer, PartitionClock> targets = new TreeMap<>();
     private final Map<Integer, Set<NodeId>> covering = new TreeMap<>();
 
-    /// All requests have this id. A late reply shows an older clock, which is as good a target, and covers less.
+    /// The id of all requests until the targets are read again. A late reply does no harm, although it shows an
+    /// older clock. An older clock of a gateway is still a valid target, and one of a local replica only covers
+    /// less.
     private long correlation;
 
     private long nextPollNanos;

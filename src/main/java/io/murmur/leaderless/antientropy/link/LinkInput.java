@@ -32,6 +32,6 @@ public sealed interface LinkInput {
     /// Time has passed.
     ///
     /// @param freeing the partitions in which this node frees the rows of a deleted collection. Their keys are not
-    /// compared
+    ///     compared
     record Ticked(Set<Integer> freeing) implements LinkInput {}
 }

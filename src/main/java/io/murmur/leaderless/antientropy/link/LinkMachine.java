@@ -32,15 +32,16 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// The state machine of one node for the writes that cross links. It announces this cluster's writes in the partitions
-/// whose gateway the node is, and fetches what linked clusters announce. Not thread-safe.
+/// The state machine that exchanges writes with linked clusters, for the partitions whose gateway is this node. It
+/// announces this cluster's writes, and fetches the writes that linked clusters announce. Not thread-safe.
 ///
-/// Nothing is stored. A node that becomes a gateway announces and fetches the partition once, because it does not know
-/// what the previous gateway has left undone. Each gateway also compares its partitions regularly. That finds missed
-/// purges, and carries writes through a third region around a broken link.
+/// The state is not persistent. A node that becomes a gateway announces and fetches the partition once, because it
+/// does not know what the previous gateway has left undone. Each gateway also compares its partitions with the
+/// linked clusters regularly. The comparison finds missed purges. If a link is broken, it also lets writes arrive
+/// by way of a third region.
 public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> {
 
-    /// The most tasks at a time. Further announcements are ignored, and so are sent again.
+    /// The maximum number of `Fetch` tasks. Further announcements are ignored, and their senders resend them later.
     private static final int FETCHES_MAX = 256;
 
     private static final class Link {
@@ -233,7 +234,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         }
     }
 
-    /// One node watches the copy: the gateway of the first partition.
+    /// Tracks a new region's first copy of the data. Only the gateway of partition 0 does this.
     private void watchFirstCopy(ClusterState cluster, Now now, Outputs<LinkNotice> out) {
         if (!cluster.linked().isCopying() || !gateways.get(0)) {
             firstCopy = null;

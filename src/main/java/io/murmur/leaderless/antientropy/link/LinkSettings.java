@@ -9,9 +9,8 @@ import io.murmur.leaderless.antientropy.ExchangeSettings;
 /// @param pulls the settings of one pull
 public record LinkSettings(long resendMillis, long compareMillis, ExchangeSettings pulls) {
 
-    /// Links are TCP connections, which lose messages only when they break. A short timeout would make a slow link
-    /// carry
-    /// each page several times.
+    /// The timeout of a request's first attempt. Links are TCP connections, which lose messages only when they
+    /// break. A short timeout would make a slow link carry each page several times.
     private static final long RETRY_MILLIS = 4_000;
 
     /// A page of this size still fits into one frame when it is relayed.

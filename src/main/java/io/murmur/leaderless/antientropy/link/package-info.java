@@ -12,7 +12,8 @@
 ///          <------------- PullEnded(number)   and lets its local replicas fetch them
 /// ```
 ///
-/// Nothing is queued but the numbers of partitions. Two nodes that both act as the gateway cause only duplicates.
+/// A gateway queues only partition numbers, not writes. If two nodes both act as the gateway, the only effect is
+/// that some writes are sent twice.
 @NullMarked
 package io.murmur.leaderless.antientropy.link;
 

@@ -25,7 +25,8 @@ public sealed interface SyncMessage extends Message
 
     /// The sender has asynchronous writes in these partitions that the receiver should fetch.
     ///
-    /// @param correlation identifies this message, so that the receiver can confirm it with [Pulled]
+    /// @param correlation identifies this message, so that the receiver can confirm it with [Pulled], or with
+    ///     `PullEnded` if the receiver is in a linked cluster
     record Unpushed(long correlation, List<Integer> partitions) implements SyncMessage {
         public Unpushed {
             partitions = List.copyOf(partitions);

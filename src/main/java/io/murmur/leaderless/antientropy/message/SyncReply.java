@@ -113,11 +113,11 @@ public sealed interface SyncReply extends SyncMessage {
     /// @param clock the replica's clock at the same moment or slightly earlier
     record KeyShown(long correlation, @Nullable StoredObject object, ReplicaClock clock) implements SyncReply {}
 
-    /// A replica's state of the first requested keys.
+    /// A replica's state of the requested keys, in order, up to the size limit of the request.
     ///
     /// @param objects the objects, in the order of the request
     /// @param heads the head of each collection with rows in `objects`, read after them
-    /// @param hasLostRows whether an absent object is still in the index
+    /// @param hasLostRows whether the index lists a requested key whose object is missing
     /// @param clock the replica's clock before the objects were read
     record KeysShown(
             long correlation,

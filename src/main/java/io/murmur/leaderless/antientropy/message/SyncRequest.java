@@ -69,7 +69,7 @@ public sealed interface SyncRequest extends SyncMessage {
     /// Requests the replica's state of a key.
     record ShowKey(long correlation, int partition, Key key) implements SyncRequest {}
 
-    /// Requests the replica's state of the first of these keys.
+    /// Requests the replica's state of these keys, in order, until the reply reaches `bytesMax`.
     ///
     /// @param keys at least one key. The rows of a large collection are adjacent
     /// @param bytesMax the total size of the objects at which the reply ends

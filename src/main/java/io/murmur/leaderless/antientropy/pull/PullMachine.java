@@ -47,10 +47,11 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         /// The id of the notification that was pulled last.
         private long notificationId;
         /// The partitions of that notification that no pull has fetched yet. While replicas move, most pulls miss a
-        /// partition whose epoch has changed, so the pulls of one notification add up.
+        /// partition whose epoch has changed. The results of all pulls for one notification are therefore combined.
         private final TreeSet<Integer> unfetched = new TreeSet<>();
 
-        /// Takes note of a notification. Each copy names all partitions that the peer waits for, and maybe others.
+        /// Updates `unfetched` from a new or resent notification. Each message names all partitions for which the
+        /// peer awaits a confirmation, and a resent message may name others too.
         void expect(SyncMessage.Unpushed unpushed) {
             if (unfetched.isEmpty() || unpushed.correlation() != notificationId) {
                 notificationId = unpushed.correlation();

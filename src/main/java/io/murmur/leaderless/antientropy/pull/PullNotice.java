@@ -55,7 +55,8 @@ final class PullNotice {
     }
 
     /// Forgets the partitions that have moved away from either node, because the peer could never confirm them. The
-    /// pending notification keeps its id. Otherwise no pull that is slower than the moves would ever confirm one.
+    /// pending notification keeps its id. If each move changed the id, a pull that takes longer than the time
+    /// between two moves could never confirm a notification.
     void retainSharedPartitions(ClusterState cluster, Now now, Outputs<?> out) {
         if (pending != null) {
             List<Integer> shared = pending.partitions().stream()
