@@ -113,7 +113,8 @@ final class ClockComparison implements AuditPhase {
         return distinctStates <= 1;
     }
 
-    /// Each region numbers its epochs by itself.
+    /// Returns the values that must be equal on all replicas. With linked clusters, the epoch is left out, because
+    /// each region numbers its own epochs.
     private List<Long> comparableState(Statement statement) {
         return List.of(
                 context.findings().plan().linked().isEmpty() ? statement.epoch() : 0,

@@ -20,7 +20,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
 
-/// One run of `murmur explain`. It asks each replica of a key once for its state of that key. Not thread-safe.
+/// One run of `murmur explain`. It asks each replica of a key for its state of that key. For a large collection, it
+/// then does the same for the element rows that may differ. Not thread-safe.
 public final class KeyAudit implements PeerInquiry<KeyReport> {
 
     private final Key key;
@@ -79,7 +80,8 @@ public final class KeyAudit implements PeerInquiry<KeyReport> {
         askForRows(now, out);
     }
 
-    /// Asks for the rows with events that not all replicas have, once their clocks are known.
+    /// Asks for the element rows that contain events which some replica lacks. This happens only for a large
+    /// collection, after each replica has replied or counts as silent.
     private void askForRows(Now now, Outputs<?> out) {
         if (hasAskedForRows
                 || !waitingFor.isEmpty()

@@ -12,12 +12,14 @@ import io.murmur.machine.Now;
 import java.util.LinkedHashMap;
 import java.util.SequencedMap;
 
-/// The keys of one coordinator that live on with expired values, and wait for their [DropExpired].
+/// A coordinator's queue of keys that hold both live and expired values. Each key waits for a [DropExpired] write,
+/// which removes the expired values.
 ///
 /// The queue is not durable, and a key leaves it even if too few replicas are reachable. Its next write adds it again.
 final class Cleanups {
 
-    /// How long values must have expired. A renewal that was in flight at that time can still arrive.
+    /// The minimum time between the expiry of a value and its removal. A renewal that was in flight when the value
+    /// expired can still arrive during this time.
     static final long GRACE_MILLIS = 1_000;
 
     private static final int KEYS_MAX = 1_024;
@@ -29,7 +31,8 @@ final class Cleanups {
         this.conversions = conversions;
     }
 
-    /// Queues a key that a client's operation has left in this state, here or for a conversion, if that is necessary.
+    /// Checks the object that a client's operation has read or written. If necessary, queues its key for a cleanup,
+    /// for a conversion (`Conversions`), or for both.
     void consider(Key key, StoredObject object, Ticket ticket, Now now) {
         if (ticket.isInternal()) {
             return;

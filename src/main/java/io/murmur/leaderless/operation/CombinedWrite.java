@@ -14,9 +14,9 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
-/// Concurrent writes such as `HSET` that several clients of one node send to one collection, as a single write of all
-/// their elements. They are then forwarded, executed and replicated once. No element occurs twice, so any order of the
-/// writes has the same result. Mutable.
+/// Combines concurrent writes to one collection, such as `HSET`s from several clients of one node, into a single
+/// write of all their elements. The combined write is forwarded, executed and replicated once. No element occurs
+/// twice, so any order of the writes has the same result. Mutable.
 public final class CombinedWrite {
 
     /// The reply has a bit for each element.
@@ -39,7 +39,8 @@ public final class CombinedWrite {
                 && !put.operation().isDecision();
     }
 
-    /// Adds a [candidate][#isCandidate] with the key of the earlier ones, or returns false if it does not fit.
+    /// Adds a [candidate][#isCandidate], or returns false if it does not fit. It must have the same key as the
+    /// writes that were added before.
     public boolean add(ClientOperation.Put put) {
         PutElements added = elementsOf(put);
         if ((!writes.isEmpty() && added.type() != elementsOf(writes.getFirst()).type())
@@ -57,7 +58,7 @@ public final class CombinedWrite {
         return (PutElements) put.mutation();
     }
 
-    /// Returns the write that replaces all. Its id is that of no client, so all of them are told that the key has
+    /// Returns the combined write. Its operation id belongs to no client, so every client is told that the key has
     /// changed.
     public ClientOperation.Put operation() {
         ClientOperation.Put first = writes.getFirst();
@@ -66,8 +67,9 @@ public final class CombinedWrite {
         return new ClientOperation.Put(first.key(), all, null, id, AttemptCount.ONLY, 0);
     }
 
-    /// Returns the outcome of each write, in their order. The result is empty if none was executed, and each must be
-    /// tried alone, because only all together may exceed a limit.
+    /// Returns the outcome of each write, in the order in which they were added. The result is empty if the
+    /// combined write failed because of too many elements. Each write must then be retried alone, because it may
+    /// fit by itself.
     public List<Outcome> split(Outcome outcome) {
         if (!(outcome instanceof Outcome.Written(var past, var existed, var marks))) {
             return outcome.equals(new Outcome.Failed(Failure.TOO_MANY_ELEMENTS))

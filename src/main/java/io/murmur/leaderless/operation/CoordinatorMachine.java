@@ -87,7 +87,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// The reads and replications of single keys that programs have started.
     private final RequestTable programKeys;
 
-    /// The [Cleanups] in flight, which must not take up the capacity that clients need either.
+    /// The [Cleanups] and conversion steps in flight. They have their own table, so that they do not take up the
+    /// capacity that clients need.
     private final RequestTable cleanups;
 
     private final Conversions conversions;
@@ -178,7 +179,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         }
     }
 
-    /// Lets the operations up to the input [CoordinatorInput.BatchEnded] form runs. All members must support them.
+    /// Starts a batch, which lasts until the input [CoordinatorInput.BatchEnded]. The operations of a batch may
+    /// form runs. Call this only if all members of the cluster support runs.
     public void beginBatch() {
         isInBatch = true;
     }
@@ -257,7 +259,9 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return machine;
     }
 
-    /// A new region would report keys as missing that it has not copied yet. Counting them shows its progress.
+    /// Returns whether the operation must be refused, because this region is still copying the data of a linked
+    /// cluster. The region would report keys as missing that it has not copied yet. Counting keys is allowed,
+    /// because the count shows the progress of the copy.
     private boolean waitsForFirstCopy(ClientOperation operation) {
         return targets.cluster().linked().isCopying()
                 && !(operation instanceof ClientOperation.Count)
@@ -330,7 +334,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         gapNotices.sweep(notice -> notice.tick(now, out));
     }
 
-    /// Removes expired values on the general route. Its read must find every acknowledged renewal.
+    /// Starts the cleanups that are due. They take the general route, because a cleanup must first read every
+    /// acknowledged renewal of the expired values.
     private void startCleanups(Now now) {
         while (!cleanups.isFull() && keyRequests.cleanups().isDue(now)) {
             ClientOperation.Put put = keyRequests.cleanups().next(now);
@@ -398,7 +403,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
             return false;
         }
         ownWrites.giveUp(((ClientOperation.OfKey) ticket.operation()).key());
-        // A forwarded operation may still be executed, so only later ones do without the write.
+        // A forwarded operation does not start again, because the other node may still execute it. Only later
+        // operations stop waiting for the write.
         return isWaiting && !request.isDone();
     }
 
@@ -511,7 +517,8 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
     /// An operation's replicas, its ticket, and the events that its session has seen.
     private record Submission(Target target, Ticket ticket, VersionVector seen) {}
 
-    /// Returns what this node needs to execute an operation. Without a session, it follows this node's [OwnWrites].
+    /// Returns what this node needs to execute an operation. If the operation comes from a client of this node and
+    /// has no session, it waits for this node's [OwnWrites] instead of a session's events.
     private Submission submissionOf(ClientOperation.OfKey operation, Target target, Ticket ticket, Now now) {
         if (ticket.isForwarded() || operation instanceof ClientOperation.InSession) {
             return new Submission(target, ticket, seenBySession(operation));
@@ -547,9 +554,13 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return query.keys().size() == 1 && !keyRequests.rows().wasLarge(query.key());
     }
 
-    /// Two writes of a whole key need the general route too. A value that keeps the key's expiry time copies it, so its
-    /// replica must know that time first. The delete of a `RENAME` must replicate the rows with the sums that it
-    /// takes.
+    /// Returns whether a write may take the fast route. These writes need the general route:
+    ///
+    /// - A change of elements, if the key was recently a large collection.
+    /// - The delete of a `RENAME`, if the key was recently a large collection. It must replicate the rows with the
+    ///   sums that it takes.
+    /// - A write that replaces the value but keeps the expiry time, if it is sent only once. The write copies that
+    ///   time, so its replica must know the time first.
     private boolean mayTakeFastRoute(ClientOperation.Put put) {
         Mutation write = put.mutation();
         boolean isOnlyAttempt = put.tries() == AttemptCount.ONLY;
@@ -642,7 +653,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
         return machine;
     }
 
-    /// Continues an operation whose request has ended without an outcome, if this is one.
+    /// Starts the successor of a request that has ended without an outcome. Does nothing if there is no successor.
     private void startSuccessor(RequestMachine request, Now now) {
         Ticket ticket = request.ticket();
         if (ticket == null || ticket.isInternal()) {

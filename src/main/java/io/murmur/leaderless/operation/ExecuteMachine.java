@@ -35,12 +35,17 @@ import org.jspecify.annotations.Nullable;
 /// 1. **Reading.** Each key is read from a quorum ([ExecutionQuorums]). If the local replica lacks something, it merges
 ///    the result.
 /// 2. **Executing.** The local replica runs the program, and makes the events of its effects durable.
-/// 3. **Replicating.** Each changed key is sent to the other replicas. So is a key that the program has only read,
-///    unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored them all.
+/// 3. **Replicating.** Each changed key is sent to the other replicas. A key that the program has only read is sent
+///    too, unless the quorum of step 1 holds it. The client gets its reply when W replicas have stored all these
+///    keys.
 ///
-/// For a large collection, steps 1 and 3 are a [RowSync].
-/// If the local replica has only a part of a write, step 2 begins with a [WholeWriteWait]. If it lacks the deleted sums
-/// of some counts, step 1 is tried once for their rows. A program that would take such a count needs all replicas.
+/// For a large collection, steps 1 and 3 are a [RowSync]. If the local replica has only a part of a write, step 2
+/// begins with a [WholeWriteWait].
+///
+/// A *count* is the sum of one writer's increments of an element. If a delete has removed only some of these
+/// increments, a replica needs their total, the *deleted sum*. If the local replica lacks deleted sums, step 1 is
+/// tried once for their rows. If the program would replace a count whose sum is still missing, all replicas must be
+/// read.
 ///
 /// A plain write comes here from the fast route ([WriteMachine]). If it already has events, the acknowledgements of its
 /// quorum replace the read of step 1, and step 2 corrects these events ([FirstRound]).
@@ -199,7 +204,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                 .await(new RowSync.Goal(key, Objects.requireNonNull(quorums.read()), task.seen(), null, false), this);
     }
 
-    /// Learns that a pull for which this command waits has found rows that the local replica lacks.
+    /// Called when a pull for which this command waits has found rows that the local replica lacks.
     void onRowsFound() {
         if (wholeWrites.isPulling()) {
             wholeWrites.onRowsFound();
@@ -307,7 +312,7 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
             return;
         }
         if (!lackingSums.isEmpty()) {
-            // The replica asks a second time only if the program would take such a count.
+            // The replica reports missing sums a second time only if the program would replace one of their counts.
             asksAllForSums = !wholeWrites.continues(now);
             wholeWrites.end();
             if (quorums.read() != null || asksAllForSums) {
@@ -430,7 +435,8 @@ final class ExecuteMachine implements EventCreator, ParentRequest {
                         && task.safeguards().has(Safeguard.EXECUTE_ONCE));
     }
 
-    /// Returns a new request, so that the requests for single keys in the old epoch end with this one.
+    /// Abandons this request and returns a new one. Abandoning it also ends its requests for single keys, which
+    /// belong to the old epoch.
     @Override
     public EventCreator inEpoch(Target next, Level nextLevel) {
         abandon();

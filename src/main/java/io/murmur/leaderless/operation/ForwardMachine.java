@@ -43,9 +43,12 @@ final class ForwardMachine implements RequestMachine {
     private long askedProcessId;
     private boolean mustExecuteLocally;
 
-    /// Whether all nodes have been asked, the last one replied "try again", and the operation must be submitted again.
-    /// While a replica moves, the nodes may not be replicas any more. After a slow attempt, each of them may have
-    /// been fetching the rows of a large collection from another one ([RowSync#CATCH_UP_MILLIS_MAX]).
+    /// Whether the operation must be submitted again. This is set if all nodes have been asked and the last one
+    /// replied "try again", in two cases:
+    ///
+    /// - A replica is moving, so the nodes that were asked may no longer be replicas.
+    /// - The attempt was slow ([RowSync#CATCH_UP_MILLIS_MAX]). Each node may have been fetching the rows of a large
+    ///   collection from another node.
     private boolean needsResubmit;
 
     /// Creates the request. Nothing is sent until [#begin] is called.

@@ -18,11 +18,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Collects the undeclared keys that the trials of a script have used ([ReplicaReply.NeedsKeys]). The [ExecuteMachine]
-/// reads them from a quorum, and runs the script again.
+/// Collects the keys that a script uses without declaring them. An execution that uses such keys is a *trial*: it
+/// has no effect, and only reports the keys ([ReplicaReply.NeedsKeys]). The [ExecuteMachine] reads them from a
+/// quorum, and runs the script again.
 ///
-/// That never ends if the names come from a clock, a random number or a busy counter. So after the second trial, this
-/// class also asks a quorum which events of the partition it has. A replica that has all of those may use any key.
+/// This would never end if the key names came from a clock, a random number or a busy counter. So after the second
+/// trial, this class also asks a quorum which events of the partition it has. A replica that has all these events
+/// may let the script use any key.
 final class KeyDiscovery {
 
     private static final int POLL_PHASE = 1;
@@ -96,7 +98,7 @@ final class KeyDiscovery {
                 : Stream.concat(declared.stream(), found.stream()).toList();
     }
 
-    /// Adds what is known so far to the request of a program.
+    /// Adds the undeclared keys to the request of a program. Also adds the quorum's events, once they are known.
     ReplicaRequest addTo(ReplicaRequest request) {
         boolean knowsEvents = read == null || (poll != null && poll.hasQuorum());
         return request instanceof ReplicaRequest.Execute run && (knowsEvents || trials > 0)

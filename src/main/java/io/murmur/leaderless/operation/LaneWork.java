@@ -31,7 +31,7 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
                 : operation instanceof ClientOperation.Query query ? query.keys() : List.of(operation.key());
     }
 
-    /// Returns whether the operation already has an event, so that no failure means "not executed".
+    /// Returns whether the operation already has an event. If so, a failure must not be reported as "not executed".
     boolean hasBegun() {
         return firstRound != null;
     }
@@ -50,8 +50,9 @@ record LaneWork(ClientOperation.OfKey operation, @Nullable FirstRound firstRound
         };
     }
 
-    /// Returns the history that the client of a write receives. The totals of all elements would be as large as the
-    /// key, and clients do not send back the history of a change of elements.
+    /// Returns the causal past that the client of a write receives. For a change of elements, this is only the
+    /// context. The totals of all elements would be as large as the key, and clients do not send the past of such a
+    /// change back.
     static CausalPast pastForClient(ClientOperation.Put put, StoredObject object) {
         return put.mutation() instanceof ElementChange ? CausalPast.of(object.context()) : object.past();
     }

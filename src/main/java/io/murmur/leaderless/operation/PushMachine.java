@@ -14,8 +14,9 @@ import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.function.Predicate;
 
-/// Sends the object of one key to replicas for an [ExecuteMachine], until enough of them have made it durable. Unlike a
-/// [WriteMachine], it has no second round. Events that the replicas hold in addition are concurrent, and stay.
+/// Sends the object of one key to replicas for an [ExecuteMachine], until enough of them have made it durable.
+/// Unlike a [WriteMachine], it has no second round. If a replica holds further events of the key, they count as
+/// concurrent and are kept.
 final class PushMachine implements RequestMachine {
 
     /// The object to send, and the replicas that must store it.

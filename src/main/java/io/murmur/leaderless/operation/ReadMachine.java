@@ -258,7 +258,8 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    /// Returns whether there are replicas that have not replied, and that reply as soon as a repair would finish.
+    /// Returns whether some replicas have not replied, and are near enough that asking them takes no longer than a
+    /// repair.
     private boolean hasNearExtraReplicas() {
         List<NodeId> all = request.preferred();
         int neededCount = Math.max(level.readQuorum(), requiredHolders);
@@ -359,7 +360,8 @@ final class ReadMachine implements RequestMachine {
         }
     }
 
-    /// Continues a read of a run, whose replicas confirm that they hold this object instead of sending it.
+    /// Continues a read that has left its run. The run has sent the digest of `local` to the replicas. A replica
+    /// that holds the same object only confirms that, and does not send it.
     void adoptComparison(StoredObject local) {
         compared = local;
     }

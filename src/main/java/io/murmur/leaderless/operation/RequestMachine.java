@@ -85,7 +85,8 @@ sealed interface RequestMachine
         }
     }
 
-    /// Returns the memory that handling a reply takes: for an object that was read, or for one that must be sent whole.
+    /// Returns the number of bytes that handling a reply needs. This is the memory for an object in the reply, or
+    /// for an object that must be sent whole because of the reply.
     default long bytesNeededFor(ReplicaReply reply) {
         return reply.objectBytes();
     }

@@ -135,9 +135,8 @@ final class RequestTable {
         } else if (fitsInMemory
                 || !(machine instanceof PushMachine || machine instanceof WriteMachine)
                 || machine.heldBytes() > 0) {
-            // A write that has to wait for memory gets the reply again after its next resend. One that already holds
-            // memory
-            // continues, so that it finishes and frees it.
+            // If a write does not fit into memory, its reply is dropped, and arrives again after the next resend. A
+            // write that already holds memory continues, so that it can finish and free that memory.
             long previousBytes = machine.heldBytes();
             machine.onReply(replied.from(), replied.reply(), now, out);
             heldBytes += machine.heldBytes() - previousBytes;

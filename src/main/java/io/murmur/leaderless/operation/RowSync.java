@@ -25,18 +25,21 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Synchronises a large collection between the local replica and a quorum. All commands that wait for the same thing
+/// Synchronises a large collection between the local replica and a quorum. All commands that wait for the same goal
 /// share one instance ([RowSyncs]).
 ///
-/// - A *pull* ends when the local replica has all that a read quorum has.
-/// - A *push* ends when a quorum has a version of the local replica. It first sends the rows that were just written.
+/// - A *pull* ends when the local replica has all data that a read quorum has.
+/// - A *push* first sends the rows that were just written. It ends when a quorum has all data of a given version of
+///   the local replica.
 ///
-/// Both ask for [RowVersion]s, which normally show that nothing more is needed. Otherwise a [RowTransfer] follows. A
-/// long transfer goes on after its commands have given up, so that a later command does not begin it again.
+/// Both ask the replicas for their [RowVersion]s, which normally show that no rows are missing. Otherwise a
+/// [RowTransfer] follows. A long transfer continues after its commands have given up, so that a later command does
+/// not have to restart it.
 final class RowSync implements RequestMachine {
     private static final int PHASE_VERSIONS = 0;
 
-    /// A page may wait for a slow disk or a thin link, and a new transfer would begin at the start.
+    /// The timeout of a page is at most this multiple of the resend timeout. It is long, because a slow disk or
+    /// link can delay a page, and a timeout restarts the transfer.
     private static final long PAGE_TIMEOUT_FACTOR = 8;
 
     /// How long commands wait for a local replica that is far behind. Another replica can then execute them.
@@ -44,7 +47,7 @@ final class RowSync implements RequestMachine {
 
     /// @param seen the events of the partition that a pull's session has seen
     /// @param pushed what a push must deliver, or null for a pull
-    /// @param isStoredLocally whether the local replica has that in the quorum's epoch
+    /// @param isStoredLocally whether the local replica has stored the pushed rows in the quorum's epoch
     record Goal(
             Key key, Quorum quorum, VersionVector seen, ExecutedKey.@Nullable Rows pushed, boolean isStoredLocally) {}
 
@@ -262,7 +265,9 @@ final class RowSync implements RequestMachine {
         }
     }
 
-    /// If all replicas lack events of the session, those no longer exist, unless a former replica still has them.
+    /// Returns whether a synchronised replica has all events that the session has seen. Also returns true if all
+    /// replicas lack some of them, because those events no longer exist. That does not apply while a former replica
+    /// may still have them.
     private boolean coversSession() {
         return goal.seen().isEmpty()
                 || versions.entrySet().stream()

@@ -53,7 +53,7 @@ final class RowSyncs {
     /// The hashes of keys that were recently large. A wrong hint only costs time.
     private final long[] hints = new long[HINTS];
 
-    /// For each hint, the number of reads that do not try to look up their element.
+    /// For each hint, the number of upcoming reads that skip the lookup of their element.
     private final byte[] skippedLookups = new byte[HINTS];
 
     RowSyncs(RequestTable table, ReplicationLimits limits, Supplier<Targets> targets, LongSupplier resendTimeout) {
@@ -73,7 +73,8 @@ final class RowSyncs {
         }
     }
 
-    /// Returns whether a read should try to look up its element. Where that mostly fails, few reads lose time with it.
+    /// Returns whether a read should try to look up its element in a run. Each failed lookup makes the next few
+    /// reads of the key skip it, so that little time is lost on a key whose lookups mostly fail.
     boolean triesLookup(Key key) {
         int hint = (int) key.hash() & (HINTS - 1);
         boolean skips = skippedLookups[hint] > 0;
@@ -167,7 +168,7 @@ final class RowSyncs {
         due.add(sync.goal().key());
     }
 
-    /// Tells all commands that wait for a collection that the rest of a write is on its way.
+    /// Tells all commands that wait for a collection that a pull has found the missing rows of a write.
     void onRowsFound(Key key) {
         ofKey(key).running.forEach(sync -> sync.waiting().forEach(ExecuteMachine::onRowsFound));
         ofKey(key).queued.forEach(queued -> queued.command().onRowsFound());

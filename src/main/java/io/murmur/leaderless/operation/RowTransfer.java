@@ -11,8 +11,8 @@ import io.murmur.machine.NodeId;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Copies the rows of one collection that a replica lacks from another replica, page by page. One of the two is on this
-/// node. Mutable, and part of a [RowSync].
+/// Copies the missing rows of one collection from one replica to another, page by page. One of the two replicas is
+/// on this node. Mutable, and part of a [RowSync].
 final class RowTransfer {
     /// The phase in the correlation ids of its requests.
     static final int PHASE = 1;

@@ -11,8 +11,9 @@ import io.murmur.machine.trace.OperationTrace;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// One operation of a run. It only records how far its key has come, and [Runs] decides. It has a place in the
-/// [RequestTable], which a machine of its own can take over.
+/// One operation of a run. This class only records the operation's progress, and [Runs] makes the decisions. It
+/// occupies an entry of the [RequestTable]. If the operation leaves its run, its own state machine can take over
+/// that entry.
 final class RunKey implements RequestMachine {
 
     private final Ticket ticket;
@@ -22,7 +23,7 @@ final class RunKey implements RequestMachine {
     /// The element that a read of a large collection looks up, or null.
     private final @Nullable Element element;
 
-    /// The history that this key shares with others of its run. It is null until the run has started.
+    /// The trace that this key shares with other keys of its run. It is null until the run has started.
     private @Nullable OperationTrace trace;
     /// When the current step began.
     private Now since;
@@ -101,7 +102,8 @@ final class RunKey implements RequestMachine {
         return Integer.bitCount(confirmed) >= plan.quorum();
     }
 
-    /// Gives a new machine the replies so far. The run has already sent the requests that they cause.
+    /// Replays the replies received so far to the machine that takes over. The machine's messages are discarded,
+    /// because the run has already sent them.
     void replayTo(RequestMachine machine) {
         Outputs<Outcome> nowhere = (_, _, _) -> {};
         machine.begin(since, nowhere);
@@ -127,7 +129,8 @@ final class RunKey implements RequestMachine {
     @Override
     public void tick(Now now, Outputs<Outcome> out) {}
 
-    /// Ends a lookup of an element. A machine for the whole key would only find that it is large.
+    /// Passes the lookup of an element to the general route. A read of the whole key would only find that the key
+    /// is a large collection.
     void passToGeneralRoute() {
         successor = new Successor.GeneralRoute(new LaneWork(operation, null), true);
     }

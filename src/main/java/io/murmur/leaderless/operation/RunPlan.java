@@ -30,8 +30,9 @@ record RunPlan(
         @Nullable ReadRequest read,
         boolean isFirstReplica) {
 
-    /// Returns the plan for an operation, or null if its partition needs the care of a machine for each key: this node
-    /// is not a replica, a replica is moving, or a quorum needs fallback nodes or is unreachable.
+    /// Returns the plan for an operation, or null if each key of its partition needs its own state machine. That is
+    /// the case if this node cannot coordinate the operation, if a replica is moving, or if the quorum needs
+    /// fallback nodes or is unreachable.
     static @Nullable RunPlan of(ClientOperation.OfKey operation, Targets targets) {
         Target target = targets.of(operation, 0);
         Namespace namespace = targets.namespaces().of(operation.key());

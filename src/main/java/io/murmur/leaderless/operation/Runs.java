@@ -44,10 +44,11 @@ import org.jspecify.annotations.Nullable;
 /// Mutable, and part of one [CoordinatorMachine].
 final class Runs {
 
-    /// The keys of a run share the earliest of their deadlines, so those must be this close.
+    /// The maximum difference between the deadline of a key and that of the first key in its run. The deadlines
+    /// must be close, because the run uses the earliest one for all keys.
     private static final long DEADLINE_SPREAD_NANOS = 50_000_000;
 
-    /// The size of the requests for one replica at which they are sent, so that they fit into a frame.
+    /// The pending requests for one replica are sent when they reach this size, so that they fit into a frame.
     private static final int MESSAGE_BYTES_MAX = 32 << 10;
 
     /// What the coordinator does for the keys of runs.
@@ -84,7 +85,7 @@ final class Runs {
     private final List<RunKey> newWrites = new ArrayList<>();
     private final SortedMap<NodeId, Outgoing> outgoing = new TreeMap<>();
 
-    // The trace that the current message has continued last, and its continuation.
+    // The last trace that was continued for the current message, and the trace that continues it.
     private @Nullable OperationTrace traceBefore;
     private @Nullable OperationTrace traceAfter;
 
@@ -242,7 +243,8 @@ final class Runs {
                         && (reply instanceof ReplicaReply.Stored || reply instanceof ReplicaReply.Held));
     }
 
-    /// The keys that have shared a trace, and get their replies in one message, also share its continuation.
+    /// Returns the trace that continues `trace` after a reply. Keys that have shared a trace, and get their replies
+    /// in one message, share the new trace too.
     private OperationTrace traceAfter(OperationTrace trace, CoordinatorInput.Replied message, Turn turn) {
         if (!trace.equals(traceBefore)) {
             traceBefore = trace;
@@ -252,7 +254,8 @@ final class Runs {
         return Objects.requireNonNull(traceAfter);
     }
 
-    /// A larger object may be worth a delta or a digest, and a query on a large collection needs its tree.
+    /// Returns whether the local result is small enough for the key to stay in its run. A larger object may be
+    /// cheaper to send as a delta or a digest, and a query on a large collection needs the element rows.
     private boolean isSmallResult(RunKey key, ReplicaReply reply) {
         if (reply instanceof ReplicaReply.EventCreated event && key.operation() instanceof ClientOperation.Put put) {
             long bytesMax = put.mutation().replacesKey()

@@ -111,7 +111,8 @@ final class Ticket {
         return !ownWrites.isEmpty();
     }
 
-    /// Returns whether the wait for these writes is over. A node that is only slow is waited for.
+    /// Returns whether the request must stop waiting for the writes given to `awaitOwnWrites`. It stops when half
+    /// of its time has passed, or when the node of one of these writes is unreachable.
     boolean isOwnWriteOverdue(Predicate<NodeId> isReachable, Now now) {
         for (int i = 0; i < ownWrites.size(); i++) {
             if (now.hasReached(ownWritesDeadlineNanos)

@@ -6,8 +6,8 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// The new operations of a coordinator that wait until fewer requests are in flight. Their connections start no more
-/// than a limited number, so a busy node reads from its clients more slowly.
+/// The new operations of a coordinator that wait until fewer requests are in flight. Each connection starts only a
+/// limited number of operations at a time, so a busy node reads from its clients more slowly.
 ///
 /// Operations of this node's clients and forwarded ones each have their own limit and queue. Otherwise two nodes could
 /// fill their tables with operations that they have forwarded to each other, and none would start.

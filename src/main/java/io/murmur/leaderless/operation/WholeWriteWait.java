@@ -4,8 +4,9 @@ import io.murmur.machine.Now;
 
 /// Decides whether a program waits for the rest of a write that has reached the local replica in part.
 ///
-/// Each round pulls from all reachable replicas. The program waits as long as one of them has missing rows, up to its
-/// timeout. It does not wait for a silent replica, because the rest may be on a node that has failed.
+/// Each round pulls rows from all reachable replicas. The program waits, up to its timeout, as long as one of them
+/// has rows that the local replica lacks. It does not wait for a silent replica, because the rest of the write may
+/// be on a node that has failed.
 final class WholeWriteWait {
     private int runningPulls;
     private boolean needsRound = true;
@@ -31,7 +32,7 @@ final class WholeWriteWait {
         needsRound = false;
     }
 
-    /// Records that a pull has found a replica with missing rows.
+    /// Records that a pull has found a replica with rows that the local replica lacks.
     void onRowsFound() {
         needsRound = true;
     }

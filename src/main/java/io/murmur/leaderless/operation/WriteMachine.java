@@ -41,9 +41,9 @@ import org.jspecify.annotations.Nullable;
 ///
 /// In a `passive` (asynchronous) namespace, the local replica alone is enough.
 ///
-/// Every other case passes to the general route ([ExecuteMachine]): a replica knew more, or the local replica cannot
-/// decide alone. It cannot if the write looks invalid on its own state, if the key is a large collection, or if the
-/// change says so (`TypeChange.needsQuorum`).
+/// The write passes to the general route ([ExecuteMachine]) if a replica knew more, or if the local replica cannot
+/// decide alone. The local replica cannot decide if the write looks invalid on its own state, if the key is a large
+/// collection, or if the change requires a quorum (`TypeChange.needsQuorum`).
 ///
 /// Two phases can come first. In a session, [CatchUp] brings the local replica up to date. If the write may be a retry,
 /// [OperationLookup] asks the replicas for an earlier attempt, whose result is then replicated instead of a new event.
@@ -165,7 +165,8 @@ final class WriteMachine implements EventCreator {
     }
 
     private void send(Now now, Outputs<Outcome> out) {
-        // The learnt timeout already includes the links of recent writes, but those may have been shorter.
+        // The measured timeout includes the round trips of recent writes, but those writes may have gone to nearer
+        // replicas.
         long millisMin = limits.resendMillis() + target.allowanceMillis();
         resendNanos = now.nanosAfterMillis(Math.max(resendTimeoutMillis, millisMin));
         phase.send(ticket.remainingMillis(now), now, out);
@@ -253,7 +254,8 @@ final class WriteMachine implements EventCreator {
         }
     }
 
-    /// Fails a session's write. Any other write does without catching up, so that it can still be forwarded.
+    /// Handles the local replica's refusal to catch up. A write in a client's session fails. A write that only
+    /// waits for this node's earlier writes (`OwnWrites`) skips the catch-up, so that it can still be forwarded.
     private void onCatchUpRefused(Failure failure, Now now, Outputs<Outcome> out) {
         if (ticket.awaitsOwnWrite()) {
             seenBySession = VersionVector.EMPTY;

@@ -6,7 +6,7 @@ import io.murmur.leaderless.value.StoredObject;
 
 /// The current state of a key that was written on both sides of an outage.
 public enum ConflictOutcome {
-    /// There are several values, and clients that read all of them see all. The next plain write supersedes them.
+    /// There are several values, and clients can read all of them. The next plain write supersedes them.
     SEVERAL_VALUES_STAND,
     /// There are several values, but clients see only the newest. The next plain write supersedes them.
     NEWEST_IS_SHOWN,

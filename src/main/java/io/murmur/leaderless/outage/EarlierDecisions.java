@@ -10,14 +10,16 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
-/// A summary of the decisions ([Sibling#isDecision]) that a key held before a change. It finds out whether a decision
-/// that the change adds is concurrent with one of them, without comparing each pair of events.
+/// A summary of the decisions ([Sibling#isDecision]) that a key held before a change. A decision is an event of an
+/// operation that depends on a value that it has read, such as `SET NX` or a pop. This class finds out whether a
+/// decision that the change adds is concurrent with an earlier one, without comparing each pair of events.
 ///
-/// The earlier decisions cannot have seen the added one, or this replica would already have known it. Events do not
-/// record what their writer had seen, so the other direction needs one of two proofs:
+/// The earlier decisions cannot have seen the added one, or this replica would already have known it. It remains to
+/// show that the added decision has not seen an earlier one. Events do not record what their writer had seen, so
+/// this needs one of two proofs:
 ///
 /// - The added decision does not have a later timestamp. A writer's hybrid clock is ahead of all that it has seen.
-/// - The added decision would have superseded an earlier one that it had seen, but that one is still there.
+/// - An earlier decision is still there, although the added decision would have superseded it if it had seen it.
 ///
 /// Of two concurrent decisions, the first proof works on the side that made the later one. The second also works on
 /// the other side, but not for increments or for different elements.

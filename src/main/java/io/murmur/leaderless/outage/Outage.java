@@ -73,8 +73,8 @@ public record Outage(
                 false);
     }
 
-    /// Returns this outage with the times that it lacks taken from the next one with the same peer. That completes an
-    /// outage whose end this node has missed, because it had stopped or the peer had failed again.
+    /// Returns a copy whose missing end times are taken from `next`, the following outage with the same peer. The
+    /// times are missing if this node stopped, or the peer failed again, before this outage had ended.
     Outage completedBy(Outage next) {
         return new Outage(
                 peer,
@@ -92,7 +92,7 @@ public record Outage(
                 isPlanned);
     }
 
-    /// Returns whether the outage is over and both nodes hold the same data again.
+    /// Returns whether the outage is over and this node has caught up with the peer.
     public boolean isHealed() {
         return agreedMillis != NOT_YET;
     }

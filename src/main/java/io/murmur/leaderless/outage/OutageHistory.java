@@ -22,7 +22,7 @@ public record OutageHistory(List<Outage> newestFirst) {
     private static final int ESTIMATED_OUTAGE_BYTES = 256;
     private static final int SINCE_START = 1;
 
-    /// Earlier releases read this cause like 0, a failure.
+    /// The cause of a planned outage. Earlier releases treat it like the cause 0, which means a failure.
     private static final int PLANNED = 2;
 
     public OutageHistory {

@@ -18,7 +18,7 @@ import java.util.TreeSet;
 /// Records the outages between this node and the other nodes. Mutable, and not thread-safe.
 ///
 /// Each peer goes through the states reachable, unreachable ([#recordUnreachable]), healing ([#recordReachable]) and
-/// reachable again. Healing ends once both nodes have held the same data in every shared partition
+/// reachable again. Healing ends once this node has caught up with the peer in every shared partition
 /// ([#recordAgreement]).
 ///
 /// If a peer becomes unreachable while healing, the same outage continues, because the network may be unstable for a

@@ -33,7 +33,8 @@ public record ExecutionQuorums(
                 level.pushes() ? new Quorum(target, writeQuorum) : null);
     }
 
-    /// Selects the quorums of a removal of expired values. Its read meets every write quorum, even in `passive`.
+    /// Selects the quorums for removing expired values. The read quorum overlaps every write quorum, even in a
+    /// `passive` namespace.
     public static ExecutionQuorums ofCleanup(Target target, Level level, Safeguards safeguards) {
         int readQuorum = safeguards.has(Safeguard.READ_RENEWALS_BEFORE_CLEANUP)
                 ? Quorums.intersecting(target.voters().size(), level.writeQuorum())

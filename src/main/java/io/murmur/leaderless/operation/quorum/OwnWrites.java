@@ -18,8 +18,8 @@ import org.jspecify.annotations.Nullable;
 /// to the first replica. The `DEL` would then be concurrent with the `SET`, and never remove the value.
 ///
 /// So the next command on the key runs in a session that has seen the write. That costs a round trip only if the
-/// executing replica still lacks the write. Unlike a client's session, it gives way to availability, and leaves out
-/// the writes of unreachable nodes.
+/// executing replica still lacks the write. Unlike a client's session, this session puts availability first: it
+/// does not wait for the writes of unreachable nodes.
 ///
 /// The keys of a slot share an entry, which bounds the memory. This class is mutable and belongs to one coordinator.
 public final class OwnWrites {
@@ -118,8 +118,10 @@ public final class OwnWrites {
         forwarded[key.slot()] = null;
     }
 
-    /// Returns the operation as it must be forwarded. The executor cannot give up waiting. So it gets the events of a
-    /// third node only while all nodes are reachable, and until one operation has waited too long.
+    /// Returns the operation to forward, in a session that has seen the recent writes of this node's clients.
+    ///
+    /// The executor cannot give up waiting for the events of a session. So the session includes the events of a
+    /// third node only while all nodes are reachable, and only until an operation has waited too long for them.
     public ClientOperation.OfKey bind(ClientOperation.OfKey operation, NodeId executor, Targets targets, Now now) {
         if (local.length == 0
                 || operation instanceof ClientOperation.InSession

@@ -81,8 +81,9 @@ public final class OperationLookup implements WritePhase {
         return isComplete();
     }
 
-    /// Returns whether `object`, from a node that remembers the operation, may be older than that operation. A fallback
-    /// node still remembers it after it has handed the key off. The retry then has no context to return.
+    /// Returns whether `object` may be older than the operation, although its node remembers the operation. This
+    /// can happen on a fallback node, which remembers the operation even after it has handed off the key. The retry
+    /// then has no context to return.
     public static boolean mayLackResult(
             Target target, NodeId node, OperationId operation, StoredObject object, Safeguards safeguards) {
         return target.fallbacks().contains(node)

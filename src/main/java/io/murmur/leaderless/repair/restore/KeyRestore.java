@@ -132,7 +132,7 @@ final class KeyRestore {
     /// number, because only the replies of all replicas show everything that is left of the row.
     private void storeWhenAnswered(Now now, Outputs<RestoreNotice> out) {
         if (poll.isOver() && poll.hasQuorum()) {
-            // Only then may the lane treat an event that no replica has sent as lost.
+            // The lane may treat an event that no replica has sent as lost only if `isFinal` is true.
             boolean isFinal = poll.isUnanimous() && now.hasReached(settledNanos);
             phase = Phase.STORING;
             dueNanos = now.nanosAfterMillis(settings.requestTimeoutMillis());
