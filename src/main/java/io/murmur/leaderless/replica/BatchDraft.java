@@ -43,8 +43,9 @@ final class BatchDraft {
     private static final Comparator<Recorded> BY_PARTITION =
             Comparator.comparingInt(recorded -> recorded.event().partition());
 
-    /// Stands for the digest of an object that the same batch replaces, so that such an object is never encoded. One
-    /// event adds it to the Merkle tree, and the next event of its key takes it out again.
+    /// A placeholder for the digest of an object that the same batch may replace again, so that a replaced object
+    /// is never encoded. One event adds the placeholder to the Merkle tree, and the next event of its key removes
+    /// it. The last event of a key gets the real digest.
     private static final long INTERIM_DIGEST = 1;
 
     private static final int SMALL_BYTES_MAX = 1024;

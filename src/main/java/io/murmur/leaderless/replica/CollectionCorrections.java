@@ -35,7 +35,8 @@ import java.util.function.BiFunction;
 /// Most of them correct the head, from which `EXISTS`, `SCAN`, purging and size limits learn about the collection.
 /// After concurrent removals, no writer may have known that the collection is empty, or how large it is.
 final class CollectionCorrections {
-    /// The stated size is corrected if it is wrong by more than this fraction.
+    /// The size in the head is corrected if its error exceeds the real size divided by this number, plus
+    /// `SIZE_TOLERANCE_BYTES`.
     private static final int SIZE_TOLERANCE_DIVISOR = 16;
 
     private static final long SIZE_TOLERANCE_BYTES = 1024;
@@ -76,7 +77,8 @@ final class CollectionCorrections {
             return true;
         }
         RowVersion version = collection.version();
-        // Without syncs, a power failure makes counters void whose rows other replicas still hold.
+        // If writes are not synced, a power failure can make counters void although other replicas still hold their
+        // rows.
         VersionVector arrived = collection.namespace().synced()
                 ? version.complete()
                 : version.complete().intersect(version.newest());
@@ -119,8 +121,8 @@ final class CollectionCorrections {
         return collection.isReplica() && context.batch().refusalFor(new Mutation.Delete()) == null;
     }
 
-    /// Adds an empty event to a row, so that the other replicas fetch it. Clocks do not show the sums of deleted
-    /// counts.
+    /// Adds an empty event to a row, so that the other replicas fetch the row. They would not notice otherwise that
+    /// it has a new sum of a deleted count, because storing such a sum changes no clock.
     void announce(Key row) {
         if (mayCreateEvents()) {
             createEvent(

@@ -5,8 +5,8 @@ import io.murmur.leaderless.version.ActorId;
 import io.murmur.machine.Key;
 import java.util.BitSet;
 
-/// The keys of one partition that a node has dropped since its current writer created its first event there. It may
-/// name too many. Mutable.
+/// The keys of one partition that a node has dropped since its current writer created its first event there. The
+/// set is a hash filter, so it may also report keys that were not dropped. Mutable.
 ///
 /// The context of a new event covers all earlier events of its writer. So if that writer changed such a key, it
 /// would supersede its own earlier events without having seen them ([FallbackWriters]).

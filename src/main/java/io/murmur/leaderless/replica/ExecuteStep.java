@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
 /// Decides one [ReplicaRequest.Execute] or [ReplicaRequest.ExecuteWrite]. The [CommandRunner] executes a program on a
 /// [WriteDraft], and applies each effect to it like an ordinary write.
 final class ExecuteStep {
-    /// The most hidden elements for whose return to the tree a program waits. Another replica is faster for more.
+    /// A program waits until hidden elements are written to the tree only if there are at most this many. If there
+    /// are more, the request is refused, because another replica can execute it sooner.
     private static final int REVEALED_ROWS_MAX = 1_000;
 
     private final BatchDraft draft;
@@ -50,7 +51,8 @@ final class ExecuteStep {
     private final SortedMap<Key, StoredObject> objects = new TreeMap<>();
     private @Nullable Refusal refusal;
 
-    /// The rows whose counts the program would take, although it cannot see their numbers.
+    /// The rows whose counts the program would remove or replace, although it cannot read their values because
+    /// their deleted sums are missing.
     private List<Key> takenWithoutSums = List.of();
 
     /// The circumstances under which a batch is decided.
@@ -61,8 +63,8 @@ final class ExecuteStep {
             RepairLimit repair,
             LaneCommand.Handle batch,
             Now now) {
-        /// See [RowLimits#headElements]. Copies and restores ignore the limit on elements, so they always get rows in
-        /// the end.
+        /// See [RowLimits#headElements]. Copies and restores ignore the limit on elements. So they switch to rows
+        /// once the head exceeds `WriteBudget.ROWS_MAX` siblings, even if `headElements` is 0.
         int headElementsFor(Mutation write, StoredObject head) {
             boolean isUnbounded =
                     write instanceof WriteContent && head.siblings().size() > WriteBudget.ROWS_MAX;
@@ -139,8 +141,9 @@ final class ExecuteStep {
                             ? new ReplicaReply.Refused(correlation, Refusal.BEHIND)
                             : new ReplicaReply.Postponed(correlation);
                 }
-                // Lost rows would hide the other changes until they are void, so the program first fetches what is
-                // left.
+                // A local program may read the earlier state in the tree, unless the awaited rows are lost. Lost
+                // rows would keep the other changes hidden until their counters are void. In that case the program
+                // first fetches the rows that still exist.
                 if (collection.local().isHidingParts()
                         && request.isLocal()
                         && !collection.wholeWrites().awaitsOnlyLostRows()) {
@@ -280,7 +283,9 @@ final class ExecuteStep {
             return mayTake(key, new Mutation.Delete());
         }
 
-        /// Such a count shows as 0, so its increments would be lost. If no replica has its sum, waiting cannot help.
+        /// Returns whether the program may apply `effect`. It may not if the effect replaces a count that lacks its
+        /// deleted sum. Such a count reads as 0, so its increments would be lost. The effect is allowed once all
+        /// replicas were asked for the sum, because further waiting cannot help.
         private boolean mayTake(Key key, Mutation effect) {
             if (takenWithoutSums.isEmpty()
                     && !request.hasAskedAll()
@@ -321,7 +326,7 @@ final class ExecuteStep {
                 refusal = Refusal.BEHIND;
             }
             refusal = refusal == null ? write.apply(key, mutation, null) : refusal;
-            // A copy can have expired on its way, and then needs no deadline.
+            // A copied value may have expired before it is written here. It then needs no deadline.
             refusal = refusal == Refusal.NO_SUCH_KEY ? null : refusal;
             return refusal == null;
         }

@@ -49,7 +49,8 @@ final class LargeCollection implements LocalCollection.Source {
     private final Set<Key> writtenRows = new LinkedHashSet<>();
     private final List<Dot> applied = new ArrayList<>();
 
-    /// The rows that have got a held sum. They are announced at the end, when no command is using the next dots.
+    /// The rows to which this batch has added a sum from `HeldSums`. Each gets an event that announces the sum.
+    /// These events are created at the end of the batch, when no command is using the next dots.
     private final Set<Key> rowsWithNewSums = new LinkedHashSet<>();
 
     private @Nullable VersionVector headBefore;
@@ -113,7 +114,8 @@ final class LargeCollection implements LocalCollection.Source {
         return context.batch().cluster().isReplica(partition);
     }
 
-    /// The clock of any other node may cover rows that it has handed off.
+    /// Returns the events of the partition that this replica has applied without a gap. Returns none on a node that
+    /// is not a replica, because its clock may cover rows that it has handed off.
     private VersionVector appliedInPartition() {
         return isReplica()
                 ? replica.state().clock().withoutGaps().raisedTo(replica.self(), replica.lastCounter())

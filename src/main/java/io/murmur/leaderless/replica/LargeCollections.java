@@ -19,7 +19,7 @@ import java.util.function.IntUnaryOperator;
 
 /// The large collections that one batch uses. It follows all changes of heads and rows, whichever step makes them.
 final class LargeCollections {
-    /// The size of the loaded rows from which further work waits for another batch.
+    /// Once a batch has loaded more than this many bytes of rows, further commands wait for another batch.
     static final long BATCH_BYTES_MAX = 8 << 20;
 
     private static final int FREEING_FACTOR = 4;
@@ -30,7 +30,7 @@ final class LargeCollections {
     private final LookupTable<Key, StoredObject> stored = new LookupTable<>();
     private final List<Runnable> replies = new ArrayList<>(0);
 
-    /// The rows that the batch may still rebuild.
+    /// The number of rows that this batch may still process to rebuild trees.
     private int rowsLeft;
 
     private long loadedBytes;
@@ -122,13 +122,15 @@ final class LargeCollections {
                 : hasDeletedRows(replica.state().partition(), key, head);
     }
 
-    /// Runs a step that gets the rows that are left, and returns how many it has used.
+    /// Runs a step of a rebuild. The step gets the number of rows that this batch may still process, and returns
+    /// how many it has processed.
     void spend(IntUnaryOperator step) {
         rowsLeft -= step.applyAsInt(rowsLeft);
     }
 
-    /// Works like [#spend] for freeing deleted rows. No command waits for that, so its steps are shorter. They grow
-    /// with the rows that the batch adds, so that they keep up with a client that deletes and refills collections.
+    /// Works like [#spend], but for freeing deleted rows. No command waits for this work, so its limit is lower.
+    /// The limit grows with the number of rows that the batch adds, so that freeing keeps up with a client that
+    /// deletes and refills collections.
     void spendOnFreeing(IntUnaryOperator step) {
         int stepRows = context.rows().stepRows();
         int rowsMax = Math.ceilDiv(stepRows, FREEING_FACTOR) + FREEING_FACTOR * Math.min(addedRows, stepRows);

@@ -58,7 +58,8 @@ final class LinkNotices {
         arrived.forEach(out);
     }
 
-    /// Only the effect of a write crosses a link. So the event is that of the plainest command with this effect.
+    /// Returns the notice of the keyspace event for a new sibling, or null if it causes none. A link carries only
+    /// the effect of a write, and not its command. So the event is that of the simplest command with this effect.
     private static @Nullable ReplicaNotice noticeOf(RowChange row, Sibling sibling) {
         Key key = row.key().owner();
         Element element = sibling.element();

@@ -47,8 +47,8 @@ final class MergeStep {
     /// The number of dots up to which a linear search is used instead of a set.
     private static final int LINEAR_SEARCH_MAX = 8;
 
-    /// The most bytes of replaced rows in one batch. A small message can remove many large values, which must be
-    /// read.
+    /// The limit on the bytes of values that merges of rows remove in one batch. A small message can remove many
+    /// large values, and each of them must be read first.
     private static final long FREED_BYTES_MAX = 32 << 20;
 
     private final BatchDraft draft;
@@ -136,7 +136,9 @@ final class MergeStep {
                 UnseenBySender.of(merged.row().before(), merged.row().after(), request.object(), request.applied()));
     }
 
-    /// Merges a head and its rows, all or none, unless they exceed [#FREED_BYTES_MAX]. Each retry then gets further.
+    /// Merges a head and its rows. Normally either all or none are merged. If the removed values exceed
+    /// [#FREED_BYTES_MAX], only the first rows are merged and the request is refused, so each retry makes progress.
+    /// If a row is damaged, only the head is merged.
     ///
     /// @return the reason why not all were merged, or null
     @Nullable

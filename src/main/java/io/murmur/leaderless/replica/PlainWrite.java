@@ -20,8 +20,8 @@ import io.murmur.machine.Value;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// Executes a plain write, such as `INCR` or `HSET`, on the general route. The replica has merged what a quorum knows.
-/// If the write comes from the fast route with an event, [FirstRound] says what is left to do.
+/// Executes a plain write, such as `INCR` or `HSET`, on the general route. The replica has already merged the state
+/// of a quorum. If the fast route has already created an event for the write, [FirstRound] says what is left to do.
 final class PlainWrite {
 
     private final WriteDraft draft;
@@ -69,7 +69,8 @@ final class PlainWrite {
         boolean isLarge = mutation instanceof ElementChange
                 && current.hasRows()
                 && terms.isEnabled(Safeguard.REPEAT_CHANGE_ON_ROWS);
-        // The key may have expired since the first round, whose increment belongs to its earlier life.
+        // Use the time of the first round. The key may have expired since then, and the increment belongs to the
+        // value from before the expiry.
         RowEdit rows = draft.editOf(key).at(terms.wallMillis());
         result = first.resultOf(mutation, before, current, terms);
         withdrawal = first.refusalOf(mutation, before, terms);

@@ -90,8 +90,9 @@ public final class PurgeRule {
         return purgedSiblings;
     }
 
-    /// Returns whether `event` sets the expiry time of a value that `current` holds. It then was not purged, even if
-    /// it was seen before: the replica has handed the key off, and has since got an older copy back.
+    /// Returns whether `event` sets the expiry time of a value that `current` holds. Such an event was not purged,
+    /// even if it was seen before. Instead, the replica has handed the key off, and has later received an older
+    /// copy of it.
     static boolean expiresValueOf(StoredObject current, Sibling event) {
         return current.siblings().stream()
                 .anyMatch(value -> value.isValue()

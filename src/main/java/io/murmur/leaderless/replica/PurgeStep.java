@@ -117,7 +117,7 @@ final class PurgeStep {
         reportMissingEvents(replica, writersWithGaps);
     }
 
-    /// Votes on a node that is not a replica. It agrees to the purge of each key that it does not hold.
+    /// Votes on a purge when this node is not a replica. The node agrees for each key that it does not hold.
     void voteAsFallback(ReplicaDraft replica, Loaded loaded, List<DeletedKey> keys, List<StoredObject> objects) {
         List<KeyVote> votes = new ArrayList<>(objects.size());
         boolean needsSync = false;

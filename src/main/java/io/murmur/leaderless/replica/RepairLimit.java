@@ -25,7 +25,7 @@ public record RepairLimit(long bytesMax) {
         return new RepairLimit(messageBytesMax - RESERVED_BYTES);
     }
 
-    /// Returns whether a write must be refused that adds data to a key, and leaves this object.
+    /// Returns whether a write that adds data must be refused, because the resulting object `after` is too large.
     boolean refuses(Namespace namespace, StoredObject after, Safeguards safeguards) {
         return namespace.protocol() == ReplicationProtocol.PASSIVE
                 && after.valueBytes() + SIBLING_BYTES * after.siblings().size() > bytesMax

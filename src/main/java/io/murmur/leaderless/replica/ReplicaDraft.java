@@ -30,7 +30,7 @@ final class ReplicaDraft {
     private final boolean detectsOldCopy;
     private final boolean refusesHandedOffKeys;
     private final LookupTable<OperationId, Boolean> operations = new LookupTable<>();
-    /// The latest operation, which is not in that table. Most partitions have only one in a batch.
+    /// The latest operation. It is kept outside `operations`, because most partitions have only one in a batch.
     private @Nullable OperationId lastOperation;
 
     private ActorId self;
@@ -133,8 +133,9 @@ final class ReplicaDraft {
         hybridTime(time);
     }
 
-    /// Returns whether a new event on this fallback node could supersede events that it has handed off
-    /// ([DroppedKeys]). The keys that this batch has dropped are not among those yet.
+    /// Returns whether a new event on this fallback node could supersede events that the node has handed off
+    /// ([DroppedKeys]). The keys that this batch has dropped are not recorded there yet, so any key may be one of
+    /// them.
     boolean mayHaveHandedOff(Key key, StoredObject current, ClusterState cluster) {
         if (cluster.isReplica(state.partition()) || !refusesHandedOffKeys) {
             return false;

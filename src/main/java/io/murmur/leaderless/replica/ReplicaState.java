@@ -18,8 +18,9 @@ import io.murmur.machine.Key;
 
 /// The metadata that a node keeps in memory for its replica of one partition. It contains no values.
 ///
-/// The state is mutable and belongs to its lane. Only [#evolve] changes it, both for new events and when the journal
-/// is replayed.
+/// The state is mutable and belongs to its lane. [#evolve] changes it, both for new events and when the journal is
+/// replayed. The only other change of a running replica's state is that `replaceTree` installs a rebuilt Merkle
+/// tree.
 public final class ReplicaState {
 
     private final int partition;

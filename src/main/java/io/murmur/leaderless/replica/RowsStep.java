@@ -38,7 +38,8 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
         }
     }
 
-    /// Keeps the other writes of the batch from being hidden together with a page.
+    /// Updates the tree before and after a page is merged. If the page holds only a part of a write, its changes
+    /// are hidden. Without these updates, the other writes of the batch would be hidden with them.
     private static void separateWrites(LargeCollection collection) {
         if (collection.wholeWrites().mayHideParts()) {
             collection.prepareTree();

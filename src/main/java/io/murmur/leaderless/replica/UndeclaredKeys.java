@@ -72,7 +72,7 @@ final class UndeclaredKeys {
         isTrial |= opened.isEmpty() && !hasEventsOfQuorum();
         opened.add(key);
         if (namespaces.isReserved(key) || !load(key) || !isReady.test(key)) {
-            // The next request names the key, and so waits or is refused like any other.
+            // The retried request declares this key, so it waits or is refused as for any declared key.
             objects.put(key, StoredObject.ABSENT);
             isTrial = true;
         }

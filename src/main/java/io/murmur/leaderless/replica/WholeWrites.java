@@ -20,7 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /// Decides whether a command may use a [LargeCollection] whose rows have not all arrived.
 final class WholeWrites {
-    /// The most rows of a collection that one program waits to have read from other replicas.
+    /// The maximum number of rows per collection that are fetched from other replicas for one program, because they
+    /// lack a deleted sum.
     private static final int LACKING_SUMS_MAX = 256;
 
     private final LargeCollection collection;
@@ -38,15 +39,17 @@ final class WholeWrites {
         this.context = context;
     }
 
-    /// Only commands that need no other replica can use an earlier state.
+    /// Returns whether the tree may keep an earlier state while a write has arrived only in part. This requires R =
+    /// 1, because only a command that needs no other replica can use the earlier state.
     boolean mayHideParts() {
         return collection.namespace().readQuorum() == 1
                 && keepsWritesWhole()
                 && !context.batch().hasRefusal(Refusal.BOOTSTRAPPING);
     }
 
-    /// A sloppy quorum promises availability instead, and a fallback node holds only some rows anyway. An earlier
-    /// release would never reveal the hidden elements.
+    /// Returns whether this replica must not show a part of a write. This does not apply to sloppy quorums, which
+    /// favour availability, or to a fallback node, which holds only some rows anyway. It also requires that all
+    /// members support hidden writes, because an earlier release would never reveal the hidden elements.
     private boolean keepsWritesWhole() {
         return collection.isReplica()
                 && !collection.namespace().sloppy()

@@ -26,7 +26,8 @@ final class WriteBudget {
     private static final int QUICK_ROWS_MAX = ExtendedTime.QUICK_ROWS_MAX;
     private static final long QUICK_BYTES_MAX = ExtendedTime.QUICK_BYTES_MAX;
 
-    /// [#ROWS_MAX] already allows for this much of a row's key.
+    /// The number of bytes of a row's key that do not count towards the byte limit, because [#ROWS_MAX] already
+    /// accounts for them.
     private static final int FREE_KEY_BYTES = 160;
 
     /// The command is beyond the limits.

@@ -57,10 +57,11 @@ final class WriteDraft implements RowEdit.Draft {
     private final Map<Key, Long> collectionBytes = new TreeMap<>();
     private final Map<Key, RowEdit> edits = new TreeMap<>();
 
-    /// The keys that have exceeded the limit of elements on the way. Only their final size counts.
+    /// The keys that have exceeded the limit on elements at some point during the program. Only their final size is
+    /// checked.
     private final Set<Key> overfilled = new TreeSet<>();
 
-    /// The keys that have got data, and must stay within the [RepairLimit].
+    /// The keys to which this draft has added data. They must stay within the [RepairLimit].
     private final Set<Key> filled = new TreeSet<>();
 
     private long lastCounter;
@@ -232,8 +233,8 @@ final class WriteDraft implements RowEdit.Draft {
 
     /// Returns the history of a key that this replica can show to a reader.
     ///
-    /// @param includesGaps whether it covers all rows that are shown, even those behind missing ones, and the rest
-    ///     of their writes
+    /// @param includesGaps whether the history also covers the visible rows that follow missing ones, and the rows
+    ///     of the same writes that have not arrived yet
     CausalPast pastOf(Key key, boolean includesGaps) {
         StoredObject head = current(key);
         if (!head.hasRows()) {
@@ -359,7 +360,8 @@ final class WriteDraft implements RowEdit.Draft {
         collectionBytes.clear();
     }
 
-    /// Adds the changes to the batch. The result gives the declared keys, once the large collections are finished.
+    /// Adds the changes to the batch, and returns a supplier of the resulting state of each declared key. Call the
+    /// supplier only after the batch has finished its large collections.
     Supplier<List<ExecutedKey>> record(BatchDraft draft) {
         if (!changedObjects.isEmpty()) {
             replica.useCountersUpTo(lastCounter);

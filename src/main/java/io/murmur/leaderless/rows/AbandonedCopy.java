@@ -18,13 +18,13 @@ import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/// Frees the hidden rows of a [StagedCopy] that has got no page for a minute. Only their writer does this, because only
-/// it can be sure that the copy does not continue.
+/// Frees the hidden rows of a [StagedCopy] that has received no page for a minute. Only the writer of the rows does
+/// this, because no other replica can be sure that the copy will not continue.
 ///
 /// It removes the values with ordinary events, which reach the other replicas through anti-entropy. The [RowStage]
 /// stays in the head, because it must go on hiding the values on a replica that lacks those events.
 ///
-/// @param stage the sibling of the head
+/// @param stage the sibling of the head that holds the copy's `RowStage`
 /// @param objects returns the head or a row
 /// @param events changes the head or a row with one new event
 public record AbandonedCopy(

@@ -21,7 +21,7 @@ public record EarlierCounts(Key owner, LocalCollection local, LocalCollection.So
     /// Returns the value of an element, or null if only later increments have created it.
     ///
     /// @param current the value that readers see now
-    /// @throws Aborted if this replica has not kept a sum
+    /// @throws Aborted if this replica has not kept the sum that a count had in `past`
     public @Nullable Value valueOf(Value name, Value current, long wallMillis) {
         StoredObject head = source.objectOf(owner);
         if (local.type() == KeyType.SET || past.context().dominates(head.context())) {

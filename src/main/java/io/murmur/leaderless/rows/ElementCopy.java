@@ -19,8 +19,9 @@ import org.jspecify.annotations.Nullable;
 /// @param fieldExpiryTime the expiry time of the field, or [Expiry#NEVER]
 record ElementCopy(ElementState state, Sibling visible, long fieldExpiryTime) {
 
-    /// Returns the copy of an element, or null if readers could tell one from the originals. That is so if the row has
-    /// a competing value, or if the events of the element do not all expire together with the rows.
+    /// Returns the copy of an element, or null if readers could distinguish the copy from the original events. That
+    /// is the case if the row has a competing value, or if the events of the element do not all expire together
+    /// with the rows.
     ///
     /// @param keyExpiryTime the time at which the rows of the converting replica expire with the key
     static @Nullable ElementCopy of(ElementState state, long keyExpiryTime, long wallMillis) {
@@ -42,7 +43,8 @@ record ElementCopy(ElementState state, Sibling visible, long fieldExpiryTime) {
                 : new ElementCopy(state, visible, inHead.fieldExpiryTimeOf(visible));
     }
 
-    /// Readers add whole increments to the fractional counts of a field, but not to a plain value with a fraction.
+    /// Returns whether the copy would hide the counts in the row of a hash field. Readers add integer increments to
+    /// a field's fractional counts, but not to a plain value with a fraction, such as the copy of those counts.
     private static boolean hidesCounts(Sibling copy, ElementState state) {
         List<RunningTotal> counts = state.row().siblings().stream()
                 .map(Sibling::elementTotal)

@@ -19,9 +19,15 @@ import org.jspecify.annotations.Nullable;
 
 /// Reads single elements of a large collection from its head and their rows, without the tree and without the lane.
 ///
-/// It serves only the plain case: the collection has one type and no expiry time, no copy or conversion is running, the
-/// replica has all rows of the head's writes, and the element exists. Replicas that then return the same object also
-/// show that element when they are merged, whatever else differs between their heads. Immutable.
+/// It serves only the simple case, in which all of these conditions hold:
+///
+/// - The collection has one type and no expiry time.
+/// - No copy or conversion is running.
+/// - The replica has all rows of the writes in the head.
+/// - The element exists.
+///
+/// If several replicas return the same object in this case, their merged state also shows that element, even if
+/// their heads differ otherwise. Immutable.
 public final class ElementLookup {
 
     private final StoredObject head;
@@ -30,7 +36,8 @@ public final class ElementLookup {
 
     public ElementLookup(StoredObject head) {
         this.head = head;
-        // Neither the time nor the rule matters without expiry times and plain values.
+        // The time and the conflict rule are arbitrary. The filter is used only if the head has no expiry times and
+        // no plain values, and then neither matters.
         RowFilter shown = RowFilter.of(head, ConflictRule.SIBLINGS, 0);
         boolean isPlain = shown.type() != null
                 && shown.stages().isEmpty()

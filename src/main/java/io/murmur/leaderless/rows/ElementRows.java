@@ -55,8 +55,8 @@ public final class ElementRows {
                         sibling.elementName() != null && !head.context().covers(sibling.dot()));
     }
 
-    /// Returns whether a row brings a client's removal of which `head` does not know yet. Only the head could tell that
-    /// the rest of that write is missing.
+    /// Returns whether a received row contains a client's removal that `head` does not cover yet. Without the newer
+    /// head, the replica could not tell whether other rows of that write are missing.
     public static boolean bringsRemovalAheadOf(StoredObject head, StoredObject current, StoredObject row) {
         return head.hasRows()
                 && row.siblings().stream()
@@ -69,8 +69,10 @@ public final class ElementRows {
     /// event.
     ///
     /// The row is dropped if the head has deleted its whole history. Otherwise it stays until it is purged like a
-    /// key, because it supersedes events that the delete has not seen. It also stays with the sums of deleted
-    /// counts, which their writers may have continued.
+    /// key, because it supersedes events that the delete has not seen.
+    ///
+    /// The row also stays if it holds *deleted sums*. A deleted sum is the sum that a count (`RunningTotal`) had
+    /// when it was deleted. It is kept because the writer may have continued that count concurrently.
     public static StoredObject withoutDeleted(StoredObject head, StoredObject row, Safeguards safeguards) {
         Predicate<Sibling> isKept = event ->
                 event.dot().counter() > RowSpan.deletedUpTo(head, event.dot().actor());
@@ -92,8 +94,8 @@ public final class ElementRows {
                 : StoredObject.of(row.context(), kept, totals);
     }
 
-    /// Returns whether an event is the lifetime of one of the selected values. It must not end with the span of its own
-    /// writer, because a renewal of the key may have kept only the span of the value.
+    /// Returns whether an event sets the expiry time of one of the selected values. Such an event must outlive the
+    /// span of its own writer, because a renewal of the key may have kept only the span of the value's writer.
     static boolean timesValueIn(StoredObject row, Sibling event, Predicate<Sibling> selector) {
         return event.part() instanceof FieldLifetime lifetime
                 && row.siblings().stream()
@@ -123,7 +125,8 @@ public final class ElementRows {
         return false;
     }
 
-    /// Returns whether an event is a count that began before a delete, and went on beside it.
+    /// Returns whether an event is a *cut* count: one that began before a delete, and that its writer continued
+    /// concurrently with that delete.
     static boolean isCut(StoredObject head, Sibling event) {
         if (!(event.part() instanceof RunningTotal count)) {
             return false;
@@ -132,8 +135,9 @@ public final class ElementRows {
         return count.since() <= deleted && deleted < event.dot().counter();
     }
 
-    /// Returns whether a row has a [cut][#isCut] count, but lacks its deleted sum. A pull may not bring that sum,
-    /// because the replica that has it has stored it without an event.
+    /// Returns whether a row has a [cut][#isCut] count, but lacks the sum that the count had at the delete.
+    /// Fetching missing events may not bring that sum, because the replica that has it has stored it without an
+    /// event.
     public static boolean lacksDeletedSum(StoredObject head, StoredObject row) {
         return row.siblings().stream().anyMatch(count -> lacksDeletedSum(head, row, count));
     }

@@ -69,8 +69,9 @@ record ElementState(Element element, StoredObject inHead, StoredObject row, Stor
         return CollectionView.find(forReaders(), element, wallMillis);
     }
 
-    /// Returns both objects. The sums that a delete has left in the row become superseded totals of the element. A
-    /// count that lacks its deleted sum adds nothing, because any part of it may be deleted.
+    /// Returns `inHead` and `row` in the form that readers need. The sums that a delete has left in the row become
+    /// superseded totals of the element. A count that lacks its deleted sum reads as 0, because any part of it may
+    /// be deleted.
     List<StoredObject> forReaders() {
         Totals totals = row.superseded();
         List<Sibling> events = new ArrayList<>(row.siblings());

@@ -32,10 +32,11 @@ import org.jspecify.annotations.Nullable;
 final class ElementTree implements StoredKeys {
     private static final int CHANGES_MAX = 256;
 
-    /// The marks of counts that lack a deleted sum are stored like changes at this time, which sorts after all others.
+    /// A pseudo time under which the elements that lack a deleted sum are recorded, with the same key format as
+    /// scheduled changes. It sorts after all real times.
     private static final long LACKING_SUM = -2;
 
-    /// Likewise for the names that [PartialWrites] hides.
+    /// The pseudo time under which the names that [PartialWrites] hides are recorded.
     private static final long HIDDEN = -3;
 
     private static final int FLAG_ROOT = 1;
@@ -136,7 +137,8 @@ final class ElementTree implements StoredKeys {
         }
     }
 
-    /// No page is in database 0, so these rows come before the pages of their generation, and are freed with them.
+    /// Returns the key prefix of the changes that are scheduled for `atMillis`. It uses database 0, which has no
+    /// pages. So these rows sort before the pages of their generation, and are freed with them.
     private BytesWriter changeKeyOf(long atMillis) {
         return startOf(generation).u8(0).i64(atMillis);
     }
@@ -173,7 +175,8 @@ final class ElementTree implements StoredKeys {
                 Objects.requireNonNull(rows.getChecked(changeKey.bytes())).bytes());
     }
 
-    /// Returns some of the fields that must be written again by now.
+    /// Removes and returns the fields whose scheduled change is due, at most `CHANGES_MAX` of them. The caller must
+    /// write them to the tree again.
     List<Value> takeChanges(long wallMillis) {
         List<Value> names = new ArrayList<>();
         for (Value key : changeKeys()) {
@@ -257,7 +260,8 @@ final class ElementTree implements StoredKeys {
 
     /// Starts an empty generation.
     ///
-    /// @param numberMin should follow the time, in case the previous number was lost
+    /// @param numberMin the lowest allowed number of the generation. It should grow with the time, in case the
+    ///     previous number was lost
     void clear(long numberMin) {
         generation = Math.max(generation + 1, numberMin);
         firstOldPage = hasOldPages() ? firstOldPage : startOf(0).toByteArray();

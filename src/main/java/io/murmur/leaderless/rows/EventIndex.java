@@ -16,8 +16,8 @@ import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/// Finds the rows of one collection by the dots of their events. So a transfer reads only the rows that a replica
-/// lacks, and after a delete the survivors are found without reading the others.
+/// Finds the rows of one collection by the dots of their events. A transfer thus reads only the rows that a replica
+/// lacks. After a delete, the surviving rows are found without reading the deleted ones.
 ///
 /// It also has a copy of each count's sum, and of the sums that a row keeps of its deleted counts. A replica that
 /// deletes a count may be the last one that knows this sum, and must not lose it with a damaged row.

@@ -46,13 +46,14 @@ import org.jspecify.annotations.Nullable;
 /// | seal | Increments go to rows, and a delete whose history lacks the copies is refused. |
 /// | show | The copies replace their originals. |
 ///
-/// A confirmed step knows all writes that were made without the copies. It first removes the copies that those have
-/// made stale, and a later page takes these elements again. Busy counters move then, because their increments no longer
-/// change the head. A confirmed step also drops the totals of counts that no replica can continue.
+/// A confirmed step has seen all writes that were made without knowledge of the copies. It first removes the copies
+/// that these writes have made stale, and a later page copies those elements again. That later attempt succeeds
+/// even for a busy counter, because after the seal its increments do not change the head. A confirmed step also
+/// drops the totals of counts that no replica can continue.
 ///
-/// Only the writer of the newest mark continues, so any replica can take over. It removes the copies of the others
-/// only when their originals are gone, because a failed replica may have shown them in a message that is still in
-/// flight.
+/// Only the writer of the newest mark continues the conversion, so any replica can take over by writing a mark.
+/// That replica removes the copies of other replicas only when their originals are gone. The reason is that a
+/// failed replica may have shown its copies in a message that is still in flight.
 public final class HeadConversion {
     /// The result if no step follows.
     public static final WriteResult DONE = new WriteResult(false, 0);
@@ -166,8 +167,8 @@ public final class HeadConversion {
             VersionVector sealed = ConversionMark.sealedIn(marks).raisedTo(terms.self(), own.to());
             return mark(new ConversionMark(type, own.from(), own.to(), own.source(), sealed), false);
         }
-        // A head can arrive before its rows, so all replicas must have dropped the stale copies before they get this
-        // one.
+        // A head can arrive before its rows. So if this step has removed stale copies, all replicas must store that
+        // removal before a further step shows the other copies.
         return hasRemoved
                 ? mark(own, false)
                 : mark(idle(type), false, event -> event.elementName() != null && copied.contains(event.elementName()));
@@ -290,8 +291,8 @@ public final class HeadConversion {
         return copies;
     }
 
-    /// Returns whether a copy may replace the originals. Equal values are not enough: a concurrent removal takes the
-    /// whole copy, so its replica must have had all events in it.
+    /// Returns whether a copy may replace the originals. Equal values are not enough. A concurrent removal removes
+    /// the whole copy, so the replica that removes it must have seen all events from which it was made.
     private boolean isCurrent(Sibling copy, ElementState state, ConversionMark mark, RowFilter withCopies) {
         if (!terms.isEnabled(Safeguard.SHOW_ONLY_CURRENT_COPIES)) {
             return true;

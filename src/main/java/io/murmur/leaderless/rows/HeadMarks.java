@@ -27,14 +27,15 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/// Writes the events with which a head stands for its rows.
+/// Writes the *marks* of a head, which are the events that describe its rows, such as a `RowSpan` or a `RowNote`.
 public final class HeadMarks {
     private HeadMarks() {}
 
-    /// Replaces the writer's [RowSpan], after it has added to rows. An expired span stays beside the new one, because
-    /// another replica may have renewed it. It then also stands for the rows of all later spans that have expired.
+    /// Replaces the writer's [RowSpan] after the writer has added to rows. An expired span stays beside the new
+    /// one, because another replica may have renewed it. The expired span then also represents the rows of all
+    /// later spans that have expired.
     ///
-    /// @param added has the first counter that the writer has just used
+    /// @param added the new span, whose `since` is the first counter that this write has used for a row
     /// @param expiry the expiry time that the write gives the new elements, or null if they expire with the key
     static StoredObject renewSpan(
             StoredObject head, RowSpan added, @Nullable Expiry expiry, NewEvents event, Terms terms) {
@@ -49,8 +50,8 @@ public final class HeadMarks {
                         ? later.since()
                         : RowSpan.deletedUpTo(head, terms.self()) + 1;
         boolean keepsLast = !continues && own.size() == 1 && keepsExpiredRows(terms);
-        // The key has the right type, so its plain values and deletes are hidden. They go together, or one could
-        // reappear.
+        // The key has the type of the collection, so its plain values and deletes are hidden. They are removed
+        // together, because removing only a delete could make a value visible again.
         boolean hasDelete = head.siblings().stream().anyMatch(Sibling::isDelete);
         boolean dropsValues = hasDelete
                 && terms.conflict() == ConflictRule.LAST_WRITER
@@ -220,14 +221,15 @@ public final class HeadMarks {
     }
 
     private static Sibling markOf(StoredObject head, Part mark, @Nullable Expiry expiry, NewEvents event, Terms terms) {
-        // The last writer decides the type and the size.
+        // The latest mark decides the type and the size, so this one must be later than the head's values and
+        // notes.
         NewEvents latest = event.laterThan(head, sibling -> sibling.isValue() || sibling.part() instanceof RowNote)
                 .notBefore(terms.wallMillis());
         return new Sibling(event.first(), latest.hybridTime(), terms.operation(), null, expiry, mark);
     }
 
-    /// Returns whether a replica has all rows for which the spans of its head stand. A span directly follows its
-    /// rows.
+    /// Returns whether `events` covers all rows that the spans of `head` represent. The counter of a span directly
+    /// follows that of its last row.
     public static boolean areRowsWithin(VersionVector events, StoredObject head) {
         return head.rowSpans().stream()
                 .allMatch(span ->
@@ -249,7 +251,8 @@ public final class HeadMarks {
         return mark.part() instanceof RowNote && !mark.isCorrection();
     }
 
-    /// The note of a removal stays until its writer's next mark, because it tells the replicas which rows to await.
+    /// Returns whether a new mark replaces `mark` because it is a note. The note of a removal stays until its own
+    /// writer adds a mark that is not a correction, because it tells the replicas which rows to await.
     private static boolean isReplacedNote(Sibling mark, Terms terms) {
         return isNoteOfRemoval(mark)
                 ? mark.isWrittenBy(terms.self()) && !terms.operation().equals(OperationId.ofCorrections(terms.self()))

@@ -13,17 +13,19 @@ import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/// Keeps the sums that `RENAME` or `MOVE` has read, although later increments have replaced them in their rows. The
-/// command's delete needs them, and the command could not carry those of a million elements. Mutable.
+/// Keeps the sums of counts as `RENAME` or `MOVE` has read them, even after later increments have replaced them in
+/// their rows. The command needs these sums when it deletes its source key. It cannot carry them itself, because a
+/// collection may have a million elements. Mutable.
 ///
-/// A count gets at most one sum for each such command, and they are freed with the count.
+/// At most one sum is kept per count and command. The sums are freed with their count.
 final class HeldSums {
-    /// Only failed commands leave several sums, and those are not needed again.
+    /// The maximum number of sums kept per count. Only failed commands leave several, and their sums are not needed
+    /// again.
     private static final int SUMS_PER_COUNT_MAX = 4;
 
     private final LocalRows rows;
 
-    /// The events that those commands have read.
+    /// The events that `RENAME` and `MOVE` commands have read.
     private VersionVector held = VersionVector.EMPTY;
 
     HeldSums(LocalRows rows) {
@@ -67,7 +69,7 @@ final class HeldSums {
                 .orElse(null);
     }
 
-    /// Returns a row with the kept sums that `head` has deleted.
+    /// Returns `row` with a deleted sum added for each count that a delete in `head` has cut, if that sum was kept.
     StoredObject addDeleted(StoredObject head, StoredObject row) {
         Totals totals = row.superseded();
         for (Sibling count : row.siblings()) {
@@ -88,7 +90,7 @@ final class HeldSums {
                 sums.addAll(Totals.readFrom(in).entries());
             }
         } catch (RowStore.Damaged _) {
-            // A lost sum has the same effect as one that another replica holds.
+            // Treat a damaged sum as missing, as if only another replica had kept it.
         }
         return sums;
     }

@@ -57,7 +57,7 @@ public final class LocalCollection {
         void sweep(Key row);
     }
 
-    /// How far the rows of a replica have come.
+    /// Says up to which events a replica has received all rows.
     ///
     /// @param earlier the events that were [complete][RowVersion#complete] before this batch
     /// @param mayHide whether it is useful to keep an earlier state while a write has arrived only in part
@@ -307,7 +307,8 @@ public final class LocalCollection {
         return filter.type() != null && (type == null || type == filter.type());
     }
 
-    /// Gives a collection that a part of a write has made large a tree with its earlier elements.
+    /// Starts a new tree for a collection that has become large through a write that has arrived only in part. The
+    /// tree gets the elements of the earlier head `small`, and the changed elements are hidden.
     private void restartWith(StoredObject small, StoredObject head, long wallMillis) {
         KeyType type = Objects.requireNonNull(filter.type());
         tree.clear(wallMillis);
@@ -347,8 +348,8 @@ public final class LocalCollection {
     /// Continues the rebuild for at most `rowsMax` rows, and returns how many it has used. [#updateTree] must
     /// follow.
     ///
-    /// @param headElements the elements of the head that do not count. A collection from before rows existed can
-    ///     have thousands more
+    /// @param headElements the number of elements in the head that do not count towards `rowsMax`. A head that was
+    ///     written by a release without element rows can have thousands more
     public int rebuild(Source source, int rowsMax, int headElements) {
         if (partial.isRevealing()) {
             List<Value> hidden = partial.takeHidden(rowsMax);
@@ -548,7 +549,8 @@ public final class LocalCollection {
     ///
     /// @param otherWork when the lane must look at the collection again, even if nothing is left to do here
     public List<LocalRow> save(PendingWork otherWork) {
-        // The clock alone can complete a hidden write.
+        // A hidden write can become complete without a change of this collection, when the partition clock
+        // advances. So the lane must check again later.
         PendingWork idle = otherWork == PendingWork.NONE && partial.hiddenCount() > 0 ? PendingWork.LATER : otherWork;
         work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : idle;
         boolean isPending = work != PendingWork.NONE;

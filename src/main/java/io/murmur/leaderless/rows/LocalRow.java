@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param value null if the row is deleted
 public record LocalRow(Value key, @Nullable Value value) {
-    /// Is set in the first byte of a key if the row is only ever scanned. Such rows need neither a cache nor a
-    /// filter.
+    /// A flag in the first byte of a key, which is set if the row is only read by scans. Such rows need neither a
+    /// cache nor a filter.
     public static final int INDEXED = 0x10;
 }

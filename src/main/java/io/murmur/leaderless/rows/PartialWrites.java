@@ -24,10 +24,11 @@ import org.jspecify.annotations.Nullable;
 
 /// Finds out whether a replica holds only a part of some write, and keeps such parts out of the [ElementTree]. Mutable.
 ///
-/// A write is pushed in one message, but repair and handoff deliver a head and its rows in any order. Events do not say
-/// where their write ends. So when a change arrives from a writer whose rows are not [complete][RowVersion#complete]
-/// up to its last mark in the head, all rows up to that mark are *awaited*. A head that only announces rows changes
-/// nothing for readers, and awaits nothing.
+/// A write is pushed in one message, but repair and handoff deliver a head and its rows in any order. Events do not
+/// say where their write ends. So when a change arrives, this class checks whether the rows of its writer are
+/// [complete][RowVersion#complete] up to that writer's last mark in the head. If they are not, all rows up to that
+/// mark are *awaited*. A head that only announces new rows changes nothing for readers, so it causes no rows to be
+/// awaited.
 ///
 /// Meanwhile the names of the changed elements are stored as *hidden*, and the tree keeps their earlier values. Other
 /// writes still reach the tree, unless they continue a hidden element. When nothing is awaited any more, the hidden
@@ -73,7 +74,8 @@ final class PartialWrites {
                 || bringsSeveralWriters(before.context(), after.context());
     }
 
-    /// One of these writers may have removed elements of another one from the head, and not yet from the rows.
+    /// Returns whether the head has new events of more than one writer. One of them may have removed elements of
+    /// another from the head, while its removals in the rows have not arrived yet.
     private static boolean bringsSeveralWriters(VersionVector before, VersionVector after) {
         return IntStream.range(0, after.size())
                         .filter(i -> after.counterAt(i) > before.counterOf(after.actorAt(i)))
@@ -185,7 +187,8 @@ final class PartialWrites {
         }
     }
 
-    /// Returns the name of the hidden element in a row, or null if there is none. The row of a removal lacks it.
+    /// Returns the name of the hidden element in a row, or null if there is none. A row that holds only a removal
+    /// does not contain the name itself.
     @Nullable
     Value hiddenNameOf(Key row) {
         BytesReader name = hiddenCount == 0 ? null : rows.getChecked(keyOfRow(row));

@@ -13,7 +13,8 @@ import java.util.SequencedSet;
 public final class PendingCollections {
     private final SequencedSet<Key> keys = new LinkedHashSet<>();
 
-    /// The collections whose work is for [later][PendingWork#LATER], and those of them that get one turn now.
+    /// The collections whose work is due [later][PendingWork#LATER]. `woken` holds those that get one turn to check
+    /// whether it is due.
     private final SequencedSet<Key> waiting = new LinkedHashSet<>();
 
     private final SequencedSet<Key> woken = new LinkedHashSet<>();
@@ -59,7 +60,7 @@ public final class PendingCollections {
     public List<Key> next(int max) {
         List<Key> due = new ArrayList<>(keys.stream().limit(max).toList());
 
-        // The first one may use up the whole step, so only that one loses its place.
+        // The first collection may use up the whole step, so only that one moves to the end of the queue.
         if (!due.isEmpty()) {
             keys.addLast(due.getFirst());
         }

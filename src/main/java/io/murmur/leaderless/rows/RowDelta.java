@@ -13,8 +13,8 @@ import java.util.Map;
 /// @param head may have [OmittedElements]
 /// @param rows the rows by key, which must not be modified
 /// @param applied the dots of a write, and those that it has superseded
-/// @param base a replica whose rows are [complete][RowVersion#complete] up to here is afterwards complete up to
-///     `reached`
+/// @param base the starting point of the delta. If a replica's rows are [complete][RowVersion#complete] up to
+///     `base`, they are complete up to `reached` after the merge
 /// @param hasMore whether further pages must follow before that is true
 public record RowDelta(
         StoredObject head,
@@ -27,7 +27,8 @@ public record RowDelta(
     /// The memory that a row needs while it is decided and stored, beside its values.
     public static final long ROW_OVERHEAD_BYTES = 1024;
 
-    /// How often the key of a row is in memory meanwhile. It contains the key of the collection.
+    /// The number of copies of a row's key that are in memory during that time. Each contains the key of the
+    /// collection.
     public static final long KEY_COPIES = 6;
 
     /// Creates a delta that says nothing about the other rows.

@@ -115,7 +115,8 @@ public final class RowEdit {
                                 && overflows(withoutExpired(head, wallMillis), rule.names(), write, headElements)));
     }
 
-    /// The values of a key's earlier life are about to be dropped, so they must not make it large.
+    /// Returns `head` without the siblings that have expired with the key. They are about to be dropped, so they
+    /// must not make the collection large.
     private static StoredObject withoutExpired(StoredObject head, long wallMillis) {
         return !head.holdsExpiredAt(wallMillis)
                 ? head
@@ -273,9 +274,10 @@ public final class RowEdit {
         return terms.isEnabled(Safeguard.CHANGE_HIDDEN_COPIES) ? filter.withCopies() : filter;
     }
 
-    /// Returns whether an element of the head is incremented in its row. That begins when all replicas know of a
-    /// conversion, and so also write the lifetimes of fields to rows. The count must get the field's expiry time
-    /// there.
+    /// Returns whether an element of the head is incremented in its row. This begins once a conversion is sealed.
+    /// All replicas then know of the conversion, and so also write the lifetimes of fields to rows. The field must
+    /// also have the same expiry time in the row as in the head, because the count gets its expiry time from the
+    /// row.
     private boolean countsInRow(ElementState state, StoredObject row, List<Sibling> conversions) {
         return !ConversionMark.sealedIn(conversions).isEmpty()
                 && fieldExpiryTimeIn(state.inHead(), state) == fieldExpiryTimeIn(row, state);
@@ -286,8 +288,9 @@ public final class RowEdit {
         return visible == null ? Expiry.NEVER : object.fieldExpiryTimeOf(visible);
     }
 
-    /// Returns the events of a row that a change must leave alone: the hidden values of copies, and for an increment
-    /// the counts that a delete has cut. Such a count may never get its deleted sum, so a new one begins.
+    /// Returns the events of a row that a change must leave alone. These are the hidden values of copies. For an
+    /// increment, they also include the counts that a delete has cut. The deleted sum of such a count may never
+    /// arrive, so the increment begins a new count.
     private List<Sibling> sparedIn(Key key, StoredObject shown, boolean isIncrement) {
         List<Sibling> spared = new ArrayList<>(0);
         for (Sibling event : draft.current(key).siblings()) {
@@ -367,7 +370,8 @@ public final class RowEdit {
         List<Sibling> events = new ArrayList<>(after.siblings());
         events.addAll(spared);
         events.sort(Comparator.comparing(Sibling::dot));
-        // The change has dropped the totals of the spared counts, because it has taken those for ended.
+        // The change did not see the spared counts, so it has treated them as ended and dropped their totals. Add
+        // those totals back.
         List<ElementTotals.Entry> kept = before.superseded().ofElements().entries().stream()
                 .filter(sum -> spared.stream().anyMatch(count -> count.includes(sum.event())))
                 .toList();

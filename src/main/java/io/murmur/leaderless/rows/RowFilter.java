@@ -76,7 +76,7 @@ record RowFilter(
                 ConversionMark.allIn(head));
     }
 
-    /// Returns this filter for writers, which also see the hidden copies of conversions.
+    /// Returns the filter that writes use. Unlike reads, they also see the hidden copies of conversions.
     RowFilter withCopies() {
         return new RowFilter(type, writers, cutoffMillis, expiredInHead, stages, List.of());
     }

@@ -2,9 +2,10 @@ package io.murmur.leaderless.rows;
 
 import io.murmur.cluster.namespace.Namespace;
 
-/// The sizes that steer large collections.
+/// The size limits of large collections.
 ///
-/// @param headElements the number of elements from which further ones get rows. It is 0 if they never do
+/// @param headElements the number of elements that a head may hold before new elements get rows. If it is 0, no
+///     collection becomes large
 /// @param stepRows the number of rows in one step of a transfer, a rebuild or a sweep
 /// @param wholeElements the size up to which a replica gets all missed changes of a collection in one step, so that its
 ///     readers never see a part of a write

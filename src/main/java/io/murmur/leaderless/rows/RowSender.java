@@ -25,7 +25,8 @@ public record RowSender(Key owner, LocalCollection local, Function<Key, StoredOb
         return local.count() <= limits.wholeElements() && local.bytes() <= WHOLE_BYTES_MAX && !local.isRebuilding();
     }
 
-    /// Each element may have replaced a removed one.
+    /// Returns the maximum number of rows in a page. A collection that is sent whole may need two rows per element,
+    /// because each element may have replaced a removed one.
     private int rowsMax() {
         return limits.stepRows()
                 + (travelsWhole()
@@ -37,8 +38,9 @@ public record RowSender(Key owner, LocalCollection local, Function<Key, StoredOb
 
     /// Returns the next page for a replica with the version `known`, or null if this replica must catch up first.
     ///
-    /// Only the last page goes beyond the events that are complete here. Otherwise an event that fills a gap behind
-    /// the transfer could supersede one ahead of it, and the receiver would get neither.
+    /// Only the last page includes events beyond those that are complete here. Otherwise a missing event could
+    /// arrive here after the transfer has passed its position, and supersede an event that has not been sent yet.
+    /// The receiver would then get neither.
     public @Nullable RowDelta pageAfter(RowVersion known, RowVersion own) {
         StoredObject head = objects.apply(owner);
         VersionVector start = known.complete();

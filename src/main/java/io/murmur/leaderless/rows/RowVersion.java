@@ -7,7 +7,8 @@ import io.murmur.leaderless.version.VersionVector;
 /// How much of a large collection a replica has. Replicas compare this instead of their rows.
 ///
 /// @param head the context of the head
-/// @param complete the replica has merged all events of the rows up to here, or events that supersede them
+/// @param complete the events of the rows that the replica has merged without a gap. An event also counts if the
+///     replica has merged one that supersedes it
 /// @param newest covers all events in the replica's rows. It is beyond `complete` while some are missing
 public record RowVersion(VersionVector head, VersionVector complete, VersionVector newest) {
 

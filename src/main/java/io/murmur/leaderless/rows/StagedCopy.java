@@ -29,8 +29,9 @@ import org.jspecify.annotations.Nullable;
 /// As with a copy in one write, the writes to the key that the copy has not seen survive.
 public record StagedCopy(RowEdit.Draft draft, Key owner, CopiedPage page, Terms terms) {
 
-    /// Writes the page, and returns the first event of the copy. It returns null and writes nothing if the copy cannot
-    /// continue: its earlier pages are deleted, freed or another replica's, or a later copy has begun.
+    /// Writes the page, and returns the first event of the copy. Returns null and writes nothing if the copy cannot
+    /// continue. That is the case if its earlier pages were deleted, freed or written by another replica, or if a
+    /// later copy has begun.
     public @Nullable Dot apply() {
         Sibling stage = ownStage();
         if (page.start() != null && (stage == null || isOvertaken(stage))) {

@@ -17,8 +17,9 @@ import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/// A second tree, which gets the hidden elements of a [StagedCopy] as they arrive. It replaces the collection's tree
-/// with the last page, so that readers need not wait for a rebuild. Without it, the result is the same. Mutable.
+/// A second tree, which gets the hidden elements of a [StagedCopy] as they arrive. When the last page arrives, it
+/// replaces the collection's tree, so that readers need not wait for a rebuild. It is only an optimisation: a
+/// rebuild gives the same result. Mutable.
 final class StagedTree {
     private final Key owner;
     private final ElementTree tree;
@@ -111,7 +112,8 @@ final class StagedTree {
         return null;
     }
 
-    /// Returns the writer's next interval that a rebuild can skip, as its first event, or null if there is none.
+    /// Returns the first event of the next range of the copy's events that a rebuild can skip, because the tree
+    /// already has their rows. Returns null if there is no such range.
     @Nullable
     Dot nextSkipped(ElementTree shown) {
         return start == null || counters.isEmpty() || isAheadOf(shown)

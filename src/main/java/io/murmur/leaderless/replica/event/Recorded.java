@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
 ///
 /// @param row the change of the row. Null if no key changed, and for every event that is replayed from the journal
 /// @param synced whether the event must be synced to disk before it counts as durable
-/// @param localRows the changes of what the replica derives from a large collection
+/// @param localRows the changes of the local rows, which the replica derives from a large collection
 public record Recorded(ReplicaEvent event, @Nullable RowChange row, boolean synced, List<LocalRow> localRows) {
 
     public Recorded(ReplicaEvent event, @Nullable RowChange row, boolean synced) {

@@ -35,8 +35,9 @@ public sealed interface ReplicaEvent extends Message {
     /// @param correction the difference to add to the sum of the segment
     record TreeCorrected(int partition, int segment, long correction) implements ReplicaEvent {}
 
-    /// The replica has voted for a purge, and so has confirmed that the deleted key is synced to its disk. This event
-    /// changes no state. Syncing it also syncs all earlier events.
+    /// An event that changes no state. Syncing it also syncs all earlier events. A replica records it before it
+    /// votes for a purge, so that the deleted key is synced to its disk. The event also carries the changes of a
+    /// large collection's local rows.
     record Voted(int partition) implements ReplicaEvent {}
 
     /// The replica has reset its window of operation ids, because the window is incomplete. Either a damaged row
@@ -49,12 +50,13 @@ public sealed interface ReplicaEvent extends Message {
     /// replicas, and this node may have become a replica since its data directory was saved.
     record ClockCleared(int partition) implements ReplicaEvent {}
 
-    /// A deleted key was purged, because every replica had the delete.
+    /// A key was removed from disk. Either it was purged because every replica had the delete, or this node has
+    /// handed it off to the replicas.
     ///
     /// @param keyHash the key's second hash
     /// @param digest the digest of the purged object
     /// @param hybridTime a timestamp that all later writes on this replica must exceed
-    /// @param count a change of -1 if the key held an expired value that was still counted, and otherwise 0
+    /// @param count a change of -1 if the key still held a value, even an expired one, and otherwise 0
     record Purged(int partition, long keyHash, long digest, long hybridTime, CountChange count)
             implements ReplicaEvent {}
 

@@ -4,12 +4,15 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.ElementRule;
 import io.murmur.machine.Now;
 
-/// The time of an operation that names many elements, or has [proved large][ReplicaReply.NeedsTime]. Mutable.
+/// The extended timeout of an operation that names many elements, or that a replica has [found to be
+/// large][ReplicaReply.NeedsTime]. Mutable.
 ///
-/// The largest command needs about ten seconds of processor time on each replica that has just started, and a busy
-/// machine multiplies that. No estimate is safe, and giving up would not stop the work. So the deadline is far away,
-/// and a failure is noticed by silence instead. But the work also causes pauses for garbage collection, which look like
-/// failures. The operation therefore ends only after a longer silence than others.
+/// The largest command needs about ten seconds of processor time on each replica that has just started, and several
+/// times as long on a busy machine. No estimate is safe, and a timeout would not stop the work. So the deadline is
+/// far away, and the operation detects a failure by the silence of a node instead.
+///
+/// The work also causes pauses for garbage collection, which look like failures. The operation therefore tolerates
+/// a longer silence than other operations do.
 public final class ExtendedTime {
     public static final long MILLIS = 300_000;
     public static final long SILENCE_MILLIS_MAX = 15_000;
@@ -19,10 +22,11 @@ public final class ExtendedTime {
 
     public static final long QUICK_BYTES_MAX = 1 << 20;
 
-    /// No operation may last longer than the greatest `command-timeout`, on which the restore of rows relies.
+    /// The maximum duration of any operation, which is the greatest `command-timeout`. The restore of damaged rows
+    /// relies on this limit.
     public static final long LIFETIME_MILLIS_MAX = 600_000;
 
-    /// A silence that no tick has reported for this long has ended.
+    /// If `waitsOutSilence` is not called for this long, the silence has ended.
     private static final long TICK_MILLIS_MAX = 1_000;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
@@ -40,8 +44,9 @@ public final class ExtendedTime {
         this.silenceEndsNanos = now.nanos();
     }
 
-    /// Returns whether a write is large whatever its key holds. Earlier large commands may keep its replica busy for
-    /// longer than the ordinary timeout, so it must not wait for that replica to ask for time.
+    /// Returns whether a write is large regardless of what its key holds. Such a write gets the extended timeout at
+    /// once. It cannot wait for its replica to ask for more time, because earlier large commands may keep that
+    /// replica busy for longer than the ordinary timeout.
     public static boolean isNeededBy(Mutation write) {
         return write instanceof ElementRule change
                 && (change.names().size() > QUICK_ROWS_MAX || write.addedBytes() > QUICK_BYTES_MAX);

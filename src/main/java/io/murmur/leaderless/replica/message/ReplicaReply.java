@@ -112,7 +112,8 @@ public sealed interface ReplicaReply extends Message {
     /// request again. It also passes this reply to the node that has forwarded the command.
     record NeedsTime(long correlation) implements OfWrite {}
 
-    /// The replica has no events of the partition but these. Some of them may not be durable yet.
+    /// The replica's partition clock, which covers all events that the replica has. Some of them may not be durable
+    /// yet.
     record ClockHeld(long correlation, PartitionClock clock) implements OfWrite {}
 
     /// The durable version of a large collection.
@@ -126,8 +127,9 @@ public sealed interface ReplicaReply extends Message {
             boolean isBehind,
             @Nullable RowDelta page) implements OfWrite {}
 
-    /// The replica has not started a [ReplicaRequest.Execute], because earlier ones have kept other requests waiting.
-    /// The coordinator sends it again. See also [RunRequest.CachedReads].
+    /// The replica has not started a [ReplicaRequest.Execute] or an `ExecuteWrite`. Either earlier commands have
+    /// used up the limits of the batch, or the tree of a large collection is not ready. The coordinator sends the
+    /// request again. See also [RunRequest.CachedReads].
     record Postponed(long correlation) implements OfWrite {}
 
     /// The reply to a [ReplicaRequest.Recall]: whether the replica remembers the operation, and the key's object.
@@ -184,16 +186,17 @@ public sealed interface ReplicaReply extends Message {
     enum KeyVote {
         /// The replica has exactly that object, synced to disk, and has applied all events before it.
         AGREES,
-        /// The key has no visible value, but the replica holds another object or lacks events.
+        /// The replica cannot agree yet. For example, it holds another object without a visible value, it lacks
+        /// events, or the object has not expired by its clock.
         NOT_YET,
-        /// The replica has a visible value, or no object.
+        /// The replica has another object with a visible value, or no object.
         OBSOLETE
     }
 
     /// The key's whole object, or [StoredObject#ABSENT] if the replica does not know the key.
     record Held(long correlation, StoredObject object) implements OfRead {}
 
-    /// The reply to the first [ReplicaRequest.ReadElement] of a lookup, which stays on its node.
+    /// The reply to the first [ReplicaRequest.ReadElement] of a lookup. It is never sent to another node.
     ///
     /// @param context the context of the collection's head
     record ElementHeld(long correlation, StoredObject element, VersionVector context) implements OfRead {}

@@ -63,11 +63,11 @@ public sealed interface ReplicaRequest extends Message {
     ///
     /// @param keys the keys that are ready for the program, without duplicates
     /// @param needsWholeWrites whether the reply is [ReplicaReply.NeedsRows] if a write has arrived only in part
-    /// @param quorumEvents a replica that has these events may let a script use further keys. Otherwise, or if
-    ///     this is null, such a script gets the reply [ReplicaReply.NeedsKeys]
+    /// @param quorumEvents the events that the replica must have before a script may use undeclared keys. If it
+    ///     lacks some, or if this is null, such a script gets the reply [ReplicaReply.NeedsKeys]
     /// @param mayAskForTime whether the reply to a large command is [ReplicaReply.NeedsTime]
     /// @param hasAskedAll whether all replicas were asked for the deleted sums that counts lack. If not, a program
-    ///     that would take such a count gets the reply [ReplicaReply.NeedsRows]
+    ///     that would remove or replace such a count gets the reply [ReplicaReply.NeedsRows]
     record Execute(
             Routing routing,
             List<Key> keys,
@@ -281,8 +281,8 @@ public sealed interface ReplicaRequest extends Message {
         }
     }
 
-    /// Asks for one element of a large collection, as an object of its own (`ElementLookup`). A replica that would need
-    /// a program for it refuses.
+    /// Asks for one element of a large collection, as an object of its own (`ElementLookup`). The replica refuses
+    /// the request if only a program can read the element.
     ///
     /// @param digest if not 0, the reply is [ReplicaReply.Stored] for an object with this digest, and a refusal for
     ///     any other

@@ -6,8 +6,8 @@ import java.util.List;
 
 /// Collects a replica's replies to the [RunRequest]s of one batch, so that each run gets them in one message. Mutable.
 ///
-/// A coordinator on the same node gets all replies that way. Any other gets only plain acknowledgements, and the rare
-/// other replies separately.
+/// A coordinator on the same node gets all replies in that message. A coordinator on another node gets only the
+/// plain acknowledgements in it. Its other replies are rare, and are sent separately.
 public final class RunReplies {
 
     private record OpenRun(NodeId from, RunRequest request, long arrivedNanos, List<ReplicaReply> replies) {}
