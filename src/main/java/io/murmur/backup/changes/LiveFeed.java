@@ -5,6 +5,7 @@ import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.stream.FeedEntry;
+import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
@@ -19,7 +20,7 @@ import java.util.TreeMap;
 /// Reads the change feeds of a running cluster. Not thread-safe.
 public final class LiveFeed {
 
-    private static final int PAGE_ENTRIES_MAX = 2_000;
+    private static final int PAGE_ENTRIES_MAX = 16_000;
     private static final long PAGE_BYTES = 4 << 20;
 
     private final TargetSession session;
@@ -70,10 +71,10 @@ public final class LiveFeed {
 
     private List<FeedPage.Entry> entriesAfter(FeedStatus status, String from)
             throws FeedGap, CommandFailed, InterruptedException {
-        Reply reply = session.send(0, "XREAD", "COUNT", pageEntries, "STREAMS", status.stream(), from);
+        Reply reply = session.send(0, "XREAD", "PACKED", "COUNT", pageEntries, "STREAMS", status.stream(), from);
         while (reply instanceof Reply.Failure failure && failure.code().equals("TOOLARGE") && pageEntries > 1) {
             pageEntries = Math.max(1, pageEntries / 8);
-            reply = session.send(0, "XREAD", "COUNT", pageEntries, "STREAMS", status.stream(), from);
+            reply = session.send(0, "XREAD", "PACKED", "COUNT", pageEntries, "STREAMS", status.stream(), from);
         }
         if (reply instanceof Reply.Failure failure && !failure.code().equals("TRIMMED")) {
             throw new CommandFailed(
@@ -81,13 +82,9 @@ public final class LiveFeed {
         }
         List<FeedPage.Entry> entries = new ArrayList<>();
         for (Reply stream : Resp.elements(reply)) {
-            for (Reply entry : Resp.elements(Resp.elements(stream).getLast())) {
-                List<Reply> parts = Resp.elements(entry);
-                FeedEntry change = FeedEntry.of(Resp.elements(parts.getLast()).stream()
-                        .map(field -> ((Reply.Bulk) field).bytes())
-                        .toList());
-                entries.add(new FeedPage.Entry(Resp.text(parts.getFirst()), Value.ofOwned(change.toStored())));
-            }
+            FeedStream.unpack(
+                    ((Reply.Bulk) Resp.elements(stream).getLast()).bytes(),
+                    (id, stored) -> entries.add(new FeedPage.Entry(id, Value.ofOwned(stored))));
         }
         if (entries.isEmpty()) {
             throw new FeedGap("the stream " + status.stream() + " no longer has the changes after " + from

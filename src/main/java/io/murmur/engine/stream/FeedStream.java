@@ -1,16 +1,21 @@
 package io.murmur.engine.stream;
 
+import io.murmur.bytes.BytesReader;
+import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Cause;
 import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.CommandError;
+import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.BiConsumer;
 
 /// A mutable view of the stream of a change feed ([HiddenKeys#FEED]).
 ///
@@ -105,6 +110,22 @@ public final class FeedStream {
 
     public void save() {
         stream.save();
+    }
+
+    /// Returns the reply of `XREAD PACKED`: one string with the id and the [stored form][FeedEntry#toStored] of each
+    /// entry. A backup copies entries in that form. Their fields would cost the leader and the backup several times
+    /// as much.
+    static Reply pack(List<Element> entries) {
+        BytesWriter out = new BytesWriter(entries.size() * FeedEntry.OVERHEAD_BYTES);
+        entries.forEach(entry -> out.raw(EntryId.of(entry).bytes()).bytes(entry.value()));
+        return Reply.bulk(out.toByteArray());
+    }
+
+    /// Passes the id and the stored form of each entry in the reply of `XREAD PACKED` to `visitor`.
+    public static void unpack(byte[] packed, BiConsumer<String, byte[]> visitor) {
+        for (BytesReader in = new BytesReader(packed); !in.isAtEnd(); ) {
+            visitor.accept(EntryId.readFrom(in).text(), in.bytes());
+        }
     }
 
     static boolean isFeed(StoredStream stream) {

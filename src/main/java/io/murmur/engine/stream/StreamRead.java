@@ -39,6 +39,10 @@ final class StreamRead {
     private long timeoutMillis = -1;
     /// Whether delivered entries become pending until they are acknowledged. `NOACK` turns this off.
     private boolean keepsPending = true;
+
+    /// Whether the entries of a change feed are returned as one string; see [FeedStream#pack].
+    private boolean isPacked;
+
     private int groupIndex;
     private int firstKeyIndex;
 
@@ -76,6 +80,9 @@ final class StreamRead {
         } else if (call.hasOption(index, "NOACK", 0)) {
             requireGroup("NOACK");
             keepsPending = false;
+            return 1;
+        } else if (!isGroupRead && call.hasOption(index, "PACKED", 0)) {
+            isPacked = true;
             return 1;
         }
         throw Invocation.syntaxError();
@@ -159,10 +166,16 @@ final class StreamRead {
 
     /// @param wantsLast whether the id was `+`, which asks for the last entry instead of those after `afterId`
     private @Nullable Reply read(StoredStream stream, EntryId afterId, boolean wantsLast) {
+        if (isPacked && !FeedStream.isFeed(stream)) {
+            throw Invocation.syntaxError();
+        }
         Section entries = stream.entries;
         List<Element> found =
                 wantsLast ? entries.last(1, entries.ranks()) : entries.first(count, entries.after(afterId));
-        return found.isEmpty() ? null : stream.toReply(found);
+        if (found.isEmpty()) {
+            return null;
+        }
+        return isPacked ? FeedStream.pack(found) : stream.toReply(found);
     }
 
     private @Nullable Reply readAsConsumer(ConsumerGroup group, EntryId afterId) {

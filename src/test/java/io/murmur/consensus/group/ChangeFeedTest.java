@@ -8,11 +8,14 @@ import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
+import io.murmur.engine.stream.FeedEntry;
+import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.transport.redis.Resp;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -86,6 +89,24 @@ final class ChangeFeedTest {
         run("SET", "key", "new");
 
         assertEquals(isOn ? List.of("expired DEL", "write SET") : List.of("write SET"), entriesAfter(position));
+    }
+
+    @Test
+    void packsTheEntriesOfAFeedButOfNoOtherStream() {
+        start(Safeguards.ALL);
+        String position = position();
+        run("XADD", "other", "1-1", "field", "value");
+
+        Reply stream = Resp.elements(run("XREAD", "PACKED", "STREAMS", ON.stream(), position))
+                .getFirst();
+        List<String> entries = new ArrayList<>();
+        FeedStream.unpack(
+                ((Reply.Bulk) Resp.elements(stream).getLast()).bytes(),
+                (id, stored) -> entries.add(
+                        id + " " + FeedEntry.ofStored(stored).effect().command().text(0)));
+
+        assertEquals(List.of(position() + " XADD"), entries);
+        assertEquals(Reply.error("syntax error"), run("XREAD", "PACKED", "STREAMS", "other", "0"));
     }
 
     @Test
