@@ -1,12 +1,12 @@
 package io.murmur.load.crowd;
 
-import io.murmur.testing.Full;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.server.redis.RedisServerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;

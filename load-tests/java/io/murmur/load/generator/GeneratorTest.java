@@ -1,6 +1,5 @@
 package io.murmur.load.generator;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,6 +9,7 @@ import io.murmur.load.codec.Encrypted;
 import io.murmur.load.codec.KeySpace;
 import io.murmur.load.codec.RespCodec;
 import io.murmur.load.fake.FakeNode;
+import io.murmur.testing.Full;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.TestCertificates;
 import java.io.IOException;

@@ -181,7 +181,8 @@ public final class MurmurNode implements AutoCloseable {
         return start(settings.fittedTo(files), acceptLoss, new Fatal());
     }
 
-    public static MurmurNode start(NodeSettings settings, boolean acceptLoss, Consumer<String> fatal) throws StartRefused {
+    public static MurmurNode start(NodeSettings settings, boolean acceptLoss, Consumer<String> fatal)
+            throws StartRefused {
         settings.warnings().forEach(LOG::warn);
         Certificates certificates = readCertificates(settings);
         OpenDataDirectory openDirectory = OpenDataDirectory.open(settings, acceptLoss, fatal);

@@ -200,8 +200,8 @@ final class BuffersTest {
         }
         names.addAll(new TreeSet<>(values.keySet()));
         assertEquals(names, visit(elements, 0, names.size(), false));
-assertEquals(0, lookupsOfSecondRead(elements, names.getFirst()), "the first buffer is attached");
-assertTrue(lookupsOfSecondRead(elements, names.getLast()) > 0, "the last buffer has left memory");
+        assertEquals(0, lookupsOfSecondRead(elements, names.getFirst()), "the first buffer is attached");
+        assertTrue(lookupsOfSecondRead(elements, names.getLast()) > 0, "the last buffer has left memory");
 
         for (int step = 0; step < 20_000; step++) {
             remove(elements, random, false);
@@ -217,11 +217,11 @@ assertTrue(lookupsOfSecondRead(elements, names.getLast()) > 0, "the last buffer 
     }
 
     private long lookupsOfSecondRead(Elements elements, Value name) {
-elements.rankOf(name.bytes());
-return keys.lookupsOf(() -> elements.rankOf(name.bytes()));
-}
+        elements.rankOf(name.bytes());
+        return keys.lookupsOf(() -> elements.rankOf(name.bytes()));
+    }
 
-/// Returns the number of rows that were written.
+    /// Returns the number of rows that were written.
     private static long load(MemoryKeys into) {
         SplittableRandom random = new SplittableRandom(1);
         long rows = 0;

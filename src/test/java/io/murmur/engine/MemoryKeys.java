@@ -31,7 +31,7 @@ public final class MemoryKeys implements CommandEnvironment {
     private boolean expiresFields = true;
     private boolean marksPlainStrings = true;
     private boolean storesSizes;
-private long lookups;
+    private long lookups;
     private NamespaceCapacity capacity = NamespaceCapacity.UNLIMITED;
 
     public MemoryKeys() {
@@ -134,7 +134,7 @@ private long lookups;
             @Override
             public @Nullable Item find(Key key) {
                 Item item = rows.get(key);
-lookups++;
+                lookups++;
                 readBytes.put(key, item == null ? 0 : item.weight());
                 return item;
             }

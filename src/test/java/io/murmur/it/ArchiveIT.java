@@ -1,10 +1,10 @@
 package io.murmur.it;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.testing.Full;
 import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.nio.file.Files;

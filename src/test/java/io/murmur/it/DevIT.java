@@ -1,6 +1,5 @@
 package io.murmur.it;
 
-import io.murmur.testing.Full;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.io.InputStream;
@@ -71,7 +71,8 @@ final class DevIT {
     private void awaitLine(String log, String part) {
         await(
                 () -> log + " says " + part + "\n" + text(log) + nodeLogTails(),
-                Duration.ofSeconds(180), () -> text(log).contains(part));
+                Duration.ofSeconds(180),
+                () -> text(log).contains(part));
     }
 
     private String nodeLogTails() {
@@ -148,25 +149,31 @@ final class DevIT {
     }
 
     @Test
-@Full
-void twoRegionsBehaveAsTheReadmeShows() throws Exception {
-Process dev = start("dev", MURMUR, "dev", "--two-regions", "--data", folder.resolve("data").toString(), "--base-port", Integer.toString(basePort));
-awaitLine("dev", "Both regions are ready");
-assertStepsOf("README.md");
-stop(dev);
-}
+    @Full
+    void twoRegionsBehaveAsTheReadmeShows() throws Exception {
+        Process dev = start(
+                "dev",
+                MURMUR,
+                "dev",
+                "--two-regions",
+                "--data",
+                folder.resolve("data").toString(),
+                "--base-port",
+                Integer.toString(basePort));
+        awaitLine("dev", "Both regions are ready");
+        assertStepsOf("README.md");
+        stop(dev);
+    }
 
-/// Runs a page's commands that follow a `$`, with this cluster's ports, and compares their output.
+    /// Runs a page's commands that follow a `$`, with this cluster's ports, and compares their output.
     private void assertStepsOf(String page) throws IOException {
-        List<MatchResult> steps = STEP
-                .matcher(Files.readString(Path.of(page)))
-                .results()
-                .toList();
+        List<MatchResult> steps =
+                STEP.matcher(Files.readString(Path.of(page))).results().toList();
         assertTrue(steps.stream().anyMatch(step -> step.group(1).contains("--heal")));
         for (MatchResult step : steps) {
             String command = step.group(1).replace("murmur dev", "murmur dev --base-port " + basePort);
             for (int node = 1; node <= 6; node++) {
-command = command.replace("-p 730" + node + " ", "--no-raw -p " + port(300 + node) + " ");
+                command = command.replace("-p 730" + node + " ", "--no-raw -p " + port(300 + node) + " ");
             }
             assertEquals(step.group(2), Tools.output(Tools.installed("sh"), "-c", command), command);
         }

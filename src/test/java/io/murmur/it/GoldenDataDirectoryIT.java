@@ -7,7 +7,6 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.load.scene.ShiftedClock;
-import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import io.murmur.storage.DataDirectories;
 import io.murmur.testing.Full;
@@ -18,7 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -67,7 +65,8 @@ final class GoldenDataDirectoryIT {
         SingleNode node = SingleNode.on(dataDirectory);
         try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             int plainPort = Ports.free(1).getFirst();
-            nodes.start("node",
+            nodes.start(
+                    "node",
                     Files.readString(GOLDEN.resolve("node.conf")) + node.configuration() + "murmur.ports.single = "
                             + plainPort);
             nodes.awaitReady("node", node);
@@ -137,7 +136,7 @@ final class GoldenDataDirectoryIT {
         configuration.append(node.configuration() + "murmur.ports.single = " + port);
         try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             nodes.start("node", configuration.toString());
-nodes.awaitReady("node", node);
+            nodes.awaitReady("node", node);
             String key = "--key-file=" + GOLDEN.resolveSibling("online-backup/key.txt");
             assertRestores("3-all-backups", "plain", port, addressOf(node));
             assertRestores("3-all-backups", "encrypted", port, addressOf(node), key);
@@ -194,9 +193,9 @@ nodes.awaitReady("node", node);
             for (String log : nodes.logs()) {
                 boolean hadOwnLevel = LEVELS.getOrDefault(name, 0) == Feature.ownLevel();
                 assertEquals(!hadOwnLevel, log.contains("have reached feature level " + Feature.ownLevel()), log);
-                }
-for (Path directory : dataDirectories) {
-assertEquals(2, DataDirectories.identityFormat(directory));
+            }
+            for (Path directory : dataDirectories) {
+                assertEquals(2, DataDirectories.identityFormat(directory));
             }
             Tools.output(Tools.MURMUR, "verify", addressOf(members.getFirst()));
             growCollections(name, plainPorts.getFirst());

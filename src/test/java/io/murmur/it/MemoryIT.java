@@ -1,11 +1,11 @@
 package io.murmur.it;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.testing.Full;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;

@@ -1,6 +1,5 @@
 package io.murmur.k8s;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -14,6 +13,7 @@ import io.kubernetes.client.openapi.models.V1SeccompProfile;
 import io.murmur.cli.Main;
 import io.murmur.cli.node.InProcessLauncher;
 import io.murmur.config.settings.NodeSettings;
+import io.murmur.testing.Full;
 import io.murmur.watch.CertificateWatch;
 import java.io.IOException;
 import java.nio.file.Files;

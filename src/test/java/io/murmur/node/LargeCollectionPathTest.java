@@ -159,10 +159,10 @@ final class LargeCollectionPathTest {
         String prefix = "passive:{lag}" + node;
         String members = IntStream.range(0, 11_000).mapToObj(i -> " m" + i).collect(Collectors.joining());
         nodes.isolate(node, true);
-await("the node is cut off", () -> nodes.reachedBy(node) == 1);
-assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
-assertEquals(List.of("0"), ask(nodes, node, prefix, "SCARD @old"));
-nodes.isolate(node, false);
+        await("the node is cut off", () -> nodes.reachedBy(node) == 1);
+        assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
+        assertEquals(List.of("0"), ask(nodes, node, prefix, "SCARD @old"));
+        nodes.isolate(node, false);
         await(
                 "the key is renamed",
                 () -> ask(nodes, node, prefix, "RENAME @old @new").equals(List.of("OK")));

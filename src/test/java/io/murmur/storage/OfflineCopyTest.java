@@ -1,6 +1,5 @@
 package io.murmur.storage;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -13,6 +12,7 @@ import io.murmur.storage.SnapshotStore.Metadata;
 import io.murmur.storage.SnapshotStore.StoredSnapshot;
 import io.murmur.storage.backup.Manifest;
 import io.murmur.storage.rocks.LogAudit;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;

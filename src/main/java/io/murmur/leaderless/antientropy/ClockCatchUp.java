@@ -91,8 +91,8 @@ public final class ClockCatchUp implements ExchangePhase {
         private final PartitionClock firstClock;
 
         /// Whether `known` includes the events that the local replica has applied since `firstClock` was read. This
-        /// matters only on a joining node, which otherwise ignores its own clock. The older dots in that clock may
-        /// belong to rows that the node has handed off.
+        /// matters only on a joining node, which otherwise ignores its own clock. The older dots in that clock
+        /// may belong to rows that the node has handed off.
         private boolean trustsArrivals;
 
         /// The dots that the peer need not send: those that this node has, and those in `looked`.

@@ -284,8 +284,8 @@ final class ExecuteStep {
         }
 
         /// Returns whether the program may apply `effect`. It may not if the effect replaces a count that lacks its
-        /// deleted sum. Such a count reads as 0, so its increments would be lost. The effect is allowed once all
-        /// replicas were asked for the sum, because further waiting cannot help.
+        /// deleted sum. Such a count reads as 0, so its increments would be lost. The effect is allowed once
+        /// all replicas were asked for the sum, because further waiting cannot help.
         private boolean mayTake(Key key, Mutation effect) {
             if (takenWithoutSums.isEmpty()
                     && !request.hasAskedAll()

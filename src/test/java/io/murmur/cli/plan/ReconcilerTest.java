@@ -1,6 +1,5 @@
 package io.murmur.cli.plan;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -14,6 +13,7 @@ import io.murmur.config.settings.ClusterRules;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.server.http.status.PlanDocument;
 import io.murmur.server.http.status.Sizes;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;

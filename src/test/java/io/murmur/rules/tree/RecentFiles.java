@@ -5,7 +5,6 @@ import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -21,21 +20,22 @@ public final class RecentFiles {
 
     /// Returns a test for paths relative to the repository's root. With `-Pfull`, it accepts every file.
     public static Predicate<Path> ofTier() throws IOException {
-        return Tier.isFull() ? _ -> true : find(Path.of("."), Files.readString(CHECKED_COMMIT).strip());
+        return Tier.isFull()
+                ? _ -> true
+                : find(Path.of("."), Files.readString(CHECKED_COMMIT).strip());
     }
 
-
     /// Accepts the Java files that differ from a commit. Accepts every file if Git or that commit is missing.
-static Predicate<Path> find(Path root, String commit) throws IOException {
-Optional<String> untracked = git(root, "ls-files --others --exclude-standard -- *.java");
-Optional<String> modified = git(root, "diff --name-only --no-renames " + commit + " -- *.java");
-if (untracked.isEmpty() || modified.isEmpty()) {
-return _ -> true;
-}
-return Set.copyOf(paths(untracked.get() + modified.get()))::contains;
-}
+    static Predicate<Path> find(Path root, String commit) throws IOException {
+        Optional<String> untracked = git(root, "ls-files --others --exclude-standard -- *.java");
+        Optional<String> modified = git(root, "diff --name-only --no-renames " + commit + " -- *.java");
+        if (untracked.isEmpty() || modified.isEmpty()) {
+            return _ -> true;
+        }
+        return Set.copyOf(paths(untracked.get() + modified.get()))::contains;
+    }
 
-private static List<Path> paths(String lines) {
+    private static List<Path> paths(String lines) {
         return lines.lines().filter(line -> !line.isEmpty()).map(Path::of).toList();
     }
 

@@ -31,8 +31,8 @@ final class RecentFilesTest {
         write(List.of("B", "F"), "not staged");
 
         assertEquals("BEF", selected("HEAD"));
-assertEquals("BCDEF", selected("HEAD~1"));
-assertEquals("ABCDEF", selected("0123456789"));
+        assertEquals("BCDEF", selected("HEAD~1"));
+        assertEquals("ABCDEF", selected("0123456789"));
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.murmur.server.redis;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -18,6 +17,7 @@ import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.server.redis.fixture.MemoryOperations;
 import io.murmur.server.redis.fixture.ServerFixture;
+import io.murmur.testing.Full;
 import io.murmur.testing.InstalledTool;
 import java.io.IOException;
 import java.util.ArrayList;

@@ -1,6 +1,5 @@
 package io.murmur.transport.wire;
 
-import io.murmur.testing.Full;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
@@ -8,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.ThreadMXBean;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.testing.Full;
 import io.murmur.transport.wire.message.MessageKind;
 import java.lang.management.ManagementFactory;
 import java.util.Random;

@@ -47,7 +47,8 @@ public final class PullMachine implements ClusterMachine<PullInput, ExchangeNoti
         /// The id of the notification that was pulled last.
         private long notificationId;
         /// The partitions of that notification that no pull has fetched yet. While replicas move, most pulls miss a
-        /// partition whose epoch has changed. The results of all pulls for one notification are therefore combined.
+        /// partition whose epoch has changed. The results of all pulls for one notification are therefore
+        /// combined.
         private final TreeSet<Integer> unfetched = new TreeSet<>();
 
         /// Updates `unfetched` from a new or resent notification. Each message names all partitions for which the

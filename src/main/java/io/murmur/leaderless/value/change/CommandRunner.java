@@ -62,8 +62,8 @@ public interface CommandRunner {
         boolean lacksRows(Key key);
 
         /// Returns whether the program may remove the elements of a key. It may not while this replica lacks the
-        /// sums of some counters in the key, because their increments would be lost. The program must then end at
-        /// once, and will run again.
+        /// sums of some counters in the key, because their increments would be lost. The program must then end
+        /// at once, and will run again.
         boolean mayTake(Key key);
 
         /// Returns the history of a declared key that the program can see.
