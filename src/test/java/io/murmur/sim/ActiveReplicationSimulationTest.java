@@ -272,6 +272,7 @@ class ActiveReplicationSimulationTest {
                     FLUSH_HOLDS_TRANSACTIONS,
                     APPEND_BEFORE_FEED_IS_READ,
                     FEED_HAS_TRANSACTION_TIME,
+                    OVERWRITE_REPORTS_EXPIRY,
                     TRANSACTIONS_HOLD_COMPLETE_TIME,
                     REFUSE_LATE_PREPARE,
                     DECIDE_AT_HOME,
