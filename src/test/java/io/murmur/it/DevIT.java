@@ -71,7 +71,7 @@ final class DevIT {
     private void awaitLine(String log, String part) {
         await(
                 () -> log + " says " + part + "\n" + text(log) + nodeLogTails(),
-                Duration.ofSeconds(180),
+                Duration.ofMinutes(3),
                 () -> text(log).contains(part));
     }
 
