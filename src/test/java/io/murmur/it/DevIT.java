@@ -69,9 +69,13 @@ final class DevIT {
     }
 
     private void awaitLine(String log, String part) {
+        awaitLine(log, part, Duration.ofSeconds(90));
+    }
+
+    private void awaitLine(String log, String part, Duration timeout) {
         await(
                 () -> log + " says " + part + "\n" + text(log) + nodeLogTails(),
-                Duration.ofMinutes(3),
+                timeout,
                 () -> text(log).contains(part));
     }
 
@@ -160,7 +164,7 @@ final class DevIT {
                 folder.resolve("data").toString(),
                 "--base-port",
                 Integer.toString(basePort));
-        awaitLine("dev", "Both regions are ready");
+        awaitLine("dev", "Both regions are ready", Duration.ofMinutes(3));
         assertStepsOf("README.md");
         stop(dev);
     }

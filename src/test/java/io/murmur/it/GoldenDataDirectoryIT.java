@@ -69,7 +69,7 @@ final class GoldenDataDirectoryIT {
                     "node",
                     Files.readString(GOLDEN.resolve("node.conf")) + node.configuration() + "murmur.ports.single = "
                             + plainPort);
-            nodes.awaitReady("node", node);
+            nodes.awaitReady("node", node, Duration.ofMinutes(1));
             Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(node.redisPort()));
             switchDatabasesOn(node, plainPort);
             growCollections(name, plainPort);
@@ -136,7 +136,7 @@ final class GoldenDataDirectoryIT {
         configuration.append(node.configuration() + "murmur.ports.single = " + port);
         try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             nodes.start("node", configuration.toString());
-            nodes.awaitReady("node", node);
+            nodes.awaitReady("node", node, Duration.ofMinutes(1));
             String key = "--key-file=" + GOLDEN.resolveSibling("online-backup/key.txt");
             assertRestores("3-all-backups", "plain", port, addressOf(node));
             assertRestores("3-all-backups", "encrypted", port, addressOf(node), key);
@@ -184,7 +184,7 @@ final class GoldenDataDirectoryIT {
                 nodes.start("n" + index, configuration);
             }
             for (int index = 0; index < count; index++) {
-                nodes.awaitReady("n" + index, members.get(index));
+                nodes.awaitReady("n" + index, members.get(index), LIMIT);
             }
             if (DIVERGED.contains(name)) {
                 await("all replicas agree", LIMIT, members.getFirst()::findsReplicasEqual);

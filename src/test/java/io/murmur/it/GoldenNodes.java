@@ -22,8 +22,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /// shifted clock. Otherwise they run in the test's JVM, where a start takes a fraction of the time.
 final class GoldenNodes implements AutoCloseable {
 
-    private static final Duration START_TIMEOUT = Duration.ofMinutes(2);
-
     private final NodeRuns runs;
     private final boolean isPackaged;
     private final Map<String, Process> processes = new LinkedHashMap<>();
@@ -51,8 +49,8 @@ final class GoldenNodes implements AutoCloseable {
         }
     }
 
-    void awaitReady(String name, SingleNode node) {
-        await(() -> isPackaged ? runs.log(name) : node.health() + stops, START_TIMEOUT, node::isReady);
+    void awaitReady(String name, SingleNode node, Duration timeout) {
+        await(() -> isPackaged ? runs.log(name) : node.health() + stops, timeout, node::isReady);
     }
 
     /// Returns the log of each process. A node in this JVM has no log of its own.
