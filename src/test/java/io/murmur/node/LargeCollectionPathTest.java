@@ -159,7 +159,8 @@ final class LargeCollectionPathTest {
         String prefix = "passive:{lag}" + node;
         String members = IntStream.range(0, 11_000).mapToObj(i -> " m" + i).collect(Collectors.joining());
         nodes.isolate(node, true);
-        await("the node is cut off", () -> nodes.reachedBy(node) == 1);
+        // Until node 1 notices the cut too, it may forward the write to that node, and then replies `UNKNOWN`.
+        await("the node is cut off", () -> nodes.reachedBy(node) == 1 && nodes.reachedBy(1) == 2);
         assertEquals(List.of("11000"), ask(nodes, 1, prefix, "SADD @old" + members));
         assertEquals(List.of("0"), ask(nodes, node, prefix, "SCARD @old"));
         nodes.isolate(node, false);
