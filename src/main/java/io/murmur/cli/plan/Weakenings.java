@@ -24,6 +24,11 @@ final class Weakenings {
                                 after.evictable(next, database).compareTo(before.evictable(old, database)) > 0)) {
                     changes.add("will evict keys that it keeps now");
                 }
+                if (old.changes().isOn() && !next.changes().isOn()) {
+                    changes.add("will delete its change feed");
+                } else if (old.changes().isOn() && next.changes().keepsLessThan(old.changes())) {
+                    changes.add("will keep less of its change feed");
+                }
                 changes.forEach(change -> warnings.add("the namespace " + old.name() + " " + change));
             });
         }

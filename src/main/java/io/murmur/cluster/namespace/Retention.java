@@ -16,6 +16,11 @@ public record Retention(long millis, long bytesMax) {
         return millis > 0;
     }
 
+    /// Returns whether this retention can drop entries that `other` keeps.
+    public boolean keepsLessThan(Retention other) {
+        return millis < other.millis || bytesMax < other.bytesMax;
+    }
+
     /// Returns the value of the setting `changes` in its largest whole unit, such as `24h`.
     public String durationWord() {
         if (millis % HOUR == 0) {

@@ -117,6 +117,10 @@ final class ReconcilerTest {
         namespaces.default { size-max = 1GiB, when-full = evict } | namespaces.default { size-max = 1GiB, when-full = refuse } |
         namespaces.default.when-full = refuse, databases.1 { size-max = 1GiB, when-full = evict } | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
         '' | databases.1 { size-max = 1GiB, when-full = evict } | will evict keys that it keeps now
+        namespaces.default { protocol = raft, changes = 24h } | namespaces.default.protocol = raft | will delete its change feed
+        namespaces.default { protocol = raft, changes = 24h } | namespaces.default { protocol = raft, changes = 1h } | will keep less of its change feed
+        namespaces.default { protocol = raft, changes = 1h } | namespaces.default { protocol = raft, changes = 1h, changes-max = 1MiB } | will keep less of its change feed
+        namespaces.default.protocol = raft | namespaces.default { protocol = raft, changes = 1h, changes-max = 1MiB } |
         """)
     void warnsOfEachChangeThatWeakensANamespace(String before, String after, @Nullable String warning) {
         current = rulesOf(before);
