@@ -19,6 +19,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /// Describes the cluster that a restore, import, backup or export works with: its addresses, namespaces and limits.
@@ -31,6 +32,8 @@ public final class TargetCluster {
     /// The value limit to assume if the user is not allowed to query it. It is the smallest default of
     /// `murmur.redis.value-bytes-max`.
     private static final int VALUE_BYTES_ASSUMED = 4 << 20;
+
+    private static final long CLOCK_AHEAD_SECONDS_MAX = 30;
 
     private final List<Address> addresses;
     private final RedisLogin login;
@@ -145,15 +148,44 @@ public final class TargetCluster {
             earliestMicros = parseMicros(anySession.sendOrThrow(0, "TIME"));
         }
         for (TargetSession nodeSession : sessionPerNode()) {
-            try (nodeSession) {
-                Reply time = nodeSession
-                        .sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("TIME"))))
-                        .getFirst();
-                earliestMicros =
-                        time instanceof Reply.Failure ? earliestMicros : Math.min(earliestMicros, parseMicros(time));
-            }
+            earliestMicros =
+                    Math.min(earliestMicros, readClockMicros(nodeSession).orElse(Long.MAX_VALUE));
         }
         return earliestMicros;
+    }
+
+    /// Checks this machine's clock before keys are loaded. A load skips the keys that have expired by that clock, and
+    /// `restore --exact` deletes them.
+    ///
+    /// @param ownMillis the time on this machine
+    /// @throws CommandFailed if that time is far ahead of every node that reports its time
+    public void requireClockNotAhead(long ownMillis) throws CommandFailed, InterruptedException {
+        long aheadSeconds = 0;
+        for (TargetSession nodeSession : sessionPerNode()) {
+            OptionalLong nodeMicros = readClockMicros(nodeSession);
+            if (nodeMicros.isPresent()) {
+                aheadSeconds = ownMillis / 1_000 - nodeMicros.getAsLong() / 1_000_000;
+                if (aheadSeconds <= CLOCK_AHEAD_SECONDS_MAX) {
+                    return;
+                }
+            }
+        }
+        if (aheadSeconds > 0) {
+            throw new CommandFailed(
+                    ExitCode.FAILURE,
+                    "nothing was written, because this machine's clock is " + aheadSeconds + " s ahead of the"
+                            + " cluster's, and live keys would count as expired. Correct the wrong clock");
+        }
+    }
+
+    /// Asks a node for its time once, and closes the session. The result is empty if the node fails or refuses.
+    private static OptionalLong readClockMicros(TargetSession nodeSession) throws CommandFailed, InterruptedException {
+        try (nodeSession) {
+            Reply time = nodeSession
+                    .sendWithoutRetry(List.of(new TargetCommand(0, Resp.request("TIME"))))
+                    .getFirst();
+            return time instanceof Reply.Failure ? OptionalLong.empty() : OptionalLong.of(parseMicros(time));
+        }
     }
 
     private static long parseMicros(Reply time) {

@@ -109,6 +109,7 @@ public final class ImportCommand implements Callable<Integer> {
         try (NodeClient node = nodeOptions.connect()) {
             cluster = TargetCluster.discover(node, output::printLine);
         }
+        cluster.requireClockNotAhead(System.currentTimeMillis());
         Import importer = new Import(cluster, settings, output);
         if (url == null) {
             importer.fromFile(source);

@@ -122,6 +122,7 @@ public final class RestoreCommand implements Callable<Integer> {
                     : selectBackup(archive, clusterId, out);
             out.flush();
             TargetCluster into = TargetCluster.discover(node, progress::printLine);
+            into.requireClockNotAhead(System.currentTimeMillis());
             new Restore(keys, into, settings, out, progress)
                     .run(
                             clusterId.equals(keys.backup().clusterId()),

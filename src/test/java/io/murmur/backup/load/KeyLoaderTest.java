@@ -294,6 +294,7 @@ final class KeyLoaderTest {
 
     /// One list exceeds the size of a payload, and the other the number of elements in one.
     @Test
+    @Full
     void loadsLeaderlessListsInPiecesThatCanBeRetried() throws Exception {
         Content repeated = new Content.Items(
                 IntStream.range(0, 51_000).mapToObj(i -> Value.of("v" + i % 7)).toList());
@@ -405,6 +406,7 @@ final class KeyLoaderTest {
     /// The first element is too long for a payload, so the key is created with an empty value in its place.
     @ParameterizedTest
     @CsvSource({"'', lset", "paxos:, lset", "'', hset", "active:, hset", "active:, hsetex"})
+    @Full
     void secondRunFillsAnEmptyFirstValue(String prefix, String fillCommand) throws Exception {
         Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
         SequencedMap<Value, Value> fields = new LinkedHashMap<>(Map.of(Value.of("f"), largest));
@@ -588,6 +590,7 @@ final class KeyLoaderTest {
     }
 
     @Test
+    @Full
     void respectsConnectionLimitOfUser() throws Exception {
         TargetCluster limited = TargetCluster.discoverAt(
                 new Address("127.0.0.1", node.plainPort(1)),
@@ -599,6 +602,16 @@ final class KeyLoaderTest {
                 .toList();
         assertEquals(400, load(limited, false, keys).loaded());
         assertHolds(keys.getLast());
+    }
+
+    @Test
+    void refusesAMachineWhoseClockIsAhead() throws Exception {
+        long nodeMillis = cluster.earliestClockMicros() / 1_000;
+        cluster.requireClockNotAhead(nodeMillis + 20_000);
+        cluster.requireClockNotAhead(nodeMillis - 3_600_000);
+        CommandFailed failed =
+                assertThrows(CommandFailed.class, () -> cluster.requireClockNotAhead(nodeMillis + 3_600_000));
+        assertTrue(String.valueOf(failed.getMessage()).contains("s ahead of the cluster's"), failed.getMessage());
     }
 
     @Test
