@@ -196,7 +196,8 @@ final class PurgeStep {
 
     /// Returns the replica's hybrid time after the purge. Later writes must have a greater timestamp than the purged
     /// deletes, which may still exist on another replica. Under last-writer-wins, those deletes would otherwise
-    /// hide the new value.
+    /// hide the new value. The limit for adopting a timestamp uses the cluster's time, so that one replica with a
+    /// slow clock does not delay all purges.
     private long hybridTimeAfterPurge(StoredObject purged, ReplicaDraft replica, Now now) {
         return HybridTime.observe(
                 replica.hybridTime(), latestTimestamp(purged), now.wallMillis(), limits.clockGuardMillis());

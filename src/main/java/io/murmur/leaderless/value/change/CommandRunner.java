@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 /// Executes commands, transactions and scripts on the keys of a replica. The protocol does not interpret them or their
 /// replies. `leaderless.execution` implements this interface with the engine. Each lane has its own runner.
 public interface CommandRunner {
-    /// The most elements that one command may change. It is what five replicas can merge.
+    /// The most elements that one command may change. Five replicas that each fill a list reach this size together.
     int ELEMENTS_MAX = 50_000;
 
     /// The most [counted bytes][#countedBytes] of those elements.
