@@ -12,7 +12,6 @@ import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.InstantSource;
 import java.util.ArrayList;
@@ -51,7 +50,7 @@ public final class Users {
     /// ones.
     private record State(UserTable table, SortedMap<String, User> byName) {}
 
-    private final CommandTable commands = readCommands();
+    private final CommandTable commands = KnownCommands.TABLE;
     private final Passwords passwords = new Passwords();
     private final Audit audit;
     private final SortedMap<String, User> configuredUsers = new TreeMap<>();
@@ -92,16 +91,6 @@ public final class Users {
     public void warmUp() {
         if (all().stream().anyMatch(user -> !user.passwords().isEmpty())) {
             passwords.findMatch(List.of(), Passwords.sha256(new byte[0]));
-        }
-    }
-
-    /// Reads the command table, which defines the commands and categories that rules refer to.
-    public static CommandTable readCommands() throws IOException {
-        try (InputStream in = CommandTable.class.getResourceAsStream(CommandTable.RESOURCE)) {
-            if (in == null) {
-                throw new IOException("the jar has no " + CommandTable.RESOURCE);
-            }
-            return CommandTable.parse(new String(in.readAllBytes(), StandardCharsets.UTF_8));
         }
     }
 

@@ -1,6 +1,6 @@
 package io.murmur.replication;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.actor.Outbox;
 import io.murmur.capacity.Capacities;
 import io.murmur.cluster.features.CommonFeatures;
@@ -252,7 +252,7 @@ public final class ConsensusGroups implements AutoCloseable {
         boolean isFirstStart = markerFile.read() == null;
         NodeDisk disk =
                 new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
-        CommandTable table = Users.readCommands();
+        CommandTable table = KnownCommands.TABLE;
         ShardDirectory directory =
                 new ShardDirectory(partitionsPath, settings.storage().tablesMax());
         raftStatistics.setLogDirectory(directory.log());

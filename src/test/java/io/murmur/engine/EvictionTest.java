@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.capacity.Evictable;
@@ -68,7 +68,7 @@ final class EvictionTest {
         }
         keys.setTime(wallMillis);
         Workspace workspace = keys.open();
-        new Engine(1 << 20, new LockCommands(Users.readCommands(), Safeguards.ALL))
+        new Engine(1 << 20, new LockCommands(KnownCommands.TABLE, Safeguards.ALL))
                 .run(Request.of("KV.LOCK", "k", "o".repeat(ownerBytes), "9000"), workspace, Client.forDatabase(0));
         keys.commit(workspace);
         keys.run("PEXPIRE", "k", "8000");

@@ -3,7 +3,7 @@ package io.murmur.engine;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.resp.CommandTable;
@@ -39,11 +39,7 @@ final class PaxosRepliesTest {
     /// Commands on one key that refer to another key or database in an option.
     private static final Pattern REACHING_OUT = Pattern.compile("SORT.*|MOVE|COPY");
 
-    private final CommandTable table;
-
-    PaxosRepliesTest() throws IOException {
-        this.table = Users.readCommands();
-    }
+    private final CommandTable table = KnownCommands.TABLE;
 
     /// Starts a server with the tested namespace. The server also has a `raft` namespace, which [EventCollector]
     /// needs for its script.

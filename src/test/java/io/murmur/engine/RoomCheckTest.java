@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.capacity.Evictable;
 import io.murmur.capacity.FixedCapacity;
 import io.murmur.capacity.NamespaceCapacity;
@@ -17,7 +18,6 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
@@ -63,8 +63,8 @@ final class RoomCheckTest implements CommandEnvironment {
         """;
 
     private final Engine engine = new Engine(1 << 20, (commands, self) -> {
-        new ScriptCommands(CommandTables.ALL, WorkLimits.DEFAULT).addTo(commands, self);
-        new LockCommands(CommandTables.ALL, Safeguards.ALL).addTo(commands, self);
+        new ScriptCommands(KnownCommands.TABLE, WorkLimits.DEFAULT).addTo(commands, self);
+        new LockCommands(KnownCommands.TABLE, Safeguards.ALL).addTo(commands, self);
     });
     private final TreeMap<Key, Item> rows = new TreeMap<>();
     private final FixedCapacity capacity = new FixedCapacity();

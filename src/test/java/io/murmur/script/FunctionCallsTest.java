@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Aborted;
@@ -14,7 +15,6 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandError;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.Collections;
@@ -35,7 +35,7 @@ final class FunctionCallsTest {
     private Catalog.Versioned known = Catalog.Versioned.NONE;
 
     FunctionCallsTest() {
-        ScriptCommands scripts = new ScriptCommands(CommandTables.ALL, LIMITS);
+        ScriptCommands scripts = new ScriptCommands(KnownCommands.TABLE, LIMITS);
         this.engine = new Engine(1 << 20, scripts.functions(() -> known, Safeguards.ALL));
     }
 

@@ -1,5 +1,6 @@
 package io.murmur.script;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Client;
@@ -9,7 +10,6 @@ import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandTable;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
@@ -22,7 +22,7 @@ import java.util.TreeMap;
 
 /// An engine that supports scripts and keeps its keys in memory.
 final class ScriptedKeys {
-    private static final CommandTable TABLE = CommandTables.ALL;
+    private static final CommandTable TABLE = KnownCommands.TABLE;
     /// Limits with fewer steps than the default, so that endless scripts are aborted quickly.
     static final WorkLimits LIMITS = new WorkLimits(30_000, 20_000_000, 64 << 20);
 

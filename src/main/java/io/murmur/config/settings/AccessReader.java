@@ -3,15 +3,12 @@ package io.murmur.config.settings;
 import com.typesafe.config.ConfigUtil;
 import io.murmur.access.AccessSettings;
 import io.murmur.access.ConfiguredUser;
+import io.murmur.access.KnownCommands;
 import io.murmur.access.UserLimits;
-import io.murmur.access.Users;
 import io.murmur.access.rules.User;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.config.ConfigReader;
 import io.murmur.config.MissingVariable;
-import io.murmur.resp.CommandTable;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -154,15 +151,9 @@ public final class AccessReader {
     }
 
     private static void validateRules(List<ConfiguredUser> configuredUsers, ConfigReader users) {
-        CommandTable commands;
-        try {
-            commands = Users.readCommands();
-        } catch (IOException failure) {
-            throw new UncheckedIOException(failure);
-        }
         for (ConfiguredUser user : configuredUsers) {
             try {
-                user.validate(commands);
+                user.validate(KnownCommands.TABLE);
             } catch (MalformedBytes invalid) {
                 users.problems().add(users.pathOf(ConfigUtil.joinPath(user.name())) + ": " + invalid.getMessage());
             }

@@ -1,16 +1,13 @@
 package io.murmur.lab.linear;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.machine.Key;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTable;
 import io.murmur.resp.NameTable;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -18,8 +15,6 @@ import java.util.Set;
 
 /// Looks up properties of a history's commands in the command table, such as their keys and whether they write.
 final class Facts {
-
-    private static final CommandTable TABLE = readTable();
 
     /// The commands that reply 0 only if they have changed nothing.
     private static final NameTable<Boolean> ZERO_IF_UNCHANGED = new NameTable<>(16);
@@ -33,21 +28,13 @@ final class Facts {
 
     private Facts() {}
 
-    private static CommandTable readTable() {
-        try {
-            return Users.readCommands();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
-
     /// Rejects an operation that the engine cannot run, or that accesses another database.
     ///
     /// @throws IllegalArgumentException with the reason
     static void requireSupported(Operation operation, Engine engine) {
         for (Request command : operation.commands()) {
             String name = command.size() == 0 ? "" : command.text(0);
-            CommandFacts facts = TABLE.find(name);
+            CommandFacts facts = KnownCommands.TABLE.find(name);
             if (facts == null || !engine.hasCommand(command.bytesAt(0))) {
                 throw new IllegalArgumentException("the engine has no command \"" + name + "\"");
             } else if (!facts.acceptsArgumentCount(command.size())) {
@@ -121,6 +108,6 @@ final class Facts {
     }
 
     private static CommandFacts factsOf(Request command) {
-        return Objects.requireNonNull(TABLE.find(command.bytesAt(0)));
+        return Objects.requireNonNull(KnownCommands.TABLE.find(command.bytesAt(0)));
     }
 }

@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.resp.CommandFacts;
 import io.murmur.resp.CommandTable;
@@ -17,7 +17,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -27,12 +26,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// Tests how ACL rules are parsed and printed, and which commands they allow.
 class UserTest {
 
-    private static CommandTable table;
-
-    @BeforeAll
-    static void readTable() throws IOException {
-        table = Users.readCommands();
-    }
+    private static final CommandTable TABLE = KnownCommands.TABLE;
 
     @Test
     void decidesAsRedisDoes() throws IOException {
@@ -55,8 +49,8 @@ class UserTest {
 
     private static String verdict(User user, String command) {
         Request request = Request.of(command.split(" ", -1));
-        CommandFacts subcommand = table.findSubcommand(request);
-        CommandFacts facts = subcommand == null ? table.find(request.bytesAt(0)) : subcommand;
+        CommandFacts subcommand = TABLE.findSubcommand(request);
+        CommandFacts facts = subcommand == null ? TABLE.find(request.bytesAt(0)) : subcommand;
         Refusal refusal = user.refusal(Objects.requireNonNull(facts, command), request);
         return refusal == null ? "ok" : refusal.reason() == Refusal.Reason.KEY ? "key" : "command";
     }
@@ -100,7 +94,7 @@ class UserTest {
     @ParameterizedTest
     @ValueSource(strings = {"+nosuch", "-nosuch", "+@nosuch", "+config|nosuch", "+get|x"})
     void rejectsUnknownCommandsOnlyInStrictMode(String word) {
-        UserEditor strict = new UserEditor(User.withoutPermissions("t"), table);
+        UserEditor strict = new UserEditor(User.withoutPermissions("t"), TABLE);
         String message = messageOf(() -> strict.apply(word));
         assertTrue(message.contains("Unknown command or category name in ACL"), message);
         assertTrue(User.parse("t", word).text().endsWith(word));

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.consensus.group.caller.CallerSettings;
 import io.murmur.consensus.group.caller.CallerStep;
 import io.murmur.consensus.group.caller.Departure;
@@ -13,7 +14,6 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.List;
@@ -55,7 +55,7 @@ final class PlayedCaller implements CallerStep {
                 new Caller(self, 1),
                 group.replicas.voters(),
                 new CallerSettings(10, 1_000, group.safeguards),
-                new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
+                new PaxosNode(KnownCommands.TABLE, PlayedGroup.SETTINGS),
                 new Suspects(node -> hearsAll ? group.now().nanos() : heardNanos.getOrDefault(node, 0L)),
                 group.events::add);
         group.callers.put(self, this);

@@ -1,5 +1,6 @@
 package io.murmur.consensus.paxos;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.capacity.NamespaceCapacity;
@@ -20,7 +21,6 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
-import io.murmur.resp.CommandTables;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -33,8 +33,8 @@ import org.jspecify.annotations.Nullable;
 /// A node of a [PlayedGroup]: a replica with its rows and its log.
 final class PlayedNode implements PaxosStep {
 
-    private static final Engine ENGINE =
-            new Engine(16 << 20, new LockCommands(CommandTables.ALL, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME)));
+    private static final Engine ENGINE = new Engine(
+            16 << 20, new LockCommands(KnownCommands.TABLE, Safeguards.without(Safeguard.TOKEN_FOLLOWS_TIME)));
 
     final NodeId id;
     /// While this is set, nothing that the replica writes reaches its disk.
@@ -90,7 +90,7 @@ final class PlayedNode implements PaxosStep {
         log.forEach(entry -> ledger.replay(new BytesReader(entry)));
         var supplies = new PaxosDependencies(
                 id,
-                new PaxosNode(CommandTables.ALL, PlayedGroup.SETTINGS),
+                new PaxosNode(KnownCommands.TABLE, PlayedGroup.SETTINGS),
                 new MemoryRows(rows, key -> isOnDisk.test(key)),
                 ledger,
                 ENGINE,

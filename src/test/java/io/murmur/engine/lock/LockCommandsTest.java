@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.SortedKeys;
 import io.murmur.engine.keyspace.Client;
@@ -23,7 +23,6 @@ import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -36,16 +35,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 final class LockCommandsTest implements CommandEnvironment {
 
-    private final CommandTable table;
+    private final CommandTable table = KnownCommands.TABLE;
     private final TreeMap<Key, Item> rows = new TreeMap<>();
     private final List<String> events = new ArrayList<>();
     private Safeguards safeguards = Safeguards.ALL;
     private long millis = 5;
     private boolean hasLocks = true;
-
-    LockCommandsTest() throws IOException {
-        table = Users.readCommands();
-    }
 
     @Override
     public boolean hasLocks() {

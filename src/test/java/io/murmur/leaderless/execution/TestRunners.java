@@ -1,17 +1,14 @@
 package io.murmur.leaderless.execution;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
-import io.murmur.resp.CommandTable;
 import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Objects;
 import java.util.SplittableRandom;
@@ -23,27 +20,18 @@ public final class TestRunners {
     public static final int VALUE_BYTES_MAX = 1 << 20;
 
     private static final WorkLimits LIMITS = new WorkLimits(1_000, 1_000_000, 16 << 20);
-    private static final CommandTable TABLE = readTable();
 
     private TestRunners() {}
-
-    private static CommandTable readTable() {
-        try {
-            return Users.readCommands();
-        } catch (IOException unreadable) {
-            throw new UncheckedIOException(unreadable);
-        }
-    }
 
     public static EngineRunner create(Safeguards safeguards) {
         return create(safeguards, () -> 0);
     }
 
     public static EngineRunner create(Safeguards safeguards, LongSupplier nanos) {
-        Engine engine = new Engine(VALUE_BYTES_MAX, new ScriptCommands(TABLE, LIMITS));
+        Engine engine = new Engine(VALUE_BYTES_MAX, new ScriptCommands(KnownCommands.TABLE, LIMITS));
         return new EngineRunner(new EngineRunner.Dependencies(
                 engine,
-                TABLE,
+                KnownCommands.TABLE,
                 CommandEnvironment.STANDALONE,
                 VALUE_BYTES_MAX,
                 LIMITS.millis(),
@@ -60,8 +48,11 @@ public final class TestRunners {
     /// Returns the keys of these commands in database 0, without duplicates.
     public static List<Key> keysOf(List<Request> commands) {
         return commands.stream()
-                .flatMap(command ->
-                        Objects.requireNonNull(TABLE.find(command.bytesAt(0))).keys().positionsIn(command).stream()
+                .flatMap(
+                        command -> Objects.requireNonNull(KnownCommands.TABLE.find(command.bytesAt(0)))
+                                .keys()
+                                .positionsIn(command)
+                                .stream()
                                 .map(index -> Key.ofOwned(command.bytesAt(index))))
                 .distinct()
                 .toList();

@@ -1,5 +1,6 @@
 package io.murmur.sim.execution;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.engine.Engine;
 import io.murmur.engine.keyspace.CommandEnvironment;
 import io.murmur.engine.keyspace.WorkLimits;
@@ -7,7 +8,6 @@ import io.murmur.leaderless.execution.EngineRunner;
 import io.murmur.leaderless.value.change.CommandRunner;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
-import io.murmur.resp.CommandTables;
 import io.murmur.script.ScriptCommands;
 import io.murmur.sim.World;
 import java.util.ArrayList;
@@ -58,10 +58,11 @@ public final class Workload {
         this.commands = new Commands(world, random, keys, setsExpiries);
         this.plainPercent = 25 * random.nextInt(3);
         this.stallPercent = random.nextInt(3) == 0 ? 8 : 0;
-        var engine = new Engine(VALUE_BYTES_MAX, new ScriptCommands(CommandTables.ALL, WorkLimits.DEFAULT), safeguards);
+        var engine =
+                new Engine(VALUE_BYTES_MAX, new ScriptCommands(KnownCommands.TABLE, WorkLimits.DEFAULT), safeguards);
         this.runner = new EngineRunner(new EngineRunner.Dependencies(
                 engine,
-                CommandTables.ALL,
+                KnownCommands.TABLE,
                 CommandEnvironment.STANDALONE,
                 VALUE_BYTES_MAX,
                 2 * STALL_MILLIS - 1,

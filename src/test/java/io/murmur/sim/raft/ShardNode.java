@@ -1,5 +1,6 @@
 package io.murmur.sim.raft;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.bytes.BytesReader;
 import io.murmur.capacity.NamespaceCapacity;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
@@ -28,7 +29,6 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.CommandTable;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.script.ScriptCommands;
@@ -72,7 +72,7 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
     /// The slowest pace per byte. Records are tiny, so it is far slower than that of a real node.
     private static final int PACE_NANOS_MAX = 80_000;
 
-    private static final CommandTable COMMANDS = CommandTables.ALL;
+    private static final CommandTable COMMANDS = KnownCommands.TABLE;
     /// Paxos settings with short pages and early purges, so that a run has many of both.
     private static final PaxosSettings PAXOS = new PaxosSettings(40, 300, 4);
 

@@ -1,6 +1,6 @@
 package io.murmur.backup.migrate.follow;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.migrate.source.ReplicationLink;
@@ -67,7 +67,7 @@ public final class Follower {
             boolean isOnlySource)
             throws CommandFailed, InterruptedException, IOException {
         this.link = link;
-        this.stream = new ChangeStream(link, database, Users.readCommands(), destination);
+        this.stream = new ChangeStream(link, database, KnownCommands.TABLE, destination);
         this.source = new SourceKeys(link.server());
         this.destination = destination;
         this.libraries = libraries;

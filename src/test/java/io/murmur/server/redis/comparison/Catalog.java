@@ -1,7 +1,7 @@
 package io.murmur.server.redis.comparison;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTables;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import java.io.IOException;
@@ -49,7 +49,7 @@ record Catalog(List<Syntax> commands, Samples samples, Map<String, Syntax> older
 
     /// Returns whether any kind of namespace serves a command. Every container has the subcommand `HELP`.
     static boolean isServed(Syntax command) {
-        CommandFacts facts = CommandTables.ALL.find(command.name().replaceAll(" HELP$", ""));
+        CommandFacts facts = KnownCommands.TABLE.find(command.name().replaceAll(" HELP$", ""));
         return facts != null && facts.isServed();
     }
 

@@ -1,7 +1,7 @@
 package io.murmur.server.redis.comparison;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Request;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.command.CommandKeys;
@@ -211,7 +211,7 @@ record Trial(Variant variant, Placement placement, Way way, RespVersion protocol
     }
 
     private List<Integer> keyPositions() {
-        CommandFacts facts = CommandTables.ALL.find(variant.command().name());
+        CommandFacts facts = KnownCommands.TABLE.find(variant.command().name());
         Request request = Request.of(variant.words().toArray(String[]::new));
         return facts != null && facts.acceptsArgumentCount(request.size())
                 ? CommandKeys.positionsOf(facts, request)

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.access.Users;
+import io.murmur.access.KnownCommands;
 import io.murmur.cluster.load.DelayScale;
 import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.load.Tally;
@@ -22,7 +22,6 @@ import io.murmur.resp.Request;
 import io.murmur.server.redis.cluster.ServerMode;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.fixture.MutableView;
-import java.io.IOException;
 import java.time.InstantSource;
 import java.util.List;
 import java.util.Map;
@@ -37,7 +36,7 @@ final class CommandSamplerTest {
     private static final Namespaces NAMESPACES =
             new Namespaces(TestNamespace.active("default", 2, 2), List.of(TestNamespace.active("carts", 2, 2)));
 
-    private final CommandTable commands;
+    private final CommandTable commands = KnownCommands.TABLE;
     private final CommandSampler sampler = new CommandSampler(
             NAMESPACES,
             new SlowLog(
@@ -45,10 +44,6 @@ final class CommandSamplerTest {
                     InstantSource.system(),
                     new ShownClusterCache(new MutableView(0, List.of(0), new Partitions(4)), ServerMode.CLUSTER)),
             0);
-
-    CommandSamplerTest() throws IOException {
-        commands = Users.readCommands();
-    }
 
     /// Finishes a command, and returns whether it was sampled.
     private boolean finish(long nowNanos, long networkSeconds, String... words) {

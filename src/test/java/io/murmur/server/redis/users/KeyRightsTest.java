@@ -4,8 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTables;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
@@ -70,8 +70,8 @@ final class KeyRightsTest {
             assertEquals("OK", ask(redis, USER));
             assertEquals("OK", ask(murmur, USER));
             List<String> differences = new ArrayList<>();
-            for (CommandFacts facts : CommandTables.ALL.all()) {
-                if (facts.isServed() && !CommandTables.ALL.isContainer(facts) && names.test(facts.name())) {
+            for (CommandFacts facts : KnownCommands.TABLE.all()) {
+                if (facts.isServed() && !KnownCommands.TABLE.isContainer(facts) && names.test(facts.name())) {
                     compare(facts, redis, murmur, differences);
                 }
             }
