@@ -19,6 +19,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Runs `murmur node` as a process, and checks its output and exit codes.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class NodeProcessTest {
 
     @TempDir

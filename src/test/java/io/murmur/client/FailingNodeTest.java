@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.reply.Reply;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -97,6 +98,7 @@ final class FailingNodeTest {
 
     /// The silent connection stays open, and the node replies to health checks on another connection.
     @Test
+    @Full
     void cachedValueIsNotUsedAfterItsConnectionGoesSilent() throws Exception {
         Set<Thread> silent = ConcurrentHashMap.newKeySet();
         CompletableFuture<String> end = new CompletableFuture<>();

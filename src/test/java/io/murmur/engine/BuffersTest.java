@@ -41,7 +41,7 @@ final class BuffersTest {
     }
 
     static LongStream seeds() {
-        return Seeds.of(4, 40).stream();
+        return Seeds.of(1, 40).stream();
     }
 
     @ParameterizedTest
@@ -125,6 +125,7 @@ final class BuffersTest {
     }
 
     @Test
+    @Full
     void bulkLoadWritesAThirdOfTheRowsAndHasTheSameContentAndSize() {
         MemoryKeys unbuffered = new MemoryKeys();
         unbuffered.correctCounts(false);

@@ -43,7 +43,7 @@ import org.opentest4j.AssertionFailedError;
 final class RedisRepliesTest {
 
     /// The default tier runs twelve seeds, so that each family of commands is the main one of some seed.
-    private static final int COMMANDS = Integer.getInteger("murmur.commands", Tier.choose(6_000, 20_000));
+    private static final int COMMANDS = Integer.getInteger("murmur.commands", Tier.choose(3_000, 20_000));
 
     private static final int COMMANDS_PER_SEED = 500;
     private static final Pattern KEY =

@@ -43,6 +43,7 @@ final class ArchiveIT {
     }
 
     @Test
+    @Full
     void checksAConfigurationThatIncludesAProfile() throws Exception {
         Path file = Files.writeString(folder.resolve("murmur.conf"), """
             include required(file("%s"))
@@ -59,6 +60,7 @@ final class ArchiveIT {
     }
 
     @Test
+    @Full
     void resolvesIncludesOfFileGivenWithoutDirectory() throws Exception {
         Files.writeString(folder.resolve("name.conf"), "murmur.node.name = included");
         Files.writeString(folder.resolve("murmur.conf"), "include \"name.conf\"");

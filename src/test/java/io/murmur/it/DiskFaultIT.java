@@ -23,6 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Tests what clients and the operator see when the disk of a running node fails.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(1)
+@Full
 final class DiskFaultIT {
 
     private static final int EIO = 5;

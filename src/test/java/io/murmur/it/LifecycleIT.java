@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
+import io.murmur.testing.Full;
 import io.murmur.testing.InstalledTool;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -89,6 +90,7 @@ final class LifecycleIT {
     }
 
     @Test
+    @Full
     void nodeWithoutPeersReportsWhyItIsNotReady() throws Exception {
         SingleNode node = SingleNode.of(folder.resolve("data"), 3);
         Process process = nodes.start("alone", nodes.configure("alone", node));

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import io.murmur.testing.Full;
 import io.murmur.transport.tls.CertificateAuthority;
 import io.murmur.transport.tls.OwnKey;
 import java.io.IOException;
@@ -76,6 +77,7 @@ final class ChartSecretsTest {
     }
 
     @Test
+    @Full
     void usesTheSecretsOfAJobThatWasFaster() throws IOException {
         Release release = render("");
         Release other = SecretsJob.install(release, folder);
@@ -90,6 +92,7 @@ final class ChartSecretsTest {
     }
 
     @Test
+    @Full
     void refusesValuesThatContradictTheSecrets() throws IOException {
         job("").complete(folder);
         assertRefused(job("auth: {password: another}"), "auth.password differs");
@@ -97,6 +100,7 @@ final class ChartSecretsTest {
     }
 
     @Test
+    @Full
     void createsNoAuthorityThatRunningNodesWouldDistrust() throws IOException {
         objects.put(
                 "StatefulSet/murmur",

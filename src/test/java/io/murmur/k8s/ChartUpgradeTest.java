@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.JsonObject;
+import io.murmur.testing.Full;
 import io.murmur.watch.CertificateWatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -58,6 +59,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void issuesNewCertificatesWithTheSameAuthority() throws Exception {
         Release first = installWithSecrets();
         Release renamed = helm.render("tls: {extraNames: [db.example.org]}");
@@ -75,6 +77,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void keepsItsStorageClassesRegistryAndPublishedPorts() throws IOException {
         install(3);
         kubernetes.add("""
@@ -100,6 +103,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void keepsItsStorageClassAndRegistryWhileItsStatefulSetIsDeleted() throws IOException {
         install(3);
         kubernetes.objects().remove(NODES);
@@ -116,6 +120,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void upgradesAClusterThatIsDownUnlessNodesMustLeave() throws IOException {
         install(4);
         assertFalse(helm.render("nodes: 4").arguments(PREPARE).contains(ALLOW_DOWN));
@@ -153,6 +158,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void stopsNoSecondPod() throws IOException {
         install(3);
         addPods(1, "False");
@@ -166,6 +172,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void keepsPodsThatWereAddedByHand() throws IOException {
         install(3);
         nodes().getAsJsonObject("spec").addProperty("replicas", 5);
@@ -174,6 +181,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void explainsFieldsThatCannotChange() throws IOException {
         install(3);
         assertRefused(
@@ -245,6 +253,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void singleNodeCannotGrow() throws IOException {
         helm.render("{nodes: 1, hooks: {enabled: false}}");
         install(1);
@@ -262,6 +271,7 @@ final class ChartUpgradeTest {
     }
 
     @Test
+    @Full
     void clusterCannotShrinkToASingleNode() throws IOException {
         install(3);
         assertRefused("nodes: 1", "cannot shrink to a single node");

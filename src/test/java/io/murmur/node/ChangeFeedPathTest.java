@@ -28,6 +28,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
@@ -413,6 +414,7 @@ final class ChangeFeedPathTest {
     }
 
     @Test
+    @Full
     void followerMakesANewBackupAfterAGapAndPruneKeepsWhatThatNeeds() throws Exception {
         backup("follow", "gap", "--once");
         ask("SET small:lost 1");

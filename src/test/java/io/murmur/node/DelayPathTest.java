@@ -15,6 +15,7 @@ import io.murmur.machine.trace.OperationTrace;
 import io.murmur.machine.trace.RemoteCallReport;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -84,6 +85,7 @@ class DelayPathTest {
     }
 
     @Test
+    @Full
     void attributesBusyDiskOfOtherNodeToItsQueue() throws Exception {
         trio.isolate(2);
         trio.occupyDisk(1, SLOW_MILLIS);
@@ -93,6 +95,7 @@ class DelayPathTest {
     }
 
     @Test
+    @Full
     void attributesBusyCoordinatorToCoordinator() throws Exception {
         trio.occupyCoordinator(0, put("a"), SLOW_MILLIS);
         OperationTrace trace = trio.follow(0, put("b"));

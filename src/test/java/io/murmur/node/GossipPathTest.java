@@ -13,6 +13,7 @@ import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.util.Objects;
 import java.util.function.Predicate;
@@ -68,6 +69,7 @@ final class GossipPathTest {
     }
 
     @Test
+    @Full
     void equalReplicasReportEqualDigests() {
         awaitThat(0, 0, _ -> true);
         long empty = reportOf(0, 0).condition().clocksDigest();

@@ -100,8 +100,8 @@ final class LargeCollectionPathTest {
                     .assertIs(0, "Restored");
             assertEquals(content, ask(nodes, 1, "active:", READS));
             renamesConserveCounts(nodes);
-            renameTakesWholeWriteAtLaggingReplica(nodes, 2);
             if (Tier.isFull()) {
+                renameTakesWholeWriteAtLaggingReplica(nodes, 2);
                 renameTakesWholeWriteAtLaggingReplica(nodes, 3);
             }
             assertEquals(List.of(), nodes.stops);

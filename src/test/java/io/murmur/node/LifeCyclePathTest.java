@@ -8,6 +8,7 @@ import io.murmur.cli.outages.OutagesCommand;
 import io.murmur.cli.status.StatusCommand;
 import io.murmur.client.MurmurClient;
 import io.murmur.testing.Full;
+import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -71,7 +72,9 @@ class LifeCyclePathTest {
             String outages = nodes.run(new OutagesCommand(Map.of()), 2, "").output();
             assertTrue(outages.contains("n1 (planned stop)") && !outages.contains("n4 (planned stop)"), outages);
 
-            founderWithEmptyDiskIsContactedAfterItHasLeft(nodes);
+            if (Tier.isFull()) {
+                founderWithEmptyDiskIsContactedAfterItHasLeft(nodes);
+            }
         }
     }
 

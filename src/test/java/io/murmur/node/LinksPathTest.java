@@ -260,6 +260,7 @@ final class LinksPathTest {
     }
 
     @Test
+    @Full
     void refusalsNameTheirCause(@TempDir Path folder) throws Exception {
         String users = """
             murmur.access.users {

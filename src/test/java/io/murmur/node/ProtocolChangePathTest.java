@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AutoClose;
@@ -91,6 +92,7 @@ final class ProtocolChangePathTest {
     }
 
     @Test
+    @Full
     void keepsAKeyThatIsWrittenBetweenDraftAndCommit() throws Exception {
         assertSays("Draft: namespace default", "namespace default protocol=raft");
         assertSays("the draft has another change", "namespace default protocol=active");

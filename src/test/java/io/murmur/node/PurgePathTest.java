@@ -24,6 +24,7 @@ import io.murmur.storage.DataDirectories;
 import io.murmur.storage.DataDirectory;
 import io.murmur.storage.Directories;
 import io.murmur.storage.Opening;
+import io.murmur.testing.Full;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AutoClose;
@@ -99,6 +100,7 @@ final class PurgePathTest {
     }
 
     @Test
+    @Full
     void countsEachExpiredKeyOnce() throws Exception {
         for (int number = 0; number < KEYS; number++) {
             put(number % 3, key(number), Value.of("v"));
@@ -138,6 +140,7 @@ final class PurgePathTest {
     /// A client reads a value that only one node holds, and deletes it through another node. Then the first node
     /// loses its data directory. The delete now refers to an event that no replica has.
     @Test
+    @Full
     void purgesDeletesThatReferToLostEvents() throws Exception {
         Key key = key(0);
         trio.mute(0);
@@ -171,6 +174,7 @@ final class PurgePathTest {
 
     /// The node finds deletes from before its start in the index.
     @Test
+    @Full
     void purgesDeletesFromBeforeStart() throws Exception {
         trio.close();
         trio = new ThreeNodes(folder.resolve("other"), ReplicationLimits.DEFAULT);

@@ -108,6 +108,7 @@ final class RestartPathTest {
     }
 
     @Test
+    @Full
     void restoredSingleNodeServesEveryNamespace() throws Exception {
         form(1);
         nodes.stop(1);

@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// - `BootstrapAdviceTest` covers the messages of nodes that have no cluster yet.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
+@Full
 final class RunningNodesAdviceTest {
 
     @TempDir

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -24,7 +25,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class RunsPathTest {
 
     private static final int CLIENTS = 9;
-    private static final int KEYS = 150;
+    private static final int KEYS = Tier.choose(40, 150);
 
     /// A command and its reply. In both, `#` is the number of a key, and `@` the prefix of the client.
     private record Step(String command, String reply) {}

@@ -16,6 +16,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -112,6 +113,7 @@ final class ScanPathTest {
     /// If the first replica does not reply, the page is requested from the other replica. If neither replies, the
     /// page fails.
     @Test
+    @Full
     void queriesOtherReplicaWhenFirstDoesNotReply() {
         for (int number = 0; number < 20; number++) {
             write(number % 3, number, "v");

@@ -49,6 +49,7 @@ final class ScrubPathTest {
     /// Scrubbing corrects the Merkle tree to match the rows on disk. Anti-entropy exchanges then notice the missing
     /// row and fetch it. The correction of the tree is written to the journal.
     @Test
+    @Full
     void restoresRowLostWithItsIndexRow() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);
         trio.loseRows(2, VICTIM);
@@ -113,6 +114,7 @@ final class ScrubPathTest {
     }
 
     @Test
+    @Full
     void readsAllRowsRepeatedly() throws Exception {
         await("all rows are read twice", () -> trio.scrub(0).rows() >= 2L * KEYS);
         assertTrue(trio.scrub(0).bytes() > 0);

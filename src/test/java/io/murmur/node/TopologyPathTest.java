@@ -54,6 +54,7 @@ final class TopologyPathTest {
     }
 
     @Test
+    @Full
     void reportsNoMasterDuringShutdown() throws Exception {
         try (OperatedNodes nodes = new OperatedNodes(folder)) {
             nodes.configure(1, 1, """

@@ -107,6 +107,7 @@ final class VerifyPathTest {
 
     /// A missing object must not be mistaken for a key that was never written.
     @Test
+    @Full
     void failsReadOfMissingObject() throws Exception {
         trio.loseObject(2, VICTIM);
         trio.isolate(0);

@@ -64,6 +64,7 @@ final class ShardTest {
 
     /// The test writes enough for several log segments, so that some are released.
     @Test
+    @Full
     void keepsAcknowledgedWritesWhenAllNodesAreKilled() {
         try (ThreeShards shards = new ThreeShards(folder)) {
             for (int round = 0; round < 3; round++) {

@@ -13,6 +13,6 @@ class FallbackSimulationTest {
 
     @Test
     void keepsGuaranteesThroughRepeatedOutages() {
-        LeaderlessSeeds.check(Seeds.of(12, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(5, 60), seed -> Simulation.runWithOutages(seed, Safeguards.ALL), MINIMUMS);
     }
 }

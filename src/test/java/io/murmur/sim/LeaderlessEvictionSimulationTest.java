@@ -40,7 +40,7 @@ class LeaderlessEvictionSimulationTest {
 
     @Test
     void keepsGuaranteesWhileKeysAreEvicted() {
-        LeaderlessSeeds.check(Seeds.of(60, 120), seed -> Simulation.runWithEviction(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(30, 120), seed -> Simulation.runWithEviction(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test

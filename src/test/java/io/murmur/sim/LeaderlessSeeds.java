@@ -19,7 +19,7 @@ import java.util.stream.LongStream;
 /// `-Dmurmur.seeds` and `-Dmurmur.from` choose another range, and `-Dmurmur.seed` replays one seed. The minimums are
 /// proportional to the number of seeds, and rounded up.
 enum LeaderlessSeeds {
-    WITHOUT_MOVES(200, 1000),
+    WITHOUT_MOVES(80, 1000),
     WITH_MOVES(12, 60);
 
     /// The counter of the moves that reached their joint stage.

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
@@ -42,7 +43,7 @@ class LinkedSimulationTest {
 
     @Test
     void regionsAgreeAndKeepTheirWrites() {
-        Seeds seeds = Seeds.of(12, 150);
+        Seeds seeds = Seeds.of(6, 150);
         List<LinkedRun.Result> results = SeedPool.get(() -> World.halfWithRuns(seeds)
                 .parallel()
                 .mapToObj(seed -> LinkedRun.run(seed, Safeguards.ALL))
@@ -64,6 +65,7 @@ class LinkedSimulationTest {
     @ParameterizedTest
     @CsvSource({"PURGE_ASKS_LINKED, 3", "COPY_BEFORE_SERVING, 1", "SESSION_WAITS_FOR_LINK, 2", "CONVERT_UNLINKED, 1451"
     })
+    @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
         assertEquals(
                 List.of(),

@@ -8,6 +8,7 @@ import io.murmur.machine.Safeguards;
 import io.murmur.sim.raft.RaftResult;
 import io.murmur.sim.raft.RaftSeeds;
 import io.murmur.sim.raft.RaftSimulation;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,6 +73,7 @@ class MovesSimulationTest {
         "LEADERLESS, FETCH_FROM_REPLICAS, 65, a clock is adopted from a node without rows",
         "RAFT, COMMIT_WHILE_MOVING, 63, scylladb 5251: the state of consensus is left behind"
     })
+    @Full
     void detectsDisabledSafeguard(Kind kind, Safeguard off, long seed, String mistake) {
         assertAll(
                 mistake,

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import io.murmur.testing.Tier;
 import java.util.Map;
@@ -74,7 +75,7 @@ class ProgramSimulationTest {
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        LeaderlessSeeds.check(Seeds.of(50, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(25, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test
@@ -88,6 +89,7 @@ class ProgramSimulationTest {
     /// Each seed detects the missing safeguard.
     @ParameterizedTest
     @CsvSource({"READ_BEFORE_EXECUTING, 11", "RECORD_EFFECTS, 50", "FOLLOW_OWN_WRITES, 25", "EXECUTE_ONCE, 77"})
+    @Full
     void detectsDisabledSafeguard(Safeguard off, long seed) {
         PinnedSeed.assertNeeds(
                 off,

@@ -35,7 +35,7 @@ class RowsSimulationTest {
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        LeaderlessSeeds.check(Seeds.of(60, 300), seed -> Simulation.runWithRows(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(25, 300), seed -> Simulation.runWithRows(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test

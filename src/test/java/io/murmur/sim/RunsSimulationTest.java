@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import java.util.stream.LongStream;
@@ -21,13 +22,14 @@ class RunsSimulationTest {
     @Test
     void keepsGuaranteesUnderFaults() {
         LeaderlessSeeds.check(
-                Seeds.of(40, 400),
+                Seeds.of(20, 400),
                 seed -> Simulation.run(World.RUN_SEEDS + seed % World.RUN_SEEDS, Safeguards.ALL),
                 Map.of("runs.ofOneKey", 10_000L, "runs.ofSeveralKeys", 100L));
     }
 
     @ParameterizedTest
     @EnumSource(names = {"LEAVE_RUN_ON_DIFFERENCE", "ADOPT_EVENT_OF_RUN", "ANSWER_AFTER_W", "ANSWER_AFTER_SYNC"})
+    @Full
     void detectsDisabledSafeguard(Safeguard off) {
         assertTrue(LongStream.range(World.RUN_SEEDS, World.RUN_SEEDS + 200)
                 .anyMatch(seed -> !Simulation.run(seed, Safeguards.without(off))

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.murmur.storage.backup.Manifest;
 import io.murmur.storage.rocks.LogAudit;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -85,6 +86,7 @@ class RefusalAdviceTest {
 
     @ParameterizedTest
     @EnumSource
+    @Full
     void eachRemedyWorks(Trouble trouble) throws IOException {
         cause(trouble);
         String sentence = Objects.requireNonNull(refusal(data, false), "not refused");

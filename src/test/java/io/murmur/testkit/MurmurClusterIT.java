@@ -70,6 +70,7 @@ final class MurmurClusterIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
+    @Full
     void majorityRemainsUntilLastLinkIsCut() {
         CLUSTER.cut(1, 2);
         // The kit replaces a client that a test has closed.

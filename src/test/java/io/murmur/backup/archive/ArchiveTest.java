@@ -11,6 +11,7 @@ import io.murmur.backup.archive.store.Store;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
@@ -159,6 +160,7 @@ final class ArchiveTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
+    @Full
     void backupAfterDamagedOneIsIntact(int damagedChunk) throws IOException {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(2500, 1000);
         Manifest first = Backups.write(open(), keys, 1);

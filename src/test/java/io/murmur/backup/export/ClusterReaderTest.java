@@ -15,6 +15,7 @@ import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
+import io.murmur.testing.Full;
 import io.murmur.tool.CommandFailed;
 import io.murmur.transport.redis.Resp;
 import java.io.IOException;
@@ -99,6 +100,7 @@ final class ClusterReaderTest {
     private Path folder = Path.of("");
 
     @Test
+    @Full
     void readsGroupAtOnePointInTimeAndRestartsIfCutIsLost() throws Exception {
         try (OperatedNodes node = Targets.start(folder)) {
             TargetCluster cluster = Targets.cluster(node.plainPort(1));

@@ -20,6 +20,7 @@ import io.murmur.cli.status.StatusCommand;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.RedisConnection;
 import io.murmur.transport.redis.RedisLogin;
@@ -49,6 +50,7 @@ import picocli.CommandLine;
 /// Tests backups that leave out namespaces, and restores into limits that `murmur plan` has set on a real node. Also
 /// tests the lines that these commands and flushes leave in the audit log.
 @Timeout(120)
+@Full
 final class LimitedBackupTest {
 
     @TempDir

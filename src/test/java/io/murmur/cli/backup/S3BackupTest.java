@@ -13,6 +13,7 @@ import io.murmur.backup.load.Targets;
 import io.murmur.cli.command.ErrorMessages;
 import io.murmur.cli.restore.RestoreCommand;
 import io.murmur.node.OperatedNodes;
+import io.murmur.testing.Full;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
@@ -153,6 +154,7 @@ final class S3BackupTest {
     }
 
     @Test
+    @Full
     void undoesAFlushFromTheFeedInABucket() throws Exception {
         useFixedKeys();
         try (OperatedNodes node = Targets.start(directory.resolve("node"), "murmur.namespaces.default.changes = 1h")) {

@@ -320,6 +320,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void needsToListFunctionsOnlyIfTheyChange() throws IOException {
         send(redis, "ACL SETUSER reader on >p ~* +@all -function");
         load(redis, "a", "f", 1);
@@ -551,6 +552,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void failsIfKeysDifferOrRedisIsWrittenAfterTheCutOver() throws IOException {
         murmurImport()
                 .at("Loaded", () -> send(murmur, "SET number 0\nDEL set\nPERSIST text\nSET surplus 1"))

@@ -28,6 +28,7 @@ import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
+import io.murmur.testing.Full;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -152,6 +153,7 @@ class LargeCollectionTest {
     }
 
     @Test
+    @Full
     void removingACountOfAReleasedCollectionReadsFewRows() {
         var released = new RowLane(3, RowLimits.above(0), Safeguards.ALL);
         IntStream.range(0, 1_000).forEach(number -> released.run("ZINCRBY k 1 m" + number));

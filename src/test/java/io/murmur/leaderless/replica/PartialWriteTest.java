@@ -310,7 +310,7 @@ class PartialWriteTest {
     void fieldsOfAGroupAreEqualInEveryRead(boolean isPassive) {
         Key key = isPassive ? PASSIVE : ACTIVE;
         int served = 0;
-        Seeds seeds = Seeds.of(40, 2_000);
+        Seeds seeds = Seeds.of(15, 2_000);
         for (long seed = seeds.first(); seed < seeds.first() + seeds.count(); seed++) {
             var random = new SplittableRandom(seed);
             var limits = new RowLimits(1 + random.nextInt(5), 4, 0);

@@ -57,7 +57,7 @@ final class MessagesPageTest {
     void pageMatchesProgramMessages() throws IOException {
         String page = Files.readString(PAGE);
         List<String> quoted = decided(page, Files.readString(SELF_EXPLANATORY));
-        PrintedMessages program = new PrintedMessages(SourceTrees.ofRepository());
+        PrintedMessages program = new PrintedMessages(SourceTrees.ofServer());
         assertTrue(quotedIn(page).size() > 50, page);
         assertEquals(List.of(), invented(quoted, program), "not printed by the program");
         assertEquals(List.of(), missing(quoted, program), "add to " + PAGE + " or " + SELF_EXPLANATORY);

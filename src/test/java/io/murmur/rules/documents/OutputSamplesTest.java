@@ -49,7 +49,7 @@ final class OutputSamplesTest {
 
     @Test
     void samplesMatchProgramOutput() throws IOException {
-        PrintedMessages program = new PrintedMessages(SourceTrees.ofRepository());
+        PrintedMessages program = new PrintedMessages(SourceTrees.ofServer());
         for (String name : List.of("operate/operations", "operate/recovery", "develop/databases")) {
             String page = Files.readString(Path.of("src/docs/" + name + ".md"));
             assertFalse(page.lines().allMatch(line -> headIn(line).isEmpty()), name);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import io.murmur.testing.Scripts;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -201,6 +202,7 @@ final class LauncherTest {
                 "a user/Library/Java/JavaVirtualMachines/openjdk-25/Contents/Home",
                 "a user/.jdks/openjdk-25"
             })
+    @Full
     void findsJdkWhereInstallersPutIt(String directory) throws Exception {
         Path launcher = home.resolve("bin/murmur");
         Scripts.write(

@@ -24,8 +24,8 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Checks that the linter (Error Prone) finds nothing in the [RecentFiles], and that the null checks (NullAway) find
-/// nothing in the server, the client and the examples. Null checks always cover all of those, because a changed
-/// annotation affects other files.
+/// nothing in the server, the client and the examples. A changed annotation affects other files, so null checks also
+/// cover the files that mention a recent one.
 ///
 /// One process lints each file once, beside the other tests. The checks take several times as long as compiling. As a
 /// part of each compilation, they would leave the other cores idle and delay every run of a single test.
@@ -117,7 +117,11 @@ final class LinterTest {
                 "older",
                 FAULTY,
                 options("-XepDisableAllChecks -Xep:NullAway:WARN"),
-                isRecent.negate().and(LinterTest::isOfServer)));
+                RecentFiles.mentioning(
+                        isRecent,
+                        SourceTrees.files().stream()
+                                .filter(LinterTest::isOfServer)
+                                .toList())));
         command.add(prepare("client", FAULTY_17, asJava17, file -> !isOfServer(file) && !SourceTrees.isTest(file)));
         command.add(prepare("tests", FAULTY, options("-Xep:NullAway:OFF"), isRecent.and(SourceTrees::isTest)));
 

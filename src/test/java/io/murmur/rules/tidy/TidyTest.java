@@ -3,8 +3,10 @@ package io.murmur.rules.tidy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import io.murmur.rules.tree.RecentFiles;
 import io.murmur.rules.tree.SourceTree;
 import io.murmur.rules.tree.SourceTrees;
+import java.io.IOException;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -12,7 +14,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/// Checks every source file of the repository. If a check fails, fix the file that it names.
+/// Checks the [RecentFiles] and the descriptions of all packages. If a check fails, fix the file that it names.
 ///
 /// The checks run one after the other: they share a compiler, which parses comments on demand and is not thread-safe.
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -20,7 +22,11 @@ final class TidyTest {
 
     /// The parsed sources. The field is not static, because the syntax trees would stay in the heap during all
     /// later tests.
-    private final List<SourceTree> sources = SourceTrees.ofRepository();
+    private final List<SourceTree> sources;
+
+    TidyTest() throws IOException {
+        sources = SourceTrees.ofRepository(RecentFiles.ofTier().or(file -> file.endsWith("package-info.java")));
+    }
 
     static Stream<Check> checks() {
         return Stream.of(

@@ -5,16 +5,20 @@ import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
 /// Selects the sources that the formatter and the linter check. Both judge a file almost entirely by its own text, so
 /// the default tier checks only the files that differ from a commit in which `-Pfull` has checked all of them.
 public final class RecentFiles {
 
     private static final Path CHECKED_COMMIT = Path.of("src", "test", "resources", "linted-commit.txt");
+    private static final Pattern TYPE_NAME = Pattern.compile("\\b[A-Z]\\w*");
 
     private RecentFiles() {}
 
@@ -23,6 +27,25 @@ public final class RecentFiles {
         return Tier.isFull()
                 ? _ -> true
                 : find(Path.of("."), Files.readString(CHECKED_COMMIT).strip());
+    }
+
+    /// Accepts the other files of `all` that mention the name of a recent one. A change can affect their null checks.
+    public static Predicate<Path> mentioning(Predicate<Path> isRecent, List<Path> all) throws IOException {
+        Set<String> names = all.stream()
+                .filter(isRecent)
+                .map(file -> file.getFileName().toString().replace(".java", ""))
+                .collect(Collectors.toSet());
+        Set<Path> found = new HashSet<>();
+        for (Path file : all) {
+            if (!isRecent.test(file)
+                    && TYPE_NAME
+                            .matcher(Files.readString(file))
+                            .results()
+                            .anyMatch(name -> names.contains(name.group()))) {
+                found.add(file);
+            }
+        }
+        return found::contains;
     }
 
     /// Accepts the Java files that differ from a commit. Accepts every file if Git or that commit is missing.

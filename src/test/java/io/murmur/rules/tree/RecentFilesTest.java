@@ -42,6 +42,20 @@ final class RecentFilesTest {
         assertEquals("ABCDEF", selected("HEAD"));
     }
 
+    @Test
+    void findsTheFilesThatMentionARecentOne() throws IOException {
+        write(List.of("Changed"), "class Changed {}");
+        write(List.of("Caller"), "int size = Changed.size();");
+        write(List.of("Other"), "ChangedKeys keys; Caller caller;");
+        List<Path> all = Stream.of("Changed", "Caller", "Other")
+                .map(name -> root.resolve("src").resolve(name + ".java"))
+                .toList();
+
+        Predicate<Path> mentions = RecentFiles.mentioning(all.getFirst()::equals, all);
+
+        assertEquals(List.of(all.get(1)), all.stream().filter(mentions).toList());
+    }
+
     private String selected(String commit) throws IOException {
         Predicate<Path> isRecent = RecentFiles.find(root, commit);
         return Stream.of("A", "B", "C", "D", "E", "F")

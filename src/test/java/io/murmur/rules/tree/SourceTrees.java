@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import javax.tools.DiagnosticCollector;
 import javax.tools.JavaCompiler;
@@ -47,8 +48,13 @@ public final class SourceTrees {
         return PRODUCT.stream().noneMatch(file::startsWith);
     }
 
-    public static List<SourceTree> ofRepository() {
-        return parse(files().stream().map(SourceTrees::read).toList());
+    /// Parses the files of the repository that `isWanted` accepts.
+    public static List<SourceTree> ofRepository(Predicate<Path> isWanted) {
+        return parse(files().stream().filter(isWanted).map(SourceTrees::read).toList());
+    }
+
+    public static List<SourceTree> ofServer() {
+        return ofRepository(file -> file.startsWith(SERVER));
     }
 
     /// Parses `text` as the file `path`.

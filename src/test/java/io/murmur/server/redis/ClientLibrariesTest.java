@@ -144,6 +144,7 @@ class ClientLibrariesTest {
     }
 
     @Test
+    @Full
     void redisBenchmarkRunsUnmodified() throws Exception {
         InstalledTool benchmark = InstalledTool.find("redis-benchmark");
         try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), ServerFixture.memory(), 3)) {

@@ -12,6 +12,7 @@ import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.ServerTls;
@@ -148,6 +149,7 @@ final class EncryptedLimitsTest {
     }
 
     @Test
+    @Full
     void sendsAllRepliesToClientThatReadsLate() throws IOException {
         try (TlsServer server = new TlsServer(folder, TlsMode.REQUIRED, TlsMode.OFF, tight(60_000));
                 RawClient client = server.connect()) {

@@ -101,6 +101,7 @@ final class DiskWatchTest {
     }
 
     @Test
+    @Full
     void logReusesSegmentsWhenDiskIsFull() {
         shards.setRoomForSegments(0, false);
         // Small records fill the log long before the rows are worth a flush.
@@ -259,6 +260,7 @@ final class DiskWatchTest {
     }
 
     @Test
+    @Full
     void othersAnswerForCorruptRowAndEarlierDamageIsKept() throws IOException {
         Files.createDirectory(aside(0));
         corrupt(0);
@@ -285,6 +287,7 @@ final class DiskWatchTest {
     }
 
     @Test
+    @Full
     void twoDamagedNodesKeepTheirFiles() throws IOException {
         shards.kill(2);
         corrupt(0);
@@ -308,6 +311,7 @@ final class DiskWatchTest {
     }
 
     @Test
+    @Full
     void keepsItsFilesWhileDamageHasStoppedAnotherNode() throws IOException {
         // Files from earlier damage keep the first node from repairing itself.
         Files.createDirectory(aside(0));

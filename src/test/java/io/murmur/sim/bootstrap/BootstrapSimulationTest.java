@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 class BootstrapSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(200, 2_000);
+    private static final Seeds SEEDS = Seeds.of(100, 2_000);
     private static final int SEEDS_TO_NOTICE = 100;
     private static final int SEEDS_TO_A_SECOND_CLUSTER = 1000;
 

@@ -18,25 +18,29 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /// Checks that a run of any simulator depends only on its seed, in every process. Also checks that a failed run
 /// prints the seed and the command that replays it.
 @Execution(ExecutionMode.CONCURRENT)
 class DeterminismTest {
 
-    private static final int SEEDS = Tier.choose(3, 15);
+    private static final int SEEDS = Tier.choose(2, 15);
     private static final long CHILD_MINUTES_MAX = 4;
     private static final List<String> HASHES = SeedHashes.of(SEEDS);
 
     @TempDir
     private Path folder;
 
+    static List<Integer> hashCodeGenerators() {
+        return Tier.choose(List.of(1), List.of(1, 2));
+    }
+
     /// The child process takes its identity hash codes from another generator (1: addresses, 2: a constant).
     /// The iteration order of the JDK's immutable sets and maps also differs, since each process draws it at
     /// its start.
     @ParameterizedTest
-    @ValueSource(ints = {1, 2})
+    @MethodSource("hashCodeGenerators")
     void runsSeedTheSameWayInAnotherProcess(int hashCodes) throws IOException, InterruptedException {
         Path hashes = folder.resolve("hashes");
         Path log = folder.resolve("log");

@@ -20,7 +20,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 class MembershipSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(100, 1_000);
+    private static final Seeds SEEDS = Seeds.of(40, 1_000);
 
     @Test
     void allViewsAreCorrectAfterFaults() {
@@ -55,7 +55,7 @@ class MembershipSimulationTest {
 
     @Test
     void cloneOfRunningNodeNeverServes() {
-        Seeds.of(40, 200).stream()
+        Seeds.of(20, 200).stream()
                 .mapToObj(seed -> MembershipSimulation.runWithClone(seed, Safeguards.ALL))
                 .filter(result -> !result.violations().isEmpty())
                 .findFirst()

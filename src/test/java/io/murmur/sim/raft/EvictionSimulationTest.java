@@ -20,7 +20,7 @@ final class EvictionSimulationTest {
     private static final int SEEDS_TO_NOTICE = 30;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(4, 8),
+            Seeds.of(2, 8),
             seed -> ShardSimulation.runWithEviction(seed, Safeguards.ALL),
             4,
             Map.of(
@@ -30,7 +30,7 @@ final class EvictionSimulationTest {
                     EvictionWorkload.RECOUNTS, 48L));
 
     private static final RaftSeeds PAXOS_SEEDS = new RaftSeeds(
-            Seeds.of(3, 8),
+            Seeds.of(2, 8),
             seed -> ShardSimulation.runWithPaxosEviction(seed, Safeguards.ALL),
             4,
             Map.of(EvictionWorkload.EVICTED, 250L, EvictionWorkload.KEPT, 1070L, EvictionWorkload.RECOUNTS, 48L));

@@ -19,7 +19,7 @@ final class ReadRunSimulationTest {
     private static final int SEEDS_TO_NOTICE = 20;
 
     private static final RaftSeeds SEEDS = new RaftSeeds(
-            Seeds.of(4, 8),
+            Seeds.of(2, 8),
             seed -> ShardSimulation.runWithReadRuns(seed, Safeguards.ALL),
             4,
             Map.of(ReadRunWorkload.ACCESSES, 6_000L, ReadRunWorkload.RUNS, 120L));

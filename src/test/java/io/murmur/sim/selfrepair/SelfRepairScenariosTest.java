@@ -26,6 +26,7 @@ import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.sim.World;
 import io.murmur.sim.selfrepair.RepairCluster.Options;
+import io.murmur.testing.Full;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
@@ -248,6 +249,7 @@ final class SelfRepairScenariosTest {
     }
 
     @Test
+    @Full
     void waitsBeforeTheLostNodesFillTheEpoch() {
         safeguards = Safeguards.without(Safeguard.REPAIR_FITS_INTO_FRAME);
         fillEpochWithLostNodes();

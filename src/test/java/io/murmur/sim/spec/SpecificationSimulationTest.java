@@ -42,7 +42,7 @@ class SpecificationSimulationTest {
     @Test
     void concurrentCommandsMergeAsSpecified() {
         check(
-                Seeds.of(25, FULL_SEEDS),
+                Seeds.of(12, FULL_SEEDS),
                 PartitionRun::run,
                 Map.of("G12", 2_000L, "G14", 25_000L),
                 List.of(

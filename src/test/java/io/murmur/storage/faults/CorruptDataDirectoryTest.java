@@ -24,6 +24,7 @@ import io.murmur.storage.rocks.Family;
 import io.murmur.storage.rocks.Keys;
 import io.murmur.storage.rocks.LogAudit;
 import io.murmur.storage.rocks.WriteOperations;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -70,6 +71,7 @@ class CorruptDataDirectoryTest {
     }
 
     @Test
+    @Full
     void neverReadsWrongDataFromCorruptTables() throws Exception {
         int noticed = 0;
         for (int seed = 0; seed < 60; seed++) {

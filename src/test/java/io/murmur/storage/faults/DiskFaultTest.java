@@ -102,6 +102,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Full
     void stopsWhenTheDiskFillsUpInsideTheLog() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, faults.environment())) {
@@ -130,6 +131,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Full
     void survivesShortWrites() throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         faults.set("path=" + data + " write_short=1");
@@ -144,6 +146,7 @@ class DiskFaultTest {
     }
 
     @Test
+    @Full
     void refusesADataDirectoryThatAnotherProcessUses() throws Exception {
         try (DataDirectoryProcess process = new DataDirectoryProcess(data, Map.of());
                 DataDirectoryProcess second = new DataDirectoryProcess(data, Map.of())) {

@@ -35,7 +35,7 @@ class RecordedPowerCutTest {
 
     private static final int STEPS = 400;
     private static final long SEED = Long.getLong("murmur.cuts.seed", 7);
-    private static final int CUTS = Integer.getInteger("murmur.cuts", Tier.choose(6, 30));
+    private static final int CUTS = Integer.getInteger("murmur.cuts", Tier.choose(3, 30));
 
     @TempDir
     private Path folder;

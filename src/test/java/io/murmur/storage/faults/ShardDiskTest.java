@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.shard.ShardWorkload;
 import io.murmur.storage.Directories;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -146,6 +147,7 @@ final class ShardDiskTest {
 
     @ParameterizedTest
     @MethodSource("faults")
+    @Full
     void endsWhenDiskFailsAndKeepsAcknowledgedSteps(String part, String fault) throws Exception {
         DiskFaults faults = new DiskFaults(folder);
         Process process = startUntilPause(1, faults.environment());

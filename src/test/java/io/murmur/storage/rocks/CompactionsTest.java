@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
@@ -75,6 +76,7 @@ final class CompactionsTest {
 
     /// Level 0 has seven files, which together do not fit. The deletions cover all files of the bottom level.
     @Test
+    @Full
     void freesSpaceIfNeitherLevelZeroNorTheOverlappedFilesFit(@TempDir Path folder)
             throws IOException, RocksDBException {
         NativeLibrary.load(folder);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.namespace.Retention;
@@ -12,7 +13,6 @@ import io.murmur.engine.stream.Effect;
 import io.murmur.engine.stream.FeedEntry;
 import io.murmur.machine.Value;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.server.redis.fixture.RaftServer;
@@ -86,7 +86,7 @@ final class FeedComparisonTest {
 
     /// The default tier takes the first variants of each command, and a sample of the others.
     private static List<Trial> trialsOf(Syntax command, Catalog catalog) throws IOException {
-        CommandFacts facts = CommandTables.ALL.find(command.name());
+        CommandFacts facts = KnownCommands.TABLE.find(command.name());
         if (facts == null
                 || !facts.flags().contains("write")
                 || !new Engine(1)

@@ -8,6 +8,7 @@ import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.RealRedis;
 import io.murmur.server.redis.fixture.RealRedis.Release;
+import io.murmur.testing.Tier;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,7 +23,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 /// Compares every command that a real Redis lists with a complete Murmur server that has one Raft group. Each
 /// difference must be in [RedisDifferences], and each rule of that list must explain a difference.
 ///
-/// The build runs every variant, but most of them in only one way. `-Dmurmur.compare=full` runs all ways.
+/// The full tier runs every variant, but most of them in only one way. `-Dmurmur.compare=full` runs all ways.
 /// `-Dmurmur.command='SET|XADD'` compares only the commands whose names match.
 @Execution(ExecutionMode.CONCURRENT)
 final class GeneratedComparisonTest {
@@ -30,6 +31,9 @@ final class GeneratedComparisonTest {
     /// The commands that Redis refuses in the state in which the comparison sends them.
     private static final Pattern ALWAYS_REFUSED = Pattern.compile(
             "CLUSTER .*|ASKING|READONLY|READWRITE|EXEC|DISCARD|(SCRIPT|FUNCTION) KILL|CLIENT (CACHING|TRACKING)");
+
+    /// The default tier sends one in this many of the variants with several options or a wrong argument.
+    private static final int SAMPLE_STEP = 7;
 
     @TempDir
     private Path folder;
@@ -95,7 +99,15 @@ final class GeneratedComparisonTest {
                 && !ALWAYS_REFUSED.matcher(command.name()).matches()) {
             comparison.checkAccepted(command, variants);
         }
-        comparison.compare(variants, Placement.RAFT);
+        comparison.compare(
+                variants.stream().filter(GeneratedComparisonTest::isInTier).toList(), Placement.RAFT);
+    }
+
+    private static boolean isInTier(Variant variant) {
+        return Tier.isFull()
+                || ServerComparison.IS_FULL
+                || variant.isBasic()
+                || Math.floorMod(variant.words().hashCode(), SAMPLE_STEP) == 0;
     }
 
     /// `COMMAND LIST` does not name the subcommand `HELP`, which every container has.

@@ -94,7 +94,10 @@ final class LeaderlessComparisonTest {
             Catalog catalog = catalogOf(redis, Map.of());
             for (int node = 1; node <= 2; node++) {
                 var comparison = new ServerComparison(redis.port(), nodes.plainPort(node), Release.REDIS_7_4);
-                compare(catalog, comparison, (variant, placement) -> placement == Placement.ACTIVE && isBasic(variant));
+                compare(
+                        catalog,
+                        comparison,
+                        (variant, placement) -> placement == Placement.ACTIVE && variant.isBasic());
                 comparison.report("leaderless-n" + node);
             }
         }
@@ -121,17 +124,13 @@ final class LeaderlessComparisonTest {
 
     /// On one node, both protocols run almost the same code. So most variants are sent to only one of them.
     private static boolean isInTier(Variant variant, Placement placement) {
-        if (variant.kind() == Kind.EXAMPLE || ServerComparison.IS_FULL || (Tier.isFull() && isBasic(variant))) {
+        if (variant.kind() == Kind.EXAMPLE || ServerComparison.IS_FULL || (Tier.isFull() && variant.isBasic())) {
             return true;
         }
         boolean isEven = Integer.bitCount(variant.words().hashCode()) % 2 == 0;
         return placement == Placement.SPREAD
                 ? Tier.isFull()
-                : isEven == (placement == Placement.ACTIVE) && (Tier.isFull() || isBasic(variant));
-    }
-
-    private static boolean isBasic(Variant variant) {
-        return variant.kind() == Kind.SIMPLE || variant.kind() == Kind.EXAMPLE;
+                : isEven == (placement == Placement.ACTIVE) && (Tier.isFull() || variant.isBasic());
     }
 
     private static boolean isDataCommand(Syntax command) {

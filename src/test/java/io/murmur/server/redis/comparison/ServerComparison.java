@@ -2,8 +2,8 @@ package io.murmur.server.redis.comparison;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.access.KnownCommands;
 import io.murmur.resp.CommandFacts;
-import io.murmur.resp.CommandTables;
 import io.murmur.resp.RespVersion;
 import io.murmur.server.redis.comparison.RedisDifferences.Finding;
 import io.murmur.server.redis.comparison.RedisDifferences.Rule;
@@ -104,7 +104,7 @@ final class ServerComparison {
         Set<Variant> harmless = new HashSet<>();
         CommandFacts facts = probes.isEmpty()
                 ? null
-                : CommandTables.ALL.find(probes.getFirst().variant().command().name());
+                : KnownCommands.TABLE.find(probes.getFirst().variant().command().name());
         boolean onlyReads = facts != null && facts.flags().contains("readonly");
         List<Outcome> outcomes = onlyReads ? List.of() : redis.run(probes);
         for (int i = 0; i < probes.size(); i++) {

@@ -23,6 +23,11 @@ record Variant(Syntax command, List<String> words, Kind kind) {
     private static final Pattern WORD = Pattern.compile("`([^`]*)`|\\S+");
     private static final Pattern PLAIN_WORD = Pattern.compile("[!-~]+");
 
+    /// Returns whether this is an example, or a usual request with at most one option.
+    boolean isBasic() {
+        return kind == Kind.SIMPLE || kind == Kind.EXAMPLE;
+    }
+
     /// Splits a line at its spaces. A word that is empty or contains spaces must be in backticks.
     static List<String> split(String line) {
         return WORD.matcher(line)

@@ -10,6 +10,7 @@ import io.murmur.cluster.namespace.TestNamespace;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.TrackingClient;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -89,6 +90,7 @@ final class ExpiringFieldsTest {
 
     /// One round removes at most 1,000 fields, and sends one event.
     @Test
+    @Full
     void continuesAMassExpiryWithoutCommands() throws IOException {
         String fields = IntStream.range(0, 5_000).mapToObj(i -> " f" + i + " v").collect(Collectors.joining());
         ask("HSET raft:h stays v");
@@ -118,6 +120,7 @@ final class ExpiringFieldsTest {
     /// With `NOLOOP` the client is not notified of its own write, but it must be notified of the expiry.
     @ParameterizedTest
     @ValueSource(strings = {"raft:h", "paxos:h"})
+    @Full
     void invalidatesCachesWhenAFieldExpires(String key) throws IOException {
         try (TrackingClient cache = TrackingClient.on(server.connect(), "BCAST NOLOOP")) {
             cache.ask("HSET " + key + " a 1 b 2");

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.script.ScriptSource;
 import io.murmur.server.redis.fixture.RaftServer;
 import io.murmur.server.redis.fixture.RawClient;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -527,6 +528,7 @@ final class GroupRouterTest {
     }
 
     @Test
+    @Full
     void runsScriptsInEveryPartition() throws IOException {
         String sha = client.ask("SCRIPT", "LOAD", "return redis.call('INCR', KEYS[1] .. ARGV[1])")
                 .replace("\"", "");
