@@ -6,4 +6,4 @@ resources:
   - job.yaml
 images:
   - name: murmur
-    newTag: 0.7.0-SNAPSHOT
+    newTag: 0.7.0

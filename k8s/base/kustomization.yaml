@@ -19,4 +19,4 @@ configMapGenerator:
       - security.conf
 images:
   - name: murmur
-    newTag: 0.7.0-SNAPSHOT
+    newTag: 0.7.0

@@ -7,4 +7,4 @@ resources:
   - restore.yaml
 images:
   - name: murmur
-    newTag: 0.7.0-SNAPSHOT
+    newTag: 0.7.0
