@@ -143,9 +143,11 @@ public final class CommandTable {
 
     /// Returns the subcommands of `container`, whether or not they are supported.
     public List<CommandFacts> subcommandsOf(CommandFacts container) {
-        return all.stream()
-                .filter(facts -> facts.name().startsWith(container.name() + " "))
-                .toList();
+        if (!isContainer(container)) {
+            return List.of();
+        }
+        String prefix = container.name() + " ";
+        return all.stream().filter(facts -> facts.name().startsWith(prefix)).toList();
     }
 
     /// Returns whether the command has subcommands.
