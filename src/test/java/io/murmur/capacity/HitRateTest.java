@@ -3,6 +3,7 @@ package io.murmur.capacity;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.machine.Key;
+import io.murmur.testing.Full;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -80,6 +81,7 @@ class HitRateTest {
         // The table of uses has room for half of the keys.
         "0.8, 16000, 10, 64, 3, false"
     })
+    @Full
     void staysCloseToExactLru(
             double exponent, int cacheKeys, int readsPerMilli, long useKibibytes, double pointsMax, boolean half) {
         TestNodes nodes = new TestNodes(2, TestNodes.cacheOf(cacheKeys), 1, useKibibytes << 10);

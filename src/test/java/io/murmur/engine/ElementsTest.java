@@ -25,12 +25,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Compares the tree of a collection with a plain map or list. Also tests the cost of a change, and that no page is
 /// leaked.
+@Execution(ExecutionMode.CONCURRENT)
 final class ElementsTest {
     private static final Key KEY = Key.of("key");
 

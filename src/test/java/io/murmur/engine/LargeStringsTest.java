@@ -23,10 +23,13 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests strings that are split into chunks: the replies of commands, and how many bytes the commands read and write.
+@Execution(ExecutionMode.CONCURRENT)
 final class LargeStringsTest {
     private static final int KIB = 1 << 10;
     private static final int MIB = 1 << 20;

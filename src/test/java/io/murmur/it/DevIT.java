@@ -31,8 +31,8 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
-/// Runs `murmur dev`, the first command in the README, with real nodes. A cluster forms, survives a killed node, and
-/// stops while clients write. With `-Pfull`, it then restarts with its data and stops on Ctrl-C.
+/// Runs `murmur dev`, the first command in the README, with real nodes. A cluster forms, and is cut and healed.
+/// With `-Pfull`, it also survives a killed node, stops while clients write, restarts, and stops on Ctrl-C.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(2)
 final class DevIT {
@@ -101,9 +101,8 @@ final class DevIT {
     }
 
     @Test
-    void survivesKilledNodeAndStopsCleanlyUnderLoad() throws Exception {
+    void behavesAsThePlaygroundPageShowsAndStopsCleanly() throws Exception {
         Path cli = Tools.installed("redis-cli");
-        Path benchmark = Tools.installed("redis-benchmark");
         String data = folder.resolve("data").toString();
         String base = Integer.toString(basePort);
         Process dev = start("dev", MURMUR, "dev", "--data", data, "--base-port", base);
@@ -115,7 +114,18 @@ final class DevIT {
         }
         assertExamplesWork(cli);
         assertStepsOf("src/docs/start/playground.md");
+        assertTrue(LINKED.matcher(metrics()).find(), "frames go over links of their own");
+        if (Tier.isFull()) {
+            assertSurvivesKilledNodeAndStopsUnderLoad(dev, cli, data);
+            assertRestartsWithDataAndStopsAtCtrlC(cli, data, base);
+        } else {
+            stop(dev);
+        }
+        assertTrue(text("dev").contains("Stopped."), text("dev"));
+    }
 
+    private void assertSurvivesKilledNodeAndStopsUnderLoad(Process dev, Path cli, String data) throws Exception {
+        Path benchmark = Tools.installed("redis-benchmark");
         Matcher line = SECOND_NODE.matcher(text("dev"));
         assertTrue(line.find(), () -> text("dev"));
         ProcessHandle.of(Long.parseLong(line.group(1))).orElseThrow().destroyForcibly();
@@ -140,16 +150,11 @@ final class DevIT {
         assertTrue(status.contains("murmur-2"), status);
         String verified = Tools.output(Tools.MURMUR, "verify", "--address", HOST + ":" + (basePort + 101));
         assertTrue(verified.contains("All replicas agree."), verified);
-        assertTrue(LINKED.matcher(metrics()).find(), "frames go over links of their own");
 
         start("load", benchmark.toString(), "-p", port(1), "-t", "set", "-n", "10000000", "-r", "1000", "-q");
         await("clients write", () -> text("load").contains("SET"));
         stop(again);
         stop(dev);
-        assertTrue(text("dev").contains("Stopped."), text("dev"));
-        if (Tier.isFull()) {
-            assertRestartsWithDataAndStopsAtCtrlC(cli, data, base);
-        }
     }
 
     @Test

@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.murmur.cli.restore.RestoreCommand;
+import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.cluster.features.Feature;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.Ports;
@@ -148,9 +150,9 @@ final class GoldenDataDirectoryIT {
     /// Restores one of the targets in an archive into an empty node, compares the replies, and empties the node again.
     private void assertRestores(String name, String target, int port, String... options) throws Exception {
         Path targets = unpack(GOLDEN.resolve(name + ".zip"), folder.resolve(name + "-" + target));
-        List<String> arguments = new ArrayList<>(List.of("restore", "--from=" + targets.resolve(target)));
+        List<String> arguments = new ArrayList<>(List.of("--from=" + targets.resolve(target)));
         arguments.addAll(List.of(options));
-        Tools.output(Tools.MURMUR, arguments.toArray(String[]::new));
+        GoldenNodes.run("restore", new RestoreCommand(Map.of(), false), arguments);
         Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(port));
         assertEquals("OK\n", Dialogue.ask(port, "FLUSHALL"));
         assertEquals("OK\n", Dialogue.ask(port, "SCRIPT FLUSH"));
@@ -197,7 +199,7 @@ final class GoldenDataDirectoryIT {
             for (Path directory : dataDirectories) {
                 assertEquals(2, DataDirectories.identityFormat(directory));
             }
-            Tools.output(Tools.MURMUR, "verify", addressOf(members.getFirst()));
+            GoldenNodes.run("verify", new VerifyCommand(Map.of()), List.of(addressOf(members.getFirst())));
             growCollections(name, plainPorts.getFirst());
         }
     }

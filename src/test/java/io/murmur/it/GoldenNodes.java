@@ -9,6 +9,8 @@ import io.murmur.load.target.MurmurFleet;
 import io.murmur.node.MurmurNode;
 import io.murmur.testing.Tier;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -17,6 +19,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
+import picocli.CommandLine;
 
 /// The nodes of one test of golden data. They are processes of the packaged program with `-Pfull`, or if they need a
 /// shifted clock. Otherwise they run in the test's JVM, where a start takes a fraction of the time.
@@ -51,6 +55,22 @@ final class GoldenNodes implements AutoCloseable {
 
     void awaitReady(String name, SingleNode node, Duration timeout) {
         await(() -> isPackaged ? runs.log(name) : node.health() + stops, timeout, node::isReady);
+    }
+
+    /// Runs a command of `bin/murmur`, which must succeed. Only the full tier starts a process for it.
+    ///
+    /// @param command the object that implements the command `name`
+    static void run(String name, Object command, List<String> options) throws IOException {
+        if (Tier.isFull()) {
+            Tools.output(
+                    Tools.MURMUR,
+                    Stream.concat(Stream.of(name), options.stream()).toArray(String[]::new));
+            return;
+        }
+        StringWriter printed = new StringWriter();
+        PrintWriter writer = new PrintWriter(printed, true);
+        int exitCode = new CommandLine(command).setOut(writer).setErr(writer).execute(options.toArray(String[]::new));
+        assertEquals(0, exitCode, printed::toString);
     }
 
     /// Returns the log of each process. A node in this JVM has no log of its own.

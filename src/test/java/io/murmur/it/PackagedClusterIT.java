@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -81,10 +82,12 @@ final class PackagedClusterIT {
         murmur("restore", "--from", backups);
         ask("find before", "find without", "miss after");
 
-        String dump = folder.resolve("dump.rdb").toString();
-        murmur("export", dump);
-        ask("flush", "miss before");
-        murmur("import", dump, "--use-namespaces");
+        if (Tier.isFull()) {
+            String dump = folder.resolve("dump.rdb").toString();
+            murmur("export", dump);
+            ask("flush", "miss before");
+            murmur("import", dump, "--use-namespaces");
+        }
         murmur("verify");
 
         // Each quorum now needs the node that was killed.

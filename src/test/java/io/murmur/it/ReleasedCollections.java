@@ -5,16 +5,18 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
 import io.murmur.resp.Reply;
+import io.murmur.testing.Tier;
 import io.murmur.transport.redis.RedisConnection;
 import java.io.IOException;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 
-/// Changes leaderless collections that a release stored as whole objects, and grows them past that release's limit.
+/// Changes and grows leaderless collections that a release stored as whole objects. In the full tier, they exceed that
+/// release's limit.
 final class ReleasedCollections {
 
-    private static final int ADDED = 10_500;
+    private static final int ADDED = Tier.choose(1_500, 10_500);
     private static final int PER_COMMAND = 1_500;
 
     /// In a command, `@` stands for the key. In an element, `#` stands for a number.

@@ -17,8 +17,11 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Evaluates the chart's NetworkPolicy for pods in the Kubernetes namespace of the release.
+@Execution(ExecutionMode.CONCURRENT)
 final class ChartNetworkPolicyTest {
 
     private static final Set<Integer> REDIS_PORTS = Set.of(7378, 7379, 26379);

@@ -162,6 +162,7 @@ final class ChartTest {
     }
 
     @Test
+    @Full
     void twoReleasesShareNoObjectAndNoPod() throws IOException {
         Release other = Helm.in(folder).forRelease("shop").render(EVERYTHING);
         Set<String> shared = new TreeSet<>(other.objects().keySet());
@@ -377,6 +378,7 @@ final class ChartTest {
         {networkPolicy: &on {enabled: true}, monitoring: *on}   | networkPolicy.http
         global: {storageClass: fast}                            | set ignoreGlobalValues
         """)
+    @Full
     void warnsAboutValues(String values, String warning) throws IOException {
         String warnings = render(values).warnings();
         assertTrue(warnings.contains(warning), warnings);
@@ -398,6 +400,7 @@ final class ChartTest {
     }
 
     @Test
+    @Full
     void usesGlobalValuesUnlessItsOwnSayOtherwise() throws IOException {
         String global =
                 "global: {storageClass: fast, imageRegistry: a.example.com, imagePullSecrets: [a, {name: b}]}\n";
@@ -417,6 +420,7 @@ final class ChartTest {
     }
 
     @Test
+    @Full
     void acceptsARegistryWithASchemeAndTheUnitMin() throws IOException {
         Release release =
                 render("{global: {imageRegistry: 'https://a.example.com/ '}, selfRepair: {rebuildAfter: 9min}}");
@@ -435,6 +439,7 @@ final class ChartTest {
     }
 
     @Test
+    @Full
     void satisfiesQuotasAndOpenShiftInEveryPod() throws IOException {
         Release release = render(EVERYTHING + "podSecurityContext: {runAsUser: null, runAsGroup: null, fsGroup: null}");
         for (String id : release.workloads()) {
@@ -458,6 +463,7 @@ final class ChartTest {
     }
 
     @Test
+    @Full
     void leavesRoomForACommandBesideASmallNode() throws Exception {
         Release release = render("{memory: 512Mi, auth: {enabled: false}, tls: {enabled: false}}");
         var resources = release.pod(NODES).getSpec().getContainers().getFirst().getResources();
@@ -518,6 +524,7 @@ final class ChartTest {
                 "{tls: {certManager: {duration: 1h, renewBefore: 5m}}, backup: {schedule: '*/60 22-23,0-4 * * */7'}}",
                 "image: {repository: 'Registry:5000/my_team/murmur', tag: '20250101'}"
             })
+    @Full
     void acceptsUnusualValues(String values) throws IOException {
         render(values);
     }
@@ -565,6 +572,7 @@ final class ChartTest {
 
     /// A job with a sidecar would never complete.
     @Test
+    @Full
     void addsSidecarsOnlyToTheNodes() throws IOException {
         Release release = render("{sidecars: [{name: agent, image: agent}], backup: {enabled: true}}");
         for (String id : release.workloads()) {

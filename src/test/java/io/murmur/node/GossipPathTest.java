@@ -21,8 +21,11 @@ import org.junit.jupiter.api.AutoClose;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests gossip between three nodes. The report of each node must reach the others.
+@Execution(ExecutionMode.CONCURRENT)
 final class GossipPathTest {
 
     @AutoClose
@@ -61,6 +64,7 @@ final class GossipPathTest {
     }
 
     @Test
+    @Full
     void relaysReportsOfUnreachableNodes() {
         awaitThat(0, 1, _ -> true);
         trio.disconnect(0, 1);

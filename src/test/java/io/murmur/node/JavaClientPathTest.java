@@ -24,6 +24,7 @@ import io.murmur.client.Subscriber;
 import io.murmur.client.Subscription;
 import io.murmur.client.data.ScanOptions;
 import io.murmur.client.reply.Reply;
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -343,6 +344,7 @@ final class JavaClientPathTest {
     }
 
     @Test
+    @Full
     void renewsALockAndReportsItsLoss() throws Exception {
         try (Lock lock = db.lock("renewed", Duration.ofSeconds(6))) {
             long first = db.call("PEXPIRETIME", "renewed").asLong();

@@ -74,6 +74,7 @@ final class ScrubPathTest {
     }
 
     @Test
+    @Full
     void restoresTheRowsOfABlockThatFailedACompaction() throws Exception {
         byte[] row = trio.rowOf(0, VICTIM);
         await("the node has all keys", () -> trio.verify(0, true).verdict() == Verdict.AGREED);

@@ -14,6 +14,7 @@ import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Request;
 import io.murmur.script.lua.Compiler;
+import io.murmur.testing.Full;
 import io.murmur.testing.Tier;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -60,6 +61,7 @@ final class ScriptLimitsTest {
     private final ScriptedKeys keys = new ScriptedKeys();
 
     @Test
+    @Full
     void abortsExcessiveScriptsEvenInProtectedCalls() {
         // Comparing a string with itself uses up most of the steps in no time, which keeps the test short.
         String start = "local s = ('a'):rep(1.6e6) for i = 1, 150 do local _ = s == s end ";

@@ -4,8 +4,11 @@ import io.murmur.machine.Safeguards;
 import io.murmur.testing.Seeds;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Simulates sloppy quorums with repeated outages, so that fallback nodes write keys that they have handed off.
+@Execution(ExecutionMode.CONCURRENT)
 class FallbackSimulationTest {
 
     /// The cases that the full tier's seeds must check.

@@ -43,7 +43,7 @@ class LinkedSimulationTest {
 
     @Test
     void regionsAgreeAndKeepTheirWrites() {
-        Seeds seeds = Seeds.of(6, 150);
+        Seeds seeds = Seeds.of(12, 150);
         List<LinkedRun.Result> results = SeedPool.get(() -> World.halfWithRuns(seeds)
                 .parallel()
                 .mapToObj(seed -> LinkedRun.run(seed, Safeguards.ALL))

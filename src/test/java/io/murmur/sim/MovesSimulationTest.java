@@ -58,6 +58,7 @@ class MovesSimulationTest {
 
     @ParameterizedTest
     @EnumSource
+    @Full
     void runsSeedTheSameWayTwice(Kind kind) {
         for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(kind.run(seed, Safeguards.ALL), kind.run(seed, Safeguards.ALL), "seed " + seed);

@@ -75,7 +75,7 @@ class ProgramSimulationTest {
 
     @Test
     void keepsGuaranteesUnderFaults() {
-        LeaderlessSeeds.check(Seeds.of(25, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
+        LeaderlessSeeds.check(Seeds.of(50, 175), seed -> Simulation.runWithPrograms(seed, Safeguards.ALL), MINIMUMS);
     }
 
     @Test

@@ -16,10 +16,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// What a data directory leaves after a kill.
+@Execution(ExecutionMode.CONCURRENT)
 final class LoggedWritesTest {
 
     private final DataDirectories dataDirectories = new DataDirectories();

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests the faults of the test kit on one shared cluster.
 @Execution(ExecutionMode.CONCURRENT)
+@Full
 final class MurmurClusterIT {
 
     @RegisterExtension
@@ -70,7 +71,6 @@ final class MurmurClusterIT {
 
     @Test
     @Execution(ExecutionMode.SAME_THREAD)
-    @Full
     void majorityRemainsUntilLastLinkIsCut() {
         CLUSTER.cut(1, 2);
         // The kit replaces a client that a test has closed.
@@ -82,7 +82,6 @@ final class MurmurClusterIT {
     }
 
     @Test
-    @Full
     @Execution(ExecutionMode.SAME_THREAD)
     void keepsDataOfEveryProtocolWhenAllNodesAreKilled() {
         List<String> keys = List.of("kept", "carts:kept", "active:kept", "paxos:kept");
@@ -108,7 +107,6 @@ final class MurmurClusterIT {
     }
 
     @Test
-    @Full
     @Execution(ExecutionMode.SAME_THREAD)
     void namesMistakesInSettings() {
         assertFails("chooses murmur.ports.single", () -> startWith("murmur.ports.single = 1"));

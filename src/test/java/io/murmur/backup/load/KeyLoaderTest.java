@@ -213,6 +213,7 @@ final class KeyLoaderTest {
     }
 
     @Test
+    @Full
     void loadsLargeValuesInPieces() throws Exception {
         List<StreamContent.Entry> entries = IntStream.range(0, MANY)
                 .mapToObj(i -> new StreamContent.Entry(new StreamId(10 + i, 1), List.of(Value.of("f"), element(i))))

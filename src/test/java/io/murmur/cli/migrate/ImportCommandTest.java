@@ -294,6 +294,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void followsALibraryThatStopsFittingOnlyOnRequest() throws IOException {
         for (boolean skips : List.of(false, true)) {
             send(murmur, "FLUSHALL");
@@ -307,6 +308,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void noticesFunctionsThatChangeTooLate() throws IOException {
         load(redis, "a", "f", 1);
         murmurImport()
@@ -336,6 +338,7 @@ final class ImportCommandTest {
     /// The proxy makes the node reply as one of an earlier release does, or as one whose cluster has such a member.
     @ParameterizedTest
     @CsvSource({"KV.BACKUP NOSUCH", "NOSUCH", "SWAPDB 0 1"})
+    @Full
     void worksWithAClusterThatHasNoFunctionsYet(String substitute) throws Exception {
         try (RewritingProxy proxy =
                 new RewritingProxy(node.plainPort(1), line -> line.contains("FUNCTION") ? substitute : line)) {
@@ -403,6 +406,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void copiesAnEvictedKeyInsteadOfReplayingOnItAndCountsMissingOnes() throws IOException {
         Path signal = folder.resolve("now");
         send(redis, "SELECT 14\nRPUSH changed a b\nSET idle 1");
@@ -522,6 +526,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void keepsAKeyWhoseRenewalArrivesLate() throws IOException {
         send(redis, "CONFIG SET repl-diskless-sync no");
         murmurImport()
@@ -536,6 +541,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void doesNotApplyChangesToPreexistingKeys() throws IOException {
         send(murmur, "RPUSH queue old\nSET unrelated 1");
         murmurImport().run(url, "--cut-over").assertEnds(1, "the cluster has keys");
@@ -602,6 +608,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void failsIfAReplicaDisconnectsAndIsPromotedLater() throws Exception {
         try (RealRedis second = new RealRedis(Files.createDirectory(folder.resolve("replica")));
                 RedisConnection replica = connect(second.port())) {
@@ -622,6 +629,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void failsIfRedisAcceptsWritesAgainBeforeTheEnd() {
         murmurImport()
                 .at("Point the clients", () -> send(redis, "CONFIG SET min-replicas-to-write 0"))
@@ -644,6 +652,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void failsIfAScanMissesAKeyThatDoesNotFit() {
         murmurImport()
                 .at("Loaded", () -> send(redis, "SET active:late 1"))
@@ -652,6 +661,7 @@ final class ImportCommandTest {
     }
 
     @Test
+    @Full
     void followsARedisThatIsFullOrBusy() throws IOException {
         send(redis, "CONFIG SET busy-reply-threshold 1");
         try (RedisConnection looping = connect(server.port())) {
@@ -687,6 +697,7 @@ final class ImportCommandTest {
 
     @ParameterizedTest
     @CsvSource({"+memory, 4", "-memory, 8"})
+    @Full
     void readsLargeValuesInSmallBatches(String rule, int keysMax) throws Exception {
         send(redis, "CONFIG SET rdbcompression no\nDEBUG POPULATE 30 large 1048576\nACL SETUSER default " + rule);
         List<Key> keys =
@@ -704,6 +715,7 @@ final class ImportCommandTest {
 
     /// Redis would wait for an hour, which is longer than the connection's timeout.
     @Test
+    @Full
     void neitherCountsForWaitNorDelaysAShutdown() {
         murmurImport()
                 .at("to import", () -> {

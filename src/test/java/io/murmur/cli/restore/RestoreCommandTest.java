@@ -26,6 +26,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.node.OperatedNodes;
 import io.murmur.resp.Reply;
+import io.murmur.testing.Full;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.transport.redis.Resp;
@@ -446,6 +447,7 @@ final class RestoreCommandTest {
     }
 
     @Test
+    @Full
     void restoresFunctionsAndOverwritesThemOnlyOnRequest() throws Exception {
         String source = "#!lua name=%s\nredis.register_function('%s', function() return %d end)";
         session.sendOrThrow(0, "FUNCTION", "LOAD", source.formatted("a", "f", 1));

@@ -18,6 +18,7 @@ import io.murmur.cluster.ring.Sites;
 import io.murmur.lab.Network;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.testing.Full;
 import io.murmur.testing.Seeds;
 import io.murmur.testing.Tier;
 import java.util.List;
@@ -292,6 +293,7 @@ final class PlacementPolicyTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
+    @Full
     void choosesALeaderNearTheBestForEachGroupOfFiveSites(int replicas) {
         cluster = new PlannedCluster(5, replicas, 64, RAFT);
         assertEquals(1, run(LONG_SECONDS, FIVE_SITES));

@@ -27,10 +27,13 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests [SnapshotReceiver] and [SnapshotSender] together.
+@Execution(ExecutionMode.CONCURRENT)
 class SnapshotTransferTest {
 
     private static final long FETCH = 7;

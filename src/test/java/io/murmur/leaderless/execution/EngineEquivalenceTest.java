@@ -24,9 +24,12 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Sends the same random commands to the engine on its own rows, and to a replica that stores only their effects. A
 /// command whose effects are incomplete shows in a later reply.
+@Execution(ExecutionMode.CONCURRENT)
 class EngineEquivalenceTest {
 
     /// Capital letters after `$` stand for a key, a name, an integer, a fraction and a lifetime in milliseconds.

@@ -28,9 +28,12 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests the purging of batches in virtual time, with a model of three replicas. A is the first replica of the only
 /// partition.
+@Execution(ExecutionMode.CONCURRENT)
 class BatchPurgeTest {
 
     private static final NodeId A = new NodeId(0xA);

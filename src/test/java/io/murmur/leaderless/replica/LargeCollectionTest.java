@@ -36,12 +36,15 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the rules of large collections on two replicas. A test with a parameter also shows what its safeguard
 /// prevents.
+@Execution(ExecutionMode.CONCURRENT)
 class LargeCollectionTest {
     private static final Key KEY = Key.of("k");
     private static final RowLimits SMALL = new RowLimits(1, 16, 0);

@@ -35,11 +35,14 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// Tests the reads, writes and deletes with which large collections are copied and renamed, on two replicas.
+@Execution(ExecutionMode.CONCURRENT)
 class LargeCopyTest {
     private static final Key KEY = Key.of("k");
     private static final RowLimits SMALL = new RowLimits(2, 16, 0);

@@ -14,8 +14,11 @@ import java.util.BitSet;
 import java.util.HexFormat;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Interval sets are compared with a bit set, for small counters and for the largest ones.
+@Execution(ExecutionMode.CONCURRENT)
 class IntervalSetTest {
 
     private static final int SEEDS = 2000;

@@ -10,8 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Checks the references in the documents of the repository, and shows which ones are rejected.
+@Execution(ExecutionMode.CONCURRENT)
 final class DocumentsTest {
 
     @Test

@@ -11,9 +11,12 @@ import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Compares `src/docs/reference/messages.md` with the program. Every message for operators must be quoted on that page
 /// or listed as self-explanatory, and the program must contain every message that is quoted or listed.
+@Execution(ExecutionMode.CONCURRENT)
 final class MessagesPageTest {
 
     private static final Path PAGE = Path.of("src/docs/reference/messages.md");

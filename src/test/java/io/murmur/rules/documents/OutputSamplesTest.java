@@ -12,9 +12,12 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Compares the sample command output in the manual with the program. It checks table headers and messages that never
 /// vary.
+@Execution(ExecutionMode.CONCURRENT)
 final class OutputSamplesTest {
 
     private static final Pattern BLOCK = Pattern.compile("(?ms)^ *```\\n(.*?)^ *```$");

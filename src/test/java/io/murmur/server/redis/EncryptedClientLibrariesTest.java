@@ -13,6 +13,7 @@ import io.lettuce.core.cluster.RedisClusterClient;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import io.murmur.server.redis.sentinel.SentinelSettings;
+import io.murmur.testing.Full;
 import io.murmur.testing.InstalledTool;
 import io.murmur.transport.tls.Certificates;
 import io.murmur.transport.tls.ServerTls;
@@ -59,6 +60,7 @@ final class EncryptedClientLibrariesTest {
     }
 
     @Test
+    @Full
     void sentinelPortRequiresTlsLikeTheOthers() throws IOException {
         try (ServerFixture fixture = servers();
                 RedisClient client = RedisClient.create(RedisURI.builder()
@@ -103,6 +105,7 @@ final class EncryptedClientLibrariesTest {
 
     @Test
     @SuppressWarnings("deprecation") // The name most programs still use; its successor wraps the same machinery.
+    @Full
     void jedisReadsAndWrites() throws IOException {
         try (ServerFixture fixture = servers();
                 JedisCluster jedis = new JedisCluster(
@@ -120,6 +123,7 @@ final class EncryptedClientLibrariesTest {
     }
 
     @Test
+    @Full
     void redisCliReadsAndWrites() throws Exception {
         InstalledTool cli = InstalledTool.find("redis-cli");
         assumeTrue(cli.run("--help").contains("--tls"), "redis-cli is built without TLS");

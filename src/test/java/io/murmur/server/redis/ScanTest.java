@@ -19,8 +19,11 @@ import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Tests that `SCAN` on all nodes lists every key once, for any page size and while nodes become unreachable.
+@Execution(ExecutionMode.CONCURRENT)
 class ScanTest {
 
     private static final int KEYS = 700;

@@ -273,6 +273,7 @@ final class DiskWatchTest {
     }
 
     @Test
+    @Full
     void keepsItsFilesWhileAnotherReplicaIsDown() throws IOException {
         shards.kill(2);
         corrupt(0);

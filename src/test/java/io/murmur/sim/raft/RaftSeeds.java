@@ -93,7 +93,7 @@ public record RaftSeeds(
                     Map.entry(RaftResult.PLACEMENTS, 50L)));
 
     static final RaftSeeds ON_SHARDS = new RaftSeeds(
-            Seeds.of(6, 30),
+            Seeds.of(11, 30),
             seed -> ShardSimulation.run(seed, Safeguards.ALL),
             4,
             Map.ofEntries(

@@ -53,6 +53,7 @@ class RaftSimulationTest {
     }
 
     @Test
+    @Full
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < Tier.choose(2, 8); seed++) {
             RaftResult result = RaftSimulation.run(seed, Safeguards.ALL);

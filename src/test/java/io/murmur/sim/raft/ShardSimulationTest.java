@@ -69,6 +69,7 @@ final class ShardSimulationTest {
     }
 
     @Test
+    @Full
     void runsSeedTheSameWayTwice() {
         for (long seed = 0; seed < Tier.choose(1, 3); seed++) {
             assertEquals(ShardSimulation.run(seed, Safeguards.ALL), ShardSimulation.run(seed, Safeguards.ALL));

@@ -22,7 +22,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class SelfRepairSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(4, 40);
+    private static final Seeds SEEDS = Seeds.of(8, 40);
 
     /// How often the full tier's seeds must reach each kind of repair, and set a volume aside.
     private static final int CASES_MIN = 4;

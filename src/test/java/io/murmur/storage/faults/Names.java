@@ -29,7 +29,7 @@ final class Names {
 
     /// Records the end of a sync of the file or directory `path` that began at `begun`.
     void synced(int file, int begun, String path) {
-        for (int number = 0; number < changes.size(); number++) {
+        for (int number = durable; number < changes.size(); number++) {
             Change change = changes.get(number);
             boolean ofFile = change.from() == null && change.file() == file;
             boolean covers = ofFile || isIn(path, change.from()) || isIn(path, change.to());

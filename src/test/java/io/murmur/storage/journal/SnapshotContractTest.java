@@ -3,6 +3,7 @@ package io.murmur.storage.journal;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.murmur.testing.Full;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -130,6 +131,7 @@ class SnapshotContractTest {
     }
 
     @Test
+    @Full
     void keepsALargeSnapshot() throws Exception {
         String state = "0123456789abcdef".repeat(2 * 1024 * 1024);
         save(10, state);

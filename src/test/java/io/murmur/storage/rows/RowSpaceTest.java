@@ -22,10 +22,13 @@ import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /// Tests that the rows of Raft and Paxos groups give their disk space back without further writes.
+@Execution(ExecutionMode.CONCURRENT)
 final class RowSpaceTest {
 
     private static final GroupId GROUP = new GroupId(3);

@@ -45,11 +45,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.Execution;
+import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /// The log, the write-back cache and the checkpoints on a real database.
 /// [io.murmur.storage.faults.RecordedPowerCutTest] covers writes that did not reach the disk.
+@Execution(ExecutionMode.CONCURRENT)
 final class TablesTest {
 
     /// Gives segments of 64 KiB, a checkpoint for each 192 KiB of rows, and a cache that often has to evict.

@@ -20,7 +20,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 @Execution(ExecutionMode.CONCURRENT)
 final class RoutingSimulationTest {
 
-    private static final Seeds SEEDS = Seeds.of(4, 10);
+    private static final Seeds SEEDS = Seeds.of(8, 10);
     private static final int SEARCHED_SEEDS = 30;
 
     /// The kinds of retries and routes that the seeds must reach.

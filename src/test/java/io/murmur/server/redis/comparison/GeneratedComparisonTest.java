@@ -21,7 +21,7 @@ import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 
 /// Compares every command that a real Redis lists with a complete Murmur server that has one Raft group. Each
-/// difference must be in [RedisDifferences], and each rule of that list must explain a difference.
+/// difference must be in [RedisDifferences], and in the full tier each of its rules must explain one.
 ///
 /// The full tier runs every variant, but most of them in only one way. `-Dmurmur.compare=full` runs all ways.
 /// `-Dmurmur.command='SET|XADD'` compares only the commands whose names match.
@@ -31,6 +31,8 @@ final class GeneratedComparisonTest {
     /// The commands that Redis refuses in the state in which the comparison sends them.
     private static final Pattern ALWAYS_REFUSED = Pattern.compile(
             "CLUSTER .*|ASKING|READONLY|READWRITE|EXEC|DISCARD|(SCRIPT|FUNCTION) KILL|CLIENT (CACHING|TRACKING)");
+
+    private static final boolean SENDS_ALL_VARIANTS = Tier.isFull() || ServerComparison.IS_FULL;
 
     /// The default tier sends one in this many of the variants with several options or a wrong argument.
     private static final int SAMPLE_STEP = 7;
@@ -86,7 +88,9 @@ final class GeneratedComparisonTest {
                     comparison.recordMissing(command);
                 }
             }
-            comparison.checkRulesAreNeeded(false);
+            if (SENDS_ALL_VARIANTS) {
+                comparison.checkRulesAreNeeded(false);
+            }
             comparison.report("raft");
         }
     }
@@ -104,8 +108,7 @@ final class GeneratedComparisonTest {
     }
 
     private static boolean isInTier(Variant variant) {
-        return Tier.isFull()
-                || ServerComparison.IS_FULL
+        return SENDS_ALL_VARIANTS
                 || variant.isBasic()
                 || Math.floorMod(variant.words().hashCode(), SAMPLE_STEP) == 0;
     }

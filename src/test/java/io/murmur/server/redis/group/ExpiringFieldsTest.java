@@ -103,6 +103,7 @@ final class ExpiringFieldsTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"raft:h", "paxos:h"})
+    @Full
     void keepsExpiryTimesAcrossRestart(String key) throws IOException {
         ask("HSETEX " + key + " PXAT " + FAR + " FIELDS 1 late 1");
         ask("HSETEX " + key + " PX 300 FIELDS 1 soon 1");
