@@ -180,7 +180,6 @@ public final class PurgeMachine implements ClusterMachine<PurgeInput, PurgeNotic
     private void tick(Now now, Outputs<PurgeNotice> out) {
         updatePartitions(cluster.partitionMap(), now);
         for (Map.Entry<Long, PurgeRound> round : List.copyOf(rounds.entrySet())) {
-            round.getValue().follow(cluster.linked());
             round.getValue().tick(now, out);
             endIfDone(round.getKey(), round.getValue(), now, out);
         }
