@@ -18,9 +18,9 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
-/// Checks that programs which were compiled against the released client still link.
+/// Checks that programs which were compiled against a released client or test kit still link.
 ///
-/// The golden file has a line for each public type of that release, and for each of their public members with its JVM
+/// The golden file has a line for each public type of the releases, and for each of their public members with its JVM
 /// descriptor. Add the lines of a later release to it, and never change or remove one.
 final class ReleasedApiTest {
 
