@@ -4,15 +4,19 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
+import io.murmur.testing.InstalledTool.Result;
 import io.murmur.testing.Tier;
 import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Order;
@@ -29,6 +33,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 final class PackagedClusterIT {
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
+    private static final Path ENV = Path.of("env");
     private static final String PASSWORD = "secret";
     private static final String SETTINGS = """
         murmur {
@@ -86,6 +91,11 @@ final class PackagedClusterIT {
             String dump = folder.resolve("dump.rdb").toString();
             murmur("export", dump);
             ask("flush", "miss before");
+            if (ShiftedClock.isPossible()) {
+                assertRefusesWithClockAhead("restore", "--from", backups);
+                assertRefusesWithClockAhead("import", dump, "--use-namespaces");
+                ask("miss before");
+            }
             murmur("import", dump, "--use-namespaces");
         }
         murmur("verify");
@@ -122,10 +132,24 @@ final class PackagedClusterIT {
     }
 
     private void murmur(String... arguments) throws Exception {
-        List<String> command = new ArrayList<>(List.of("MURMUR_PASSWORD=" + PASSWORD, Tools.MURMUR.toString()));
+        Tools.output(ENV, commandLine(Map.of(), arguments));
+    }
+
+    private void assertRefusesWithClockAhead(String... arguments) throws IOException {
+        Map<String, String> clock = ShiftedClock.startingAt(Instant.now().plus(Duration.ofHours(1)));
+        Result result = Tools.run(LIMIT.toSeconds(), ENV, commandLine(clock, arguments));
+        assertEquals(1, result.exitCode(), result.output());
+        assertTrue(result.output().contains("s ahead of the cluster's"), result.output());
+    }
+
+    /// Returns the arguments with which `env` runs `bin/murmur` against the first node.
+    private String[] commandLine(Map<String, String> environment, String... arguments) {
+        List<String> command = new ArrayList<>();
+        environment.forEach((name, value) -> command.add(name + "=" + value));
+        command.addAll(List.of("MURMUR_PASSWORD=" + PASSWORD, Tools.MURMUR.toString()));
         command.addAll(List.of(arguments));
         command.addAll(List.of("--address", fleet.httpServer(0), "--authorities", authority()));
-        Tools.output(Path.of("env"), command.toArray(String[]::new));
+        return command.toArray(String[]::new);
     }
 
     private String authority() {
