@@ -374,13 +374,12 @@ final class ChangeFeedPathTest {
         List<Change> flush = take(feed, 7);
         assertEquals("ECHO", flush.getFirst().command());
         if (flush.getFirst().time().isBefore(flush.getLast().time())) {
-            assertSays(
-                    "a flush was deleting keys",
-                    restore(
-                            ExitCode.FAILURE,
-                            "undo",
-                            "--at " + flush.getFirst().time().toEpochMilli()));
+            long start = flush.getFirst().time().toEpochMilli();
+            String refusal = restore(ExitCode.FAILURE, "undo", "--at " + start);
+            assertSays("a flush was deleting keys", refusal);
+            assertSays("Choose --at " + (start - 1) + " for the millisecond before it", refusal);
         }
+        assertSays("To replay the change feed, add --at or --before-flush", restore(0, "undo", "--dry-run"));
         // This flush deletes nothing, so it is not the one to undo.
         ask("FLUSHALL");
         ask("KV.UNFENCE undo:fenced");

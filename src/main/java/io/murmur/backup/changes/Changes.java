@@ -21,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -74,10 +75,14 @@ final class Changes {
                 .orElse(null);
     }
 
-    /// Returns whether a flush had begun at a time, and deleted keys after it.
-    boolean isFlushing(long millis) {
+    /// Returns the start of the earliest flush that had begun at a time, and deleted keys after it. The start is 0 if
+    /// that flush began before the backup.
+    OptionalLong startOfFlushDuring(long millis) {
         return flushEnds.entrySet().stream()
-                .anyMatch(end -> flushes.getOrDefault(end.getKey(), 0L) <= millis && millis < end.getValue());
+                .filter(end -> millis < end.getValue())
+                .mapToLong(end -> flushes.getOrDefault(end.getKey(), 0L))
+                .filter(start -> start <= millis)
+                .min();
     }
 
     /// Returns the highest fencing token of each namespace. Entries after the moment of the restore count too.

@@ -16,6 +16,7 @@ import java.time.ZoneId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.function.BiPredicate;
 import java.util.function.Supplier;
@@ -118,9 +119,13 @@ public final class MomentSearch {
                             : " cannot be restored. The changes are known only up to " + describe(completeMillis)
                                     + ", because " + read.end)
                     + next);
-        } else if (read.changes.isFlushing(millis)) {
-            throw refusal(
-                    "a flush was deleting keys at " + describe(millis) + ". Choose another time, or --before-flush");
+        }
+        OptionalLong flushStart = read.changes.startOfFlushDuring(millis);
+        if (flushStart.isPresent()) {
+            long beforeMillis = flushStart.getAsLong() - 1;
+            throw refusal("a flush was deleting keys at " + describe(millis) + ". Choose "
+                    + (beforeMillis > 0 ? "--at " + beforeMillis + " for the millisecond before it" : "another time")
+                    + ", or --before-flush if it was the last flush");
         }
         return replay(backup, read.changes, millis, () -> (_, entry) -> entry.millis() <= millis);
     }

@@ -144,8 +144,14 @@ public final class RestoreCommand implements Callable<Integer> {
         if (backupName == null) {
             out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
         }
+        Selection selection = selectionOptions.toSelection(backup.state());
+        if (backup.state().feeds().stream()
+                .anyMatch(feed -> selection.namespaces().contains(feed.namespace()))) {
+            out.println(
+                    "Changes after the backup are left out. To replay the change feed, add --at or --before-flush.");
+        }
         out.flush();
-        return new SelectedKeys(archive, backup, selectionOptions.toSelection(backup.state()));
+        return new SelectedKeys(archive, backup, selection);
     }
 
     private SelectedKeys selectMoment(
