@@ -114,6 +114,9 @@ final class DevIT {
         }
         assertExamplesWork(cli);
         assertStepsOf("src/docs/start/playground.md");
+        Process cut = start("cut", MURMUR, "dev", "--cut", "--base-port", base);
+        awaitLine("cut", "--cut needs 'bin/murmur dev --two-regions'");
+        assertEquals(1, cut.waitFor());
         assertTrue(LINKED.matcher(metrics()).find(), "frames go over links of their own");
         if (Tier.isFull()) {
             assertSurvivesKilledNodeAndStopsUnderLoad(dev, cli, data);
@@ -170,6 +173,7 @@ final class DevIT {
                 "--base-port",
                 Integer.toString(basePort));
         awaitLine("dev", "Both regions are ready", Duration.ofMinutes(3));
+        awaitLine("dev", "keys active:*; other keys stay in their region");
         assertStepsOf("README.md");
         stop(dev);
     }

@@ -165,10 +165,9 @@ public final class DevCommand implements Callable<Integer> {
         if (dataOptions != null && dataOptions.temporary) {
             return runTemporary();
         }
-        DevDirectory directory = new DevDirectory(
-                dataOptions == null || dataOptions.data == null
-                        ? Path.of(regions.isOn ? "murmur-regions" : "murmur-data")
-                        : dataOptions.data);
+        DevDirectory directory = dataOptions == null || dataOptions.data == null
+                ? regions.defaultDirectory(Path.of(""), spec.commandLine().getOut())
+                : new DevDirectory(dataOptions.data);
         return restartNumber == null ? runAll(directory) : restartNode(directory, restartNumber);
     }
 

@@ -24,7 +24,6 @@ final class DevFaults {
 
     private static final Duration TIMEOUT = Duration.ofSeconds(60);
     private static final int OK = 200;
-    private static final int NOT_FOUND = 404;
 
     private final Address playground;
 
@@ -60,7 +59,7 @@ final class DevFaults {
 
     /// Cuts the link between two regions, and returns the text to print.
     String cut() throws CommandFailed, InterruptedException {
-        post("cut");
+        post(PlaygroundServer.CUT_REGIONS);
         return "The link between the regions is cut.";
     }
 
@@ -80,10 +79,7 @@ final class DevFaults {
                 .build();
         try (HttpClient client = http.client(TIMEOUT)) {
             HttpResponse<String> response = client.send(request, HttpResponse.BodyHandlers.ofString());
-            if (action.equals("cut") && response.statusCode() == NOT_FOUND) {
-                throw new CommandFailed(
-                        ExitCode.FAILURE, "--cut needs 'bin/murmur dev --two-regions'; in one cluster, use --isolate");
-            } else if (response.statusCode() != OK) {
+            if (response.statusCode() != OK) {
                 throw new CommandFailed(ExitCode.FAILURE, response.body().strip());
             }
         } catch (IOException unreachable) {

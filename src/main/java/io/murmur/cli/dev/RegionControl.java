@@ -48,7 +48,7 @@ final class RegionControl implements AutoCloseable {
                 && (DevNode.HOST + ":" + server.getAddress().getPort())
                         .equals(exchange.getRequestHeaders().getFirst("Host"));
         try {
-            if (isOwn && action.equals("cut")) {
+            if (isOwn && action.equals(PlaygroundServer.CUT_REGIONS)) {
                 regions.cut();
             } else if (isOwn && action.equals("heal")) {
                 regions.heal();

@@ -7,6 +7,8 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.NodeHttp;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
@@ -37,6 +39,21 @@ final class RegionOptions {
 
     @Option(names = "--cut", description = "Cut the link between the two running regions. --heal restores it.")
     boolean cuts;
+
+    /// Returns the directory to use without `--data`. If it is new while the other default has data, a note says so,
+    /// because a forgotten option would look like a loss of that data.
+    DevDirectory defaultDirectory(Path parent, PrintWriter out) {
+        DevDirectory regions = new DevDirectory(parent.resolve("murmur-regions"));
+        DevDirectory cluster = new DevDirectory(parent.resolve("murmur-data"));
+        DevDirectory chosen = isOn ? regions : cluster;
+        DevDirectory other = isOn ? cluster : regions;
+        if (chosen.nodeCount() == 0 && other.nodeCount() > 0) {
+            out.println("Your earlier data is in " + other.root() + ". To use it, " + (isOn ? "leave out" : "add")
+                    + " --two-regions.");
+            out.flush();
+        }
+        return chosen;
+    }
 
     /// Returns whether the directory has or gets two regions.
     boolean applyTo(DevDirectory directory) throws CommandFailed {
@@ -84,7 +101,7 @@ final class RegionOptions {
                 NodeHttp.anonymous(null));
     }
 
-    String describe(List<DevNode> nodes, DevDirectory directory, String baseOption) {
+    String describe(List<DevNode> nodes, DevDirectory directory, String baseOption) throws IOException {
         StringBuilder text = new StringBuilder(
                 "Both regions are ready and linked, " + roundTrip().toMillis() + " ms apart.\n");
         for (int region = 0; region < TwoRegions.NAMES.size(); region++) {
@@ -93,7 +110,7 @@ final class RegionOptions {
                     .formatted(TwoRegions.NAMES.get(region), first.single(), DevNode.HOST, first.http()));
         }
         return text
-                + "  shared    the keys of active and passive namespaces, such as active:cart\n"
+                + "  shared    " + directory.namespaces().leaderlessKeys() + "; other keys stay in their region\n"
                 + "  cut       bin/murmur dev --cut"
                 + baseOption + ", and later --heal\n  data      " + directory.root() + "\n  stop      Ctrl-C";
     }

@@ -78,6 +78,15 @@ public enum DevNamespaces {
         return settings;
     }
 
+    /// Describes the keys that linked regions share.
+    public String leaderlessKeys() {
+        return switch (this) {
+            case RAFT_WITH_CACHE, RAFT_BY_DEFAULT -> "keys active:*";
+            case RAFT_WITH_PASSIVE -> "keys active:* and passive:*";
+            case RAFT_BY_PREFIX, NONE -> "the keys of active and passive namespaces";
+        };
+    }
+
     /// Returns example commands that the user can try on the given plain port.
     public String examples(int port) {
         return switch (this) {

@@ -53,6 +53,8 @@ final class PlaygroundActions {
             case "kill" -> playground.kill(node("node"));
             case "start" -> playground.start(node("node"));
             case "heal" -> playground.heal();
+            case PlaygroundServer.CUT_REGIONS ->
+                throw new Refusal("--cut needs 'bin/murmur dev --two-regions'; in one cluster, use --isolate");
             default -> throw new Refusal("The playground has no such action.");
         }
         return new ActionResult(null, null);

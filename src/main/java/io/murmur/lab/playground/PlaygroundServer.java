@@ -37,6 +37,9 @@ public final class PlaygroundServer implements AutoCloseable {
     public static final String ACTION_HEADER = "Murmur-Playground";
     public static final String PATH_PREFIX = "/playground/";
 
+    /// The action of `murmur dev --cut`, which only two regions accept.
+    public static final String CUT_REGIONS = "cut-regions";
+
     private static final String TEXT = "text/plain; charset=utf-8";
     private static final String JSON = "application/json";
     private static final Pattern LOOPBACK = Pattern.compile("(127\\.0\\.0\\.1|localhost)(:[0-9]+)?");
