@@ -223,7 +223,10 @@ public final class BeyondMemory implements Callable<Integer> {
             second.asMurmur(options.program(), server.name(), server);
             second.restart();
             for (String command : List.of(
-                    "status --can-restart --wait 2m", "tune --repair-rate 1GiB", "plan join", "plan replicas 2")) {
+                    "status --can-restart --allow-downtime --wait 2m",
+                    "tune --repair-rate 1GiB",
+                    "plan join",
+                    "plan replicas 2")) {
                 murmur(server, command);
             }
             time("a second replica, without a rate limit", () -> murmur(server, "plan commit"));
