@@ -375,9 +375,11 @@ final class ChangeFeedPathTest {
         assertEquals("ECHO", flush.getFirst().command());
         if (flush.getFirst().time().isBefore(flush.getLast().time())) {
             long start = flush.getFirst().time().toEpochMilli();
-            String refusal = restore(ExitCode.FAILURE, "undo", "--at " + start);
-            assertSays("a flush was deleting keys", refusal);
-            assertSays("Choose --at " + (start - 1) + " for the millisecond before it", refusal);
+            assertSays("a flush was deleting keys", restore(ExitCode.FAILURE, "undo", "--at " + start));
+            // The flush may have begun earlier in other namespaces.
+            assertSays(
+                    "Choose --at " + (start - 1) + " for the millisecond before it",
+                    restore(ExitCode.FAILURE, "undo", "--namespace undo --at " + start));
         }
         assertSays("To replay the change feed, add --at or --before-flush", restore(0, "undo", "--dry-run"));
         // This flush deletes nothing, so it is not the one to undo.
