@@ -6,7 +6,7 @@
   <groupId>io.murmur</groupId>
   <artifactId>murmur</artifactId>
   <!-- The version of all artifacts. Change it with bin/version, which also rewrites its copies. -->
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Murmur</name>
 
   <properties>

@@ -10,7 +10,7 @@
 name: murmur
 
 x-node: &node
-  image: murmur:0.7.0
+  image: murmur:0.8.0-SNAPSHOT
   pull_policy: never
   command: [node, --config, /etc/murmur/murmur.conf]
   configs:

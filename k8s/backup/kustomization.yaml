@@ -6,4 +6,4 @@ resources:
   - job.yaml
 images:
   - name: murmur
-    newTag: 0.7.0
+    newTag: 0.8.0-SNAPSHOT

@@ -19,4 +19,4 @@ configMapGenerator:
       - security.conf
 images:
   - name: murmur
-    newTag: 0.7.0
+    newTag: 0.8.0-SNAPSHOT

@@ -7,4 +7,4 @@ resources:
   - restore.yaml
 images:
   - name: murmur
-    newTag: 0.7.0
+    newTag: 0.8.0-SNAPSHOT

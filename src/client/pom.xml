@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.murmur</groupId>
   <artifactId>murmur-client</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Murmur client</name>
   <description>The Java client of the Murmur key-value store.</description>
 

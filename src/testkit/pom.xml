@@ -5,7 +5,7 @@
   <modelVersion>4.0.0</modelVersion>
   <groupId>io.murmur</groupId>
   <artifactId>murmur-testkit</artifactId>
-  <version>0.7.0</version>
+  <version>0.8.0-SNAPSHOT</version>
   <name>Murmur test kit</name>
   <description>A JUnit 5 extension that starts real Murmur nodes, kills them and cuts their links.</description>
 
