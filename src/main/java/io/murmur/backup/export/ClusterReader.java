@@ -19,7 +19,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -41,7 +40,7 @@ public final class ClusterReader implements AutoCloseable {
     private final Set<String> skippedNames = new LinkedHashSet<>();
     private final Map<String, Long> lastTokens = new TreeMap<>();
     private final List<String> warnings = new ArrayList<>();
-    private final AtomicBoolean isReporting = new AtomicBoolean();
+    private final NodeReports reports;
     private final List<FeedPosition> feeds = new ArrayList<>();
 
     /// The reader for fences; null if only keys are read.
@@ -52,6 +51,7 @@ public final class ClusterReader implements AutoCloseable {
         this.session = cluster.session();
         this.calls = new BackupCalls(session);
         this.throttle = throttle;
+        this.reports = new NodeReports(cluster);
         this.layout = Layout.parse(calls.send("LAYOUT"));
     }
 
@@ -215,18 +215,14 @@ public final class ClusterReader implements AutoCloseable {
                 .toList();
     }
 
-    /// Tells the nodes which period a continuous backup can restore. One that is not reached learns it next time.
+    /// Tells the nodes which period a continuous backup can restore. Returns at once; [#close] waits for the report.
     public void reportRestorable(long fromMillis, long untilMillis) {
-        if (isReporting.compareAndSet(false, true)) {
-            // A silent node must not delay the copying.
-            Thread.startVirtualThread(() -> {
-                try {
-                    var _ = tellAllNodes("COVERS", fromMillis, untilMillis);
-                } finally {
-                    isReporting.set(false);
-                }
-            });
-        }
+        reports.send("COVERS", fromMillis, untilMillis);
+    }
+
+    /// Tells the nodes when the last successful rehearsal ended. Returns at once; [#close] waits for the report.
+    public void reportRehearsal(long finishedAtMillis) {
+        reports.send("REHEARSED", finishedAtMillis);
     }
 
     /// Reads a consistent cut of the groups, and starts over if the cut is lost. Returns the last fencing token
@@ -280,25 +276,18 @@ public final class ClusterReader implements AutoCloseable {
 
     /// Notifies each reachable node that a backup is complete.
     public void reportBackup() {
-        tellAllNodes("DONE")
-                .forEach(refusal -> warnings.add("A node could not be notified of this backup: " + refusal));
-    }
-
-    /// Returns the reasons for which nodes have refused the connection.
-    private List<String> tellAllNodes(Object... arguments) {
-        List<String> refusals = new ArrayList<>();
         for (TargetSession node : cluster.sessionPerNode()) {
             try (node) {
-                var _ = new BackupCalls(node).sendOnce(arguments);
+                var _ = new BackupCalls(node).sendOnce("DONE");
             } catch (CommandFailed refused) {
-                refusals.add(String.valueOf(refused.getMessage()));
+                warnings.add("A node could not be notified of this backup: " + refused.getMessage());
             }
         }
-        return refusals;
     }
 
     @Override
     public void close() {
         session.close();
+        reports.close();
     }
 }
