@@ -169,8 +169,10 @@ public final class NodeClient implements AutoCloseable {
         if (response.statusCode() == NOT_FOUND) {
             advice = " It may run an earlier version that lacks this command: upgrade all nodes first.";
         }
-        return new CommandFailed(
-                ExitCode.FAILURE, (address + " answers HTTP " + response.statusCode() + ": " + body + advice).strip());
+        String message = (address + " answers HTTP " + response.statusCode() + ": " + body + advice).strip();
+        return response.statusCode() == NodeHttp.UNAUTHORIZED
+                ? CommandFailed.loginRefused(message)
+                : new CommandFailed(ExitCode.FAILURE, message);
     }
 
     /// Returns the error for a missing or malformed response.

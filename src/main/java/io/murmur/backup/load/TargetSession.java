@@ -36,7 +36,6 @@ public final class TargetSession implements AutoCloseable {
     /// The error codes that may affect only one node, so that the retry should go to another node.
     private static final Set<String> NODE_LOCAL_ERRORS = Set.of("CLUSTERDOWN", "CLOCKAHEAD", "LOADING");
 
-    private static final Set<String> PERMISSION_ERRORS = Set.of("NOAUTH", "NOPERM");
     /// The timeout for reading a reply. It is longer than a node takes to reply with `UNKNOWN` to a long command.
     private static final Duration READ_TIMEOUT = Duration.ofSeconds(40);
 
@@ -237,7 +236,7 @@ public final class TargetSession implements AutoCloseable {
             errorCode = UNKNOWN;
             sendPipeline(open, commands, replies);
         } catch (LoginRefused refused) {
-            throw permissionError(String.valueOf(refused.getMessage()));
+            throw CommandFailed.loginRefused(describeRefusal(String.valueOf(refused.getMessage())));
         } catch (IOException lost) {
             Reply failure = new Reply.Failure(
                     errorCode, "the plain port " + addresses.get(nodeIndex) + ": " + lost.getMessage());
@@ -321,17 +320,17 @@ public final class TargetSession implements AutoCloseable {
                     ExitCode.FAILURE,
                     "a size limit has no room for more keys; raise size-max with murmur plan, and run the command"
                             + " again. The cluster has replied: " + failure.text());
-        } else if (reply instanceof Reply.Failure failure && PERMISSION_ERRORS.contains(failure.code())) {
-            throw permissionError(failure.text());
+        } else if (reply instanceof Reply.Failure failure && failure.code().equals("NOAUTH")) {
+            throw CommandFailed.loginRefused(describeRefusal(failure.text()));
+        } else if (reply instanceof Reply.Failure failure && failure.code().equals("NOPERM")) {
+            throw new CommandFailed(ExitCode.FAILURE, describeRefusal(failure.text()));
         }
         return reply;
     }
 
-    private static CommandFailed permissionError(String error) {
-        return new CommandFailed(
-                ExitCode.FAILURE,
-                "the Redis port of the cluster refuses this user; check --user and its rules: "
-                        + KeyNames.maskControlCharacters(error));
+    private static String describeRefusal(String error) {
+        return "the Redis port of the cluster refuses this user; check --user and its rules: "
+                + KeyNames.maskControlCharacters(error);
     }
 
     private static boolean isTemporary(Reply reply) {

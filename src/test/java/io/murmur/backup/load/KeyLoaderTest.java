@@ -625,6 +625,7 @@ final class KeyLoaderTest {
                         Duration.ofSeconds(60),
                         1));
         assertTrue(String.valueOf(failed.getMessage()).contains("WRONGPASS"), failed.getMessage());
+        assertTrue(failed.isLoginRefused());
     }
 
     @Test

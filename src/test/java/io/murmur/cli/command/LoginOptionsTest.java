@@ -107,6 +107,23 @@ final class LoginOptionsTest {
                 () -> output);
     }
 
+    /// A follower connects again with the same options after the password was rotated.
+    @Test
+    void reportsRefusedLoginAndReadsThePasswordAgain() throws Exception {
+        Path file = Files.writeString(folder.resolve("password"), "outdated");
+        NodeAddressOptions options = CommandLine.populateCommand(
+                new NodeAddressOptions(Map.of()), "--address=" + address, "--user=ops", "--password-file=" + file);
+        assertTrue(assertThrows(CommandFailed.class, options::connect).isLoginRefused());
+
+        Files.writeString(file, PASSWORD);
+        try (NodeClient node = options.connect()) {
+            assertEquals("a", node.status().node().name());
+        }
+
+        servers.close();
+        assertFalse(assertThrows(CommandFailed.class, options::connect).isLoginRefused());
+    }
+
     /// Covers a command that runs on a node's machine, or in its pod, and is given no address.
     @Test
     void findsLocalNode() throws Exception {
