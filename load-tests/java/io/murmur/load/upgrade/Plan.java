@@ -12,6 +12,7 @@ import io.murmur.load.history.Load;
 /// @param settings the settings of all nodes, in addition to the usual ones
 /// @param hasPlans see [Release#hasPlans]
 /// @param allowsRollback see [Release#allowsRollback]
+/// @param hasOwnFeatureLevel see [Release#hasOwnFeatureLevel]
 /// @param hasLeaderlessCommands see [Release#hasLeaderlessCommands]
 record Plan(
         Load load,
@@ -22,4 +23,5 @@ record Plan(
         String settings,
         boolean hasPlans,
         boolean allowsRollback,
+        boolean hasOwnFeatureLevel,
         boolean hasLeaderlessCommands) {}

@@ -1,5 +1,6 @@
 package io.murmur.load.upgrade;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.load.scene.Commands;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -17,8 +18,19 @@ record Release(String commit, Path folder) {
     private static final int HASH_CHARACTERS = 12;
 
     /// The commits of the releases that the drill can start. It needs users, which 0.1 lacks.
-    private static final Map<String, String> VERSIONS =
-            Map.of("0.2", "47c6e03a6", "0.3", "b0c0f80fe", "0.4", "520e53953", "0.5", "d527b2a6b", "0.6", "d0822ac98");
+    private static final Map<String, String> VERSIONS = Map.of(
+            "0.2",
+            "47c6e03a6",
+            "0.3",
+            "b0c0f80fe",
+            "0.4",
+            "520e53953",
+            "0.5",
+            "d527b2a6b",
+            "0.6",
+            "d0822ac98",
+            "0.7",
+            "9fd68dffa");
 
     /// Returns the commit of a version such as `0.5` or `0.5.0`. Any other name is left for git to resolve.
     ///
@@ -74,6 +86,16 @@ record Release(String commit, Path folder) {
     /// release.
     boolean allowsRollback() throws IOException {
         return isAtLeast("0.4");
+    }
+
+    /// Returns whether this build has added no feature level since this release. The release can then read a directory
+    /// even after all nodes were upgraded.
+    boolean hasOwnFeatureLevel() throws IOException {
+        String declaration = "OWN_LEVEL = " + Feature.ownLevel() + ";";
+        return Commands.run(List.of(
+                                "git", "grep", "--quiet", "--fixed-strings", declaration, commit, "--", ":/src/main"))
+                        .exit()
+                == 0;
     }
 
     /// Returns whether this release serves the [LeaderlessCommands].

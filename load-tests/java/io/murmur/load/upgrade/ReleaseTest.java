@@ -10,6 +10,7 @@ final class ReleaseTest {
 
     @Test
     void acceptsVersionsAndCommits() {
+        assertEquals("9fd68dffa", Release.commitOf("0.7.0"));
         assertEquals("d0822ac98", Release.commitOf("0.6.0"));
         assertEquals("d527b2a6b", Release.commitOf("0.5"));
         assertEquals("520e53953", Release.commitOf("0.4.0"));

@@ -146,7 +146,7 @@ final class UpgradeDrill {
                 checkPlansAreRefused(node, name);
             }
         }
-        stage("release started too late", () -> startRelease(0, false));
+        stage("release started after the upgrade", () -> startRelease(0, plan.hasOwnFeatureLevel()));
         stage("databases on", this::switchDatabasesOn);
         stage("collections enlarged", () -> collections.grow(all));
         stage("grown", this::grow);

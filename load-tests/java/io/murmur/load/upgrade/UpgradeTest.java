@@ -36,7 +36,7 @@ public final class UpgradeTest implements Callable<Integer> {
     private static final Path RELEASES = Path.of("target/releases");
 
     @Option(names = "--from", description = "Version or commit of the release (default: ${DEFAULT-VALUE}).")
-    private String from = "0.6";
+    private String from = "0.7";
 
     @Option(names = "--keys", description = "Number of keys, not counting the hot key (default: ${DEFAULT-VALUE}).")
     private int keys = 2_000;
@@ -120,6 +120,7 @@ public final class UpgradeTest implements Callable<Integer> {
                         + (hasPlans ? UpgradeDrill.OLD_RAFT_SETTINGS : ""),
                 hasPlans,
                 release.allowsRollback(),
+                release.hasOwnFeatureLevel(),
                 release.hasLeaderlessCommands());
     }
 

@@ -1,19 +1,18 @@
 package io.murmur.it;
 
+import static io.murmur.it.GoldenNodes.GOLDEN;
+import static io.murmur.it.GoldenNodes.PATIENT;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
-import io.murmur.cli.restore.RestoreCommand;
-import io.murmur.cli.verify.VerifyCommand;
 import io.murmur.cluster.features.Feature;
 import io.murmur.load.scene.ShiftedClock;
 import io.murmur.load.target.Ports;
 import io.murmur.storage.DataDirectories;
 import io.murmur.testing.Full;
 import java.io.IOException;
-import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -22,8 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipInputStream;
 import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,16 +33,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// and give the same replies as those versions.
 ///
 /// The directories were created with `src/test/resources/golden/volume/make` and are never regenerated.
+/// [GoldenFeedsIT] opens those with change feeds and links.
 @Execution(ExecutionMode.CONCURRENT)
 @Order(3)
 final class GoldenDataDirectoryIT {
 
-    private static final Path GOLDEN = Path.of("src/test/resources/golden/volume");
     private static final Duration LIMIT = Duration.ofMinutes(2);
-
-    /// Several clusters start at once on few cores, so a node may pause for seconds. No node fails in these tests.
-    private static final String PATIENT =
-            "murmur { redis.command-timeout = 50 s, membership.unreachable-after = 20 s }\n";
 
     /// The directories whose leaderless replicas differ. Reads with R = 1 must wait until they are repaired.
     private static final Set<String> DIVERGED = Set.of("4-limits", "5-expiry");
@@ -63,7 +56,7 @@ final class GoldenDataDirectoryIT {
     @ParameterizedTest
     @ValueSource(strings = {"1", "1-types", "1-users"})
     void repliesMatchVersionThatWroteTheData(String name) throws Exception {
-        Path dataDirectory = unpack(GOLDEN.resolve(name + ".zip"));
+        Path dataDirectory = unpack(name);
         SingleNode node = SingleNode.on(dataDirectory);
         try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             int plainPort = Ports.free(1).getFirst();
@@ -83,13 +76,13 @@ final class GoldenDataDirectoryIT {
     @Test
     @Full
     void raftNodeRepliesMatchVersionThatWroteTheData() throws Exception {
-        assertClusterDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack(GOLDEN.resolve("2-raft.zip"))));
+        assertClusterDialogue("2-raft", "raft.conf", Map.of(), List.of(unpack("2-raft")));
     }
 
     /// The third node was killed before the others, so it has to catch up from their logs.
     @Test
     void raftClusterRepliesMatchVersionThatWroteTheData() throws Exception {
-        Path all = unpack(GOLDEN.resolve("2-raft-cluster.zip"));
+        Path all = unpack("2-raft-cluster");
         assertClusterDialogue(
                 "2-raft-cluster",
                 "raft.conf",
@@ -102,7 +95,7 @@ final class GoldenDataDirectoryIT {
     @Test
     void repliesOfAllProtocolsMatchVersionThatWroteTheData() throws Exception {
         assumeTrue(ShiftedClock.isPossible(), "libfaketime is not installed");
-        Path all = unpack(GOLDEN.resolve("3-all.zip"));
+        Path all = unpack("3-all");
         assertClusterDialogue(
                 "3-all",
                 "all.conf",
@@ -113,7 +106,7 @@ final class GoldenDataDirectoryIT {
     /// Release d527b2a6 was killed while n0 and the other two nodes had different changes of the same collections.
     @Test
     void functionsLimitsAndMergedCollectionsMatchVersionThatWroteTheData() throws Exception {
-        Path all = unpack(GOLDEN.resolve("4-limits.zip"));
+        Path all = unpack("4-limits");
         assertClusterDialogue(
                 "4-limits", "limits.conf", Map.of(), List.of(all.resolve("n0"), all.resolve("n1"), all.resolve("n2")));
     }
@@ -122,7 +115,7 @@ final class GoldenDataDirectoryIT {
     /// which history of `expiry.sh` a key has.
     @Test
     void expiryTimesOfAllTypesMatchVersionThatWroteTheData() throws Exception {
-        Path all = unpack(GOLDEN.resolve("5-expiry.zip"));
+        Path all = unpack("5-expiry");
         assertClusterDialogue("5-expiry", "expiry.conf", Map.of(), List.of(all.resolve("n0"), all.resolve("n1")));
     }
 
@@ -135,31 +128,35 @@ final class GoldenDataDirectoryIT {
         for (String settings : List.of("all.conf", "limits.conf", "expiry.conf")) {
             configuration.append(Files.readString(GOLDEN.resolve(settings)));
         }
+        configuration.append(ReleasedFeedTarget.NAMESPACES);
         configuration.append(node.configuration() + "murmur.ports.single = " + port);
         try (GoldenNodes nodes = new GoldenNodes(folder, Map.of())) {
             nodes.start("node", configuration.toString());
             nodes.awaitReady("node", node, Duration.ofMinutes(1));
             String key = "--key-file=" + GOLDEN.resolveSibling("online-backup/key.txt");
-            assertRestores("3-all-backups", "plain", port, addressOf(node));
-            assertRestores("3-all-backups", "encrypted", port, addressOf(node), key);
-            assertRestores("4-limits-backups", "plain", port, addressOf(node));
-            assertRestores("5-expiry-backups", "plain", port, addressOf(node));
+            assertRestores(nodes, "3-all-backups", "plain", port, node.addressOption());
+            assertRestores(nodes, "3-all-backups", "encrypted", port, node.addressOption(), key);
+            assertRestores(nodes, "4-limits-backups", "plain", port, node.addressOption());
+            assertRestores(nodes, "5-expiry-backups", "plain", port, node.addressOption());
+            ReleasedFeedTarget target = new ReleasedFeedTarget(nodes, folder.resolve("6-feeds-backups"));
+            target.assertOffersItsMoments();
+            for (long millis : ReleasedFeedTarget.recordedMoments().subList(0, 2)) {
+                target.assertRestoresMoment(millis, node, port);
+            }
+            target.assertRestoresStateBeforeFlush(node, port);
         }
     }
 
     /// Restores one of the targets in an archive into an empty node, compares the replies, and empties the node again.
-    private void assertRestores(String name, String target, int port, String... options) throws Exception {
-        Path targets = unpack(GOLDEN.resolve(name + ".zip"), folder.resolve(name + "-" + target));
-        List<String> arguments = new ArrayList<>(List.of("--from=" + targets.resolve(target)));
+    private void assertRestores(GoldenNodes nodes, String name, String target, int port, String... options)
+            throws Exception {
+        Path targets = GoldenNodes.unpack(name, folder.resolve(name + "-" + target));
+        List<String> arguments = new ArrayList<>(List.of("restore", "--from=" + targets.resolve(target)));
         arguments.addAll(List.of(options));
-        GoldenNodes.run("restore", new RestoreCommand(Map.of(), false), arguments);
+        nodes.run(arguments.toArray(String[]::new));
         Dialogue.assertMatches(GOLDEN.resolve(name + ".txt"), List.of(port));
         assertEquals("OK\n", Dialogue.ask(port, "FLUSHALL"));
         assertEquals("OK\n", Dialogue.ask(port, "SCRIPT FLUSH"));
-    }
-
-    private static String addressOf(SingleNode node) {
-        return "--address=127.0.0.1:" + node.httpPort();
     }
 
     /// Starts a node on each directory, sends requests to the nodes in turn, and compares their replicas.
@@ -199,7 +196,7 @@ final class GoldenDataDirectoryIT {
             for (Path directory : dataDirectories) {
                 assertEquals(2, DataDirectories.identityFormat(directory));
             }
-            GoldenNodes.run("verify", new VerifyCommand(Map.of()), List.of(addressOf(members.getFirst())));
+            nodes.run("verify", members.getFirst().addressOption());
             growCollections(name, plainPorts.getFirst());
         }
     }
@@ -217,7 +214,7 @@ final class GoldenDataDirectoryIT {
         String select = "-n 1 GET key-8";
         String before = Dialogue.ask(port, select);
         assertTrue(before.contains("DB index is out of range") && before.contains("after its delete"), before);
-        String said = Tools.output(Tools.MURMUR, "databases", "--on", addressOf(node));
+        String said = Tools.output(Tools.MURMUR, "databases", "--on", node.addressOption());
         assertTrue(said.contains("127.0.0.1") && said.contains("are enabled on all nodes"), said);
         assertEquals("\n", Dialogue.ask(port, select));
         assertEquals("written after its delete\n", Dialogue.ask(port, "GET key-8"));
@@ -225,23 +222,7 @@ final class GoldenDataDirectoryIT {
         assertEquals("written after its delete\n", Dialogue.ask(port, select));
     }
 
-    private Path unpack(Path zip) throws IOException {
-        return unpack(zip, folder.resolve("volume"));
-    }
-
-    private static Path unpack(Path zip, Path dataDirectory) throws IOException {
-        try (InputStream file = Files.newInputStream(zip);
-                ZipInputStream entries = new ZipInputStream(file)) {
-            for (ZipEntry entry = entries.getNextEntry(); entry != null; entry = entries.getNextEntry()) {
-                Path target = dataDirectory.resolve(entry.getName());
-                if (entry.isDirectory()) {
-                    Files.createDirectories(target);
-                } else {
-                    Files.createDirectories(target.resolveSibling("."));
-                    Files.copy(entries, target);
-                }
-            }
-        }
-        return dataDirectory;
+    private Path unpack(String name) throws IOException {
+        return GoldenNodes.unpack(name, folder.resolve("volume"));
     }
 }

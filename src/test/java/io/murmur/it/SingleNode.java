@@ -1,6 +1,7 @@
 package io.murmur.it;
 
 import io.murmur.load.target.Ports;
+import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.StatusJson;
 import io.murmur.server.http.status.Verification;
 import java.io.IOException;
@@ -56,6 +57,15 @@ record SingleNode(Path data, List<Integer> ports, int nodes) {
 
     int httpPort() {
         return ports.get(1);
+    }
+
+    /// Returns the option that directs a command of `bin/murmur` to this node.
+    String addressOption() {
+        return "--address=127.0.0.1:" + httpPort();
+    }
+
+    NodeStatus status() throws IOException {
+        return StatusJson.read(page("/status").getBytes(StandardCharsets.UTF_8));
     }
 
     /// Returns the response of `/health/ready`, or an empty string if there is no response.
