@@ -23,6 +23,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -158,19 +159,24 @@ final class GoldenFeedsIT {
         }
         assertFalse(stored.isEmpty());
         Map<String, String> changed = new HashMap<>();
-        try (MurmurClient client = MurmurClient.connect("redis://127.0.0.1:" + port)) {
-            ChangeFeed feed = client.changes("busy", ChangeFeed.OLDEST);
-            for (List<Change> changes = feed.poll(Duration.ZERO);
-                    !changes.isEmpty();
-                    changes = feed.poll(Duration.ZERO)) {
-                for (Change change : changes) {
-                    if (change.cause().equals("write")) {
-                        changed.put(change.keyText(), new String(change.effect().get(2), StandardCharsets.UTF_8));
-                    }
-                }
+        for (Change change : changesOf(port, "busy")) {
+            if (change.cause().equals("write")) {
+                changed.put(change.keyText(), new String(change.effect().get(2), StandardCharsets.UTF_8));
             }
         }
         assertEquals(stored, changed);
+    }
+
+    private static List<Change> changesOf(int port, String namespace) throws InterruptedException {
+        List<Change> all = new ArrayList<>();
+        try (MurmurClient client = MurmurClient.connect("redis://127.0.0.1:" + port)) {
+            ChangeFeed feed = client.changes(namespace, ChangeFeed.OLDEST);
+            boolean hasMore = true;
+            while (hasMore) {
+                hasMore = all.addAll(feed.poll(Duration.ZERO));
+            }
+        }
+        return all;
     }
 
     /// Reads a key once the recovery of its transaction has unlocked it.
