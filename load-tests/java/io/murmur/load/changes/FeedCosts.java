@@ -1,7 +1,7 @@
 package io.murmur.load.changes;
 
 import io.murmur.backup.archive.Archive;
-import io.murmur.backup.archive.FeedFiles;
+import io.murmur.backup.archive.FeedSegment;
 import io.murmur.backup.archive.store.DirectoryStore;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.lab.probe.Waits;
@@ -247,6 +247,9 @@ public final class FeedCosts implements Callable<Integer> {
     }
 
     private static long completeMillisOf(Archive archive) throws IOException {
-        return FeedFiles.completeMillisOf(archive.feeds().list());
+        return archive.feeds().list().stream()
+                .mapToLong(FeedSegment::completeMillis)
+                .max()
+                .orElse(0);
     }
 }

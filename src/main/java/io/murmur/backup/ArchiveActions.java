@@ -1,14 +1,20 @@
 package io.murmur.backup;
 
 import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ClusterHistory;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.DamagedFile;
-import io.murmur.backup.archive.FeedFiles;
+import io.murmur.backup.archive.FeedPosition;
 import io.murmur.backup.archive.FeedSegment;
+import io.murmur.backup.archive.Inventory;
 import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.archive.Period;
 import io.murmur.backup.archive.Pruning;
+import io.murmur.backup.archive.Retention;
+import io.murmur.backup.archive.Route;
+import io.murmur.backup.changes.FlushLog;
 import io.murmur.backup.changes.Moments;
-import io.murmur.backup.load.KeyNames;
+import io.murmur.machine.Key;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.TextTable;
@@ -16,46 +22,105 @@ import java.io.IOException;
 import java.io.PrintWriter;
 import java.time.ZoneId;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.SortedSet;
+import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.jspecify.annotations.Nullable;
 
-/// Lists, verifies and prunes the backups in an [Archive], and prints the results. The `murmur backup` subcommands
-/// `list`, `verify` and `prune` call this class.
+/// Lists and prunes the backups in an [Archive], and prints the results. The `murmur backup` subcommands `list` and
+/// `prune` call this class.
 public record ArchiveActions(Archive archive, PrintWriter out) {
 
     private static final double BYTES_PER_MIB = 1 << 20;
 
-    /// Prints a table of all complete backups.
+    /// Prints a table of all complete backups, and the periods that can be restored.
     ///
-    /// @throws CommandFailed after printing the table, if a manifest is damaged
+    /// @throws CommandFailed after printing, if a manifest is damaged
     public void list() throws IOException, CommandFailed {
+        Inventory inventory = archive.survey();
+        SortedMap<String, List<String>> rows = new TreeMap<>();
+        inventory.backups().forEach(backup -> rows.put(backup.name(), toRow(backup)));
+        inventory.unreadableBackups().keySet().forEach(name -> rows.put(name, List.of(name, "damaged")));
         TextTable table = new TextTable();
         table.row(List.of("NAME", "STARTED", "CLUSTER", "KEYS", "SIZE", "UPLOADED", "NAMESPACES"));
-        List<String> names = archive.backupNames();
-        List<String> damageMessages = new ArrayList<>();
-        for (String name : names) {
-            try {
-                table.row(toRow(archive.manifest(name)));
-            } catch (DamagedFile damaged) {
-                // Continue, so that one damaged manifest does not hide the other backups.
-                table.row(List.of(name, "damaged"));
-                damageMessages.add(damaged.getMessage());
+        rows.values().forEach(table::row);
+        out.print(rows.isEmpty() ? archive.location() + " has no complete backup\n" : table.text());
+        for (ClusterHistory cluster : inventory.clusters()) {
+            for (Manifest backup : cluster.backups()) {
+                Optional.ofNullable(cluster.damageOf(backup))
+                        .ifPresent(damaged -> out.println(backup.name() + ": " + damaged.getMessage()));
             }
-        }
-        out.print(names.isEmpty() ? archive.location() + " has no complete backup\n" : table.text());
-        for (FeedFiles.Period period :
-                FeedFiles.periodsOf(archive.backupsWithFeeds(), archive.feeds().list())) {
-            out.println("Every moment from " + Moments.describe(period.fromMillis(), ZoneId.systemDefault()) + " to "
-                    + Moments.describe(period.untilMillis(), ZoneId.systemDefault()) + " can be restored: "
-                    + String.join(", ", period.namespaces()) + " of cluster " + period.clusterId() + ".");
+            printPeriods(cluster);
+            out.flush();
+            printFlushes(cluster);
         }
         out.flush();
-        if (!damageMessages.isEmpty()) {
-            throw new CommandFailed(ExitCode.REFUSED, String.join("\n", damageMessages));
+        if (!inventory.unreadableBackups().isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    inventory.unreadableBackups().values().stream()
+                            .map(DamagedFile::getMessage)
+                            .collect(Collectors.joining("\n")));
         }
+    }
+
+    /// Prints a line for each stretch of time in which the same namespaces can be restored.
+    private void printPeriods(ClusterHistory cluster) {
+        SortedSet<Long> bounds = new TreeSet<>();
+        for (String namespace : cluster.namespacesWithFeeds()) {
+            cluster.timeline(namespace)
+                    .periods()
+                    .forEach(period -> bounds.addAll(List.of(period.fromMillis(), period.untilMillis() + 1)));
+        }
+        List<Long> ordered = List.copyOf(bounds);
+        for (int i = 0; i + 1 < ordered.size(); i++) {
+            Period period = new Period(ordered.get(i), ordered.get(i + 1) - 1);
+            List<String> namespaces = cluster.namespacesWithFeeds().stream()
+                    .filter(namespace -> cluster.timeline(namespace).contains(period.fromMillis()))
+                    .toList();
+            if (!namespaces.isEmpty() && !isWithinBackup(cluster, period)) {
+                out.println("Every moment " + describe(period) + " can be restored: " + String.join(", ", namespaces)
+                        + " of cluster " + cluster.id() + ".");
+            }
+        }
+        for (String namespace : cluster.namespacesWithFeeds()) {
+            cluster.lostPeriods(namespace, cluster.timeline(namespace).periods())
+                    .forEach(period -> out.println(describeLoss("Lost by damage", period, namespace, cluster.id())));
+        }
+    }
+
+    /// A backup cuts its namespaces one after the other. The moments between those cuts are not worth a line.
+    private static boolean isWithinBackup(ClusterHistory cluster, Period period) {
+        return cluster.intactBackups().stream()
+                .map(backup -> backup.state().feeds().stream()
+                        .mapToLong(FeedPosition::millis)
+                        .summaryStatistics())
+                .anyMatch(cuts -> cuts.getMin() <= period.fromMillis() && period.untilMillis() < cuts.getMax());
+    }
+
+    private void printFlushes(ClusterHistory cluster) throws IOException {
+        FlushLog log = new FlushLog(Key.ALL_DATABASES, archive.safeguards());
+        for (String namespace : cluster.namespacesWithFeeds()) {
+            for (Route route : cluster.timeline(namespace).routes()) {
+                log.read(route, segment -> segment.kind() == FeedSegment.Kind.FLUSH);
+            }
+        }
+        log.flushes().stream()
+                .filter(flush -> flush.startMillis() > 0)
+                .forEach(flush -> out.println(flush.describe(ZoneId.systemDefault())));
+    }
+
+    static String describeLoss(String heading, Period period, String namespace, String clusterId) {
+        return heading + ": " + namespace + " of cluster " + clusterId + ", " + describe(period) + ".";
+    }
+
+    private static String describe(Period period) {
+        return "from " + Moments.describe(period.fromMillis(), ZoneId.systemDefault()) + " to "
+                + Moments.describe(period.untilMillis(), ZoneId.systemDefault());
     }
 
     private static List<String> toRow(Manifest backup) {
@@ -74,77 +139,9 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
                         + (skipped.isEmpty() ? "" : " (without " + String.join(",", skipped) + ")"));
     }
 
-    /// Reads backups back, newest first, and prints whether each is intact.
-    ///
-    /// @param name the only backup to verify; null for all backups
-    /// @throws CommandFailed if a backup is damaged, or if the archive has no backup
-    public void verify(@Nullable String name) throws IOException, CommandFailed {
-        List<String> names = name == null ? archive.backupNames() : List.of(name);
-        if (names.isEmpty()) {
-            throw new CommandFailed(ExitCode.REFUSED, archive.location() + " has no complete backup");
-        }
-        int damaged = 0;
-        for (String backupName : names.reversed()) {
-            damaged += verifyAndPrint(backupName) ? 0 : 1;
-            out.flush();
-        }
-        if (damaged > 0) {
-            throw new CommandFailed(
-                    ExitCode.REFUSED,
-                    damaged + " of " + KeyNames.count(names.size(), "backup") + " cannot be restored");
-        } else if (name == null) {
-            verifyChanges();
-        }
-    }
-
-    private void verifyChanges() throws IOException, CommandFailed {
-        FeedFiles files = archive.feeds();
-        List<FeedSegment> segments = files.list();
-        long count = 0;
-        for (int i = 0; i < segments.size(); i++) {
-            FeedSegment segment = segments.get(i);
-            FeedSegment previous = i == 0 ? segment : segments.get(i - 1);
-            if (previous.chain().equals(segment.chain()) && previous.readMillis() < segment.sinceMillis()) {
-                throw new CommandFailed(
-                        ExitCode.REFUSED,
-                        "the changes after " + Moments.describe(previous.completeMillis(), ZoneId.systemDefault())
-                                + " are missing; make a new backup");
-            }
-            try {
-                count += files.read(segment).stream()
-                        .mapToLong(page -> page.entries().size())
-                        .sum();
-            } catch (DamagedFile damaged) {
-                if (files.exists(segment)) {
-                    throw new CommandFailed(
-                            ExitCode.REFUSED,
-                            damaged.getMessage() + ". The moments after "
-                                    + Moments.describe(previous.completeMillis(), ZoneId.systemDefault())
-                                    + " need a newer backup");
-                }
-            }
-        }
-        if (!segments.isEmpty()) {
-            out.println("The change feeds are intact: " + KeyNames.count(count, "change") + ".");
-        }
-    }
-
-    /// Reads one backup, prints the result, and returns whether the backup is intact.
-    private boolean verifyAndPrint(String name) throws IOException {
-        try {
-            Manifest backup = archive.find(name);
-            out.println(
-                    name + " is intact: " + KeyNames.count(archive.verify(backup)) + ", " + formatSize(backup.bytes()));
-            return true;
-        } catch (DamagedFile damaged) {
-            out.println(name + ": " + damaged.getMessage());
-            return false;
-        }
-    }
-
-    /// Deletes all but the newest `keep` backups of each cluster, and prints how much space was freed.
-    public void prune(int keep) throws IOException {
-        Pruning.Result result = archive.prune(keep);
+    /// Deletes the backups that `retention` does not keep, and prints how much space was freed.
+    public void prune(Retention retention) throws IOException {
+        Pruning.Result result = archive.prune(retention);
         result.deleted().forEach(name -> out.println("Deleted " + name));
         result.namespacesByOldBackup().forEach(this::printKept);
         String spaceMessage = archive.keepsDeletedFiles()
@@ -152,6 +149,10 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
                         + " as deleted. The bucket keeps old versions, so only a lifecycle rule frees that space."
                 : "Freed " + formatSize(result.freedBytes()) + ".";
         out.println("Backups kept: " + result.kept() + ". " + spaceMessage);
+        if (retention.count() > 0 && result.keptOfFollowers() > 0) {
+            out.println("Made by backup follow, and so not counted by --keep: " + result.keptOfFollowers()
+                    + " of them. Use --keep-for alone to delete those by age.");
+        }
         if (result.isBackupRunning()) {
             out.println("A backup is running, so no chunks were deleted. The next prune frees their space.");
         }
@@ -161,7 +162,7 @@ public record ArchiveActions(Archive archive, PrintWriter out) {
         out.println("Kept " + name + ", because newer backups lack the namespace " + String.join(", ", namespaces));
     }
 
-    private static String formatSize(long bytes) {
+    static String formatSize(long bytes) {
         return String.format(Locale.ROOT, "%.1f MiB", bytes / BYTES_PER_MIB);
     }
 }

@@ -32,7 +32,9 @@ public final class OnlineBackup implements KeySink {
     }
 
     /// Makes a complete backup, and notifies the nodes so that they can report the age of the last backup.
-    public static Manifest create(ClusterReader cluster, Archive archive)
+    ///
+    /// @param isByFollower whether `backup follow` makes it
+    public static Manifest create(ClusterReader cluster, Archive archive, boolean isByFollower)
             throws IOException, CommandFailed, InterruptedException {
         try (BackupWriter writer = archive.beginBackup(cluster.layout().clusterId())) {
             cluster.announce("backup");
@@ -55,8 +57,19 @@ public final class OnlineBackup implements KeySink {
                             cluster.isSkipped(namespace)))
                     .toList();
             Manifest backup = writer.commit(new ClusterState(
-                    startedAt, namespaces, users, scripts, cluster.fencingTokens(), libraries, cluster.feeds()));
+                    startedAt,
+                    namespaces,
+                    users,
+                    scripts,
+                    cluster.fencingTokens(),
+                    libraries,
+                    cluster.feeds(),
+                    new ClusterState.Origin(System.currentTimeMillis(), isByFollower)));
             cluster.reportBackup();
+            long rehearsalMillis = archive.notes().rehearsalMillis(backup.clusterId());
+            if (rehearsalMillis > 0) {
+                cluster.reportRehearsal(rehearsalMillis);
+            }
             return backup;
         }
     }

@@ -772,5 +772,32 @@ public enum Safeguard {
     /// The complete time of a feed stays before every open transaction. Protects: no earlier entry follows.
     TRANSACTIONS_HOLD_COMPLETE_TIME,
     /// A write that overwrites a key first looks it up, if the key may have expired. Protects: a feed has every expiry.
-    OVERWRITE_REPORTS_EXPIRY
+    OVERWRITE_REPORTS_EXPIRY,
+
+    /// A restore uses the files of all followers. Protects: a follower that has stopped hides no later change.
+    JOIN_FILES_OF_FOLLOWERS,
+
+    /// A restore refuses if several clusters could be meant. Protects: a replacement does not hide a lost cluster.
+    RESTORE_NEEDS_ONE_CLUSTER,
+
+    /// A restore replays the namespaces of its moment, not those of today. Protects: a removed namespace is not stale.
+    MOMENT_SELECTS_NAMESPACES,
+
+    /// Flushes of different slots in quick succession count as one. Protects: `--before-flush` undoes all of them.
+    JOIN_FLUSHES_OF_MASTERS,
+
+    /// A follower reads back what the present needs. Protects: its exit code 0 means that a restore works.
+    FOLLOWER_READS_BACK,
+
+    /// A follower replaces a lost descriptor, also beside its own files. Protects: it starts after any damage.
+    FOLLOWER_REPAIRS_TARGET,
+
+    /// A follower copies the feeds while it makes a backup. Protects: a long backup can be continued.
+    COPY_DURING_BACKUP,
+
+    /// A prune does not count the backups of a follower. Protects: they push out no older history.
+    PRUNE_IGNORES_FOLLOWER_BACKUPS,
+
+    /// A follower records what it has made restorable. Protects: `backup verify` notices deleted files.
+    RECORD_FOLLOWED_PERIODS
 }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.archive.Backups;
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.export.KeySink;
 import io.murmur.backup.export.Layout;
@@ -34,6 +35,7 @@ import io.murmur.transport.redis.Resp;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -131,11 +133,15 @@ final class ChangeFeedPathTest {
     }
 
     private String backup(String action, String archive, String... options) {
+        return backup(ExitCode.OK, action, archive, options);
+    }
+
+    private String backup(int exitCode, String action, String archive, String... options) {
         Stream<String> address = List.of("follow", "create").contains(action)
                 ? Stream.of("--address", node.httpAddress(1))
                 : Stream.of();
         return run(
-                0,
+                exitCode,
                 BackupCommand.create(Map.of(), false),
                 Stream.of(Stream.of(action, folder.resolve(archive).toString()), address, Stream.of(options))
                         .flatMap(words -> words)
@@ -388,7 +394,9 @@ final class ChangeFeedPathTest {
         ask("SET undo:newer 1");
         ask("SET undo:renamed newer");
 
-        assertSays("for lack of a change feed: default", restore(0, "undo", "--before-flush --dry-run"));
+        String report = restore(0, "undo", "--before-flush --dry-run --skip-namespace paxos");
+        assertTrue(report.matches("(?s).*\n  default: restored as of [^\n]*, for lack of a change feed.\n.*"), report);
+        assertSays("  paxos: not restored, because it is not selected.", report);
         assertSays("before the flush at", restore(0, "undo", "--before-flush --namespace undo"));
 
         assertEquals("b c", ask("LRANGE undo:list 0 -1"));
@@ -432,15 +440,59 @@ final class ChangeFeedPathTest {
         ask("SET small:k short");
         long moment = mark();
         backup("follow", "gap", "--once");
-        backup("prune", "gap", "--keep=1");
+        assertSays("add --skip-namespace small", restore(ExitCode.FAILURE, "gap", "--at " + inGap));
+        restore(0, "gap", "--dry-run --skip-namespace small --at " + inGap);
+        assertSays("not counted by --keep: 2", backup("prune", "gap", "--keep=1"));
+        restore(0, "gap", "--key small:k --as restored --at " + moment);
+        assertEquals("short", ask("GET restored"));
+        backup("create", "gap");
+        ask("SET small:k later");
+        backup("follow", "gap", "--once");
+        assertSays("Backups kept: 1.", backup("prune", "gap", "--keep=1"));
         assertEquals(
                 1,
                 backup("list", "gap")
                         .lines()
                         .filter(line -> line.startsWith("Every moment"))
                         .count());
-        restore(0, "gap", "--key small:k --as restored --at " + moment);
-        assertEquals("short", ask("GET restored"));
+        assertSays("The change feeds are intact", backup("verify", "gap"));
+        restore(0, "gap", "--key small:k --as restored --replace --at latest");
+        assertEquals("later", ask("GET restored"));
+    }
+
+    @Test
+    void rehearsesAndNoticesLostFiles() throws Exception {
+        backup("follow", "lost", "--once");
+        long before = mark();
+        ask("RPUSH undo:rehearsed:list a");
+        backup("follow", "lost", "--once");
+        ask("RPUSH undo:rehearsed:list b");
+        String rehearsal = backup("verify", "lost", "--rehearse");
+        assertTrue(rehearsal.matches("(?s).*  undo: \\d+ keys?, as of [^\n]* and 1 change.\n.*"), rehearsal);
+        String copy = "--key undo:rehearsed:list --as rehearsed --replace --at ";
+        restore(0, "lost", copy + "latest");
+        assertEquals("a", ask("LRANGE rehearsed 0 -1"));
+        restore(0, "lost", copy + "now");
+        assertEquals("a b", ask("LRANGE rehearsed 0 -1"));
+
+        for (Path file : Backups.files(folder.resolve("lost/changes"))) {
+            Files.delete(file);
+        }
+        assertSays("Lost by damage: undo of cluster", backup(ExitCode.REFUSED, "verify", "lost"));
+        assertSays("has failed", backup(ExitCode.REFUSED, "verify", "lost", "--rehearse"));
+        assertSays("add --accept-loss", restore(ExitCode.REFUSED, "lost", "--at latest --dry-run"));
+        assertSays("for lack of later changes", restore(0, "lost", "--at latest --dry-run --accept-loss"));
+        // The feeds still have the changes, so the follower needs no new backup.
+        Files.delete(folder.resolve("lost/murmur-backups"));
+        assertFalse(backup("follow", "lost", "--once").contains("Making a backup"));
+        backup("verify", "lost");
+
+        assertSays(
+                "--exact deletes only under the same name",
+                restore(ExitCode.FAILURE, "lost", "--prefix undo:typo: --as undo:rehearsed: --exact --at " + before));
+        restore(0, "lost", "--prefix undo:rehearsed: --exact --at " + before);
+        assertEquals("0", ask("EXISTS undo:rehearsed:list"));
+        ask("DEL rehearsed");
     }
 
     @Test

@@ -1,6 +1,8 @@
 package io.murmur.backup.archive;
 
 import io.murmur.backup.archive.store.Store;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
 import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.io.InterruptedIOException;
@@ -13,8 +15,9 @@ import java.time.format.DateTimeFormatter;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
+import java.util.Map;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
@@ -22,12 +25,20 @@ import org.jspecify.annotations.Nullable;
 /// prunes backups. Commands obtain it from [ArchiveOpener].
 ///
 /// An archive has three main kinds of files. *Chunks* hold keys and values, and are shared between backups. Each
-/// backup has one *manifest*, which lists its chunks. One *descriptor* marks the target as an archive.
+/// backup has one *manifest*, which lists its chunks. One *descriptor* marks the target as an archive. A follower adds
+/// [FeedSegment]s. [#survey] tells what all these files can restore.
 public final class Archive implements AutoCloseable {
 
     private static final String MANIFEST_PREFIX = "backups/";
     /// Matches the name of a backup, such as `20260131T120000Z-3fa9`.
     private static final Pattern BACKUP_NAME = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{4}");
+    /// The names of the files that a running command writes, by their directories.
+    private static final Map<String, Pattern> REMAINS = Map.of(
+            SealedFiles.CHUNK_PREFIX, Pattern.compile("[0-9a-f]{2}/[0-9a-f]{64}"),
+            FeedFiles.PREFIX, Pattern.compile("[^/]+/[^/]+/[0-9]{13}-[0-9]{13}-.+"),
+            TargetNotes.FOLLOWED_PREFIX, Pattern.compile("[^/.]+"),
+            Lease.DIRECTORY, Pattern.compile("(backup|prune)-[0-9a-f-]{36}.*"));
+
     private static final DateTimeFormatter NAME_TIME_FORMAT =
             DateTimeFormatter.ofPattern("yyyyMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
@@ -39,11 +50,28 @@ public final class Archive implements AutoCloseable {
 
     private final Store store;
     private final SealedFiles files;
+    private final Safeguards safeguards;
     private boolean isNew;
 
-    private Archive(Store store, @Nullable ArchiveKey key) {
+    /// What [#open] does with a target that has no usable descriptor.
+    public enum Mode {
+        /// It fails.
+        EXISTING,
+
+        /// It creates an archive, unless the target has backups or foreign files.
+        CREATE,
+
+        /// It replaces the descriptor if a backup can be read, which proves that the key is right.
+        REPAIR,
+
+        /// It does both.
+        CREATE_OR_REPAIR
+    }
+
+    private Archive(Store store, @Nullable ArchiveKey key, Safeguards safeguards) {
         this.store = store;
         this.files = new SealedFiles(store, key);
+        this.safeguards = safeguards;
     }
 
     /// Opens the archive in a store.
@@ -51,24 +79,76 @@ public final class Archive implements AutoCloseable {
     /// @param key the encryption key; null if the archive is not encrypted
     /// @param create whether to create an archive if the store is empty
     public static Archive open(Store store, @Nullable ArchiveKey key, boolean create) throws IOException {
-        Archive archive = new Archive(store, key);
-        if (!Descriptor.existsAndIsUsable(store, key)) {
-            // There is no descriptor. If there are backups, it was lost. Otherwise the target is not an archive yet.
-            if (!archive.backupNames().isEmpty()) {
-                throw new DamagedFile(
-                        store.locate(Descriptor.FILE_NAME),
-                        "is missing. To replace it, make a backup to a new target with the same key, if any,"
-                                + " and copy the file of the same name from there");
-            } else if (!create) {
-                throw new MissingArchive(store.locate(""));
-            } else if (!store.isEmpty()) {
-                throw new IOException(
-                        store.locate("") + " contains files that are not backups; choose an empty target");
-            }
-            Descriptor.create(store, key);
-            archive.isNew = true;
-        }
+        return open(store, key, create ? Mode.CREATE : Mode.EXISTING, Safeguards.ALL);
+    }
+
+    public static Archive open(Store store, @Nullable ArchiveKey key, Mode mode, Safeguards safeguards)
+            throws IOException {
+        Archive archive = new Archive(store, key, safeguards);
+        archive.isNew = archive.ensureDescriptor(mode);
         return archive;
+    }
+
+    /// Checks the descriptor, and returns whether it had to be written.
+    public boolean ensureDescriptor(Mode mode) throws IOException {
+        boolean repairs = (mode == Mode.REPAIR || mode == Mode.CREATE_OR_REPAIR)
+                && safeguards.has(Safeguard.FOLLOWER_REPAIRS_TARGET);
+        DamagedFile damage = null;
+        try {
+            if (Descriptor.existsAndIsUsable(store, files.key())) {
+                return false;
+            }
+        } catch (DamagedFile damaged) {
+            damage = damaged;
+        }
+        if (damage != null && !repairs) {
+            throw damage;
+        } else if (!backupNames().isEmpty()) {
+            requireOwnKey(repairs);
+        } else if (damage == null && (mode == Mode.EXISTING || mode == Mode.REPAIR)) {
+            throw new MissingArchive(store.locate(""));
+        } else if (damage == null && !store.isEmpty() && !hasRemains()) {
+            throw new IOException(store.locate("") + " contains files that are not backups; choose an empty target");
+        }
+        Descriptor.create(store, files.key());
+        if (repairs) {
+            Descriptor.allowFeeds(store, files.key());
+        }
+        return true;
+    }
+
+    private void requireOwnKey(boolean repairs) throws IOException {
+        if (!repairs || findNewest(_ -> true) == null) {
+            throw files.damaged(
+                    Descriptor.FILE_NAME,
+                    "is missing. To replace it, make a backup to a new target with the same key, if any,"
+                            + " and copy the file of the same name from there");
+        }
+    }
+
+    /// Returns whether the store has files that a backup or a follower has written after the target was emptied.
+    private boolean hasRemains() throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Map.Entry<String, Pattern> kind : REMAINS.entrySet()) {
+            store.list(kind.getKey(), file -> {
+                if (kind.getValue()
+                        .matcher(file.name().substring(kind.getKey().length()))
+                        .matches()) {
+                    names.add(file.name());
+                }
+            });
+        }
+        return safeguards.has(Safeguard.FOLLOWER_REPAIRS_TARGET)
+                && (!names.isEmpty() || store.read(BackupWriter.PROGRESS_FILE) != null);
+    }
+
+    /// Prepares the target for the files of a follower. Earlier releases then refuse it.
+    public void allowFeeds() throws IOException {
+        Descriptor.allowFeeds(store, files.key());
+    }
+
+    public Safeguards safeguards() {
+        return safeguards;
     }
 
     /// Returns whether a directory contains an archive, even one that has lost its descriptor file.
@@ -183,36 +263,30 @@ public final class Archive implements AutoCloseable {
         return new FeedFiles(files);
     }
 
-    /// Returns the backups that have positions in change feeds, oldest first. Damaged ones are left out.
-    public List<Manifest> backupsWithFeeds() throws IOException {
-        List<Manifest> backups = new ArrayList<>();
-        for (String name : backupNames()) {
-            try {
-                Optional.of(manifest(name))
-                        .filter(backup -> !backup.state().feeds().isEmpty())
-                        .ifPresent(backups::add);
-            } catch (DamagedFile _) {
-                // `backup list` and `backup verify` report it.
-            }
-        }
-        return backups;
+    public TargetNotes notes() {
+        return new TargetNotes(files);
     }
 
-    /// Deletes all but the newest `keep` backups of each cluster, and the chunks that no backup needs.
-    public Pruning.Result prune(int keep) throws IOException {
+    /// Lists the target, and returns what it can restore.
+    public Inventory survey() throws IOException {
+        return new Inventory(TargetListing.read(this, files), safeguards);
+    }
+
+    /// Deletes the backups that `retention` does not keep, and the files that only they need.
+    public Pruning.Result prune(Retention retention) throws IOException {
         try (Lease lease = new Lease(store, Lease.PRUNE_PREFIX)) {
-            return new Pruning(this, store, lease).run(keep);
+            return new Pruning(this, store, lease).run(retention);
         }
     }
 
-    /// Returns the newest backup of a cluster whose manifest is intact, or null if none is found.
+    /// Returns the newest matching backup whose manifest is intact, or null if none is found.
     @Nullable
-    Manifest findNewestBackup(String clusterId) throws IOException {
+    Manifest findNewest(Predicate<Manifest> isWanted) throws IOException {
         for (String name :
                 backupNames().reversed().stream().limit(MANIFESTS_SEARCHED_MAX).toList()) {
             try {
                 Manifest manifest = manifest(name);
-                if (manifest.clusterId().equals(clusterId)) {
+                if (isWanted.test(manifest)) {
                     return manifest;
                 }
             } catch (DamagedFile damaged) {
@@ -229,17 +303,16 @@ public final class Archive implements AutoCloseable {
         Instant time = startedAt;
         List<String> backupNames = backupNames();
         if (!backupNames.isEmpty()) {
-            Instant earliestAllowed = NAME_TIME_FORMAT
-                    .parse(
-                            backupNames
-                                    .getLast()
-                                    .substring(0, backupNames.getLast().indexOf('-')),
-                            Instant::from)
-                    .plusSeconds(1);
+            Instant earliestAllowed = timeIn(backupNames.getLast()).plusSeconds(1);
             time = earliestAllowed.isAfter(time) ? earliestAllowed : time;
         }
         return NAME_TIME_FORMAT.format(time) + "-"
                 + UUID.randomUUID().toString().substring(0, 4);
+    }
+
+    /// Returns the time in the name of a backup, which is about its start.
+    public static Instant timeIn(String name) {
+        return NAME_TIME_FORMAT.parse(name.substring(0, name.indexOf('-')), Instant::from);
     }
 
     public static String manifestFile(String name) {

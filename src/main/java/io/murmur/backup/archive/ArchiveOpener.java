@@ -13,6 +13,7 @@ import io.murmur.backup.aws.Retries;
 import io.murmur.backup.aws.credentials.CredentialChain;
 import io.murmur.backup.aws.credentials.CredentialSource;
 import io.murmur.backup.aws.credentials.RenewingCredentials;
+import io.murmur.machine.Safeguards;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import io.murmur.tool.PathArgument;
@@ -62,22 +63,22 @@ public final class ArchiveOpener {
     ///
     /// @param target a directory or `s3://bucket/prefix`
     public Archive open(String target) throws IOException, CommandFailed {
-        return open(target, false);
+        return open(target, Archive.Mode.EXISTING);
     }
 
     /// Opens a target, and creates an archive in it if it is empty. A missing directory is created, but a bucket
     /// must exist.
     public Archive openOrCreate(String target) throws IOException, CommandFailed {
-        return open(target, true);
+        return open(target, Archive.Mode.CREATE);
     }
 
-    private Archive open(String target, boolean create) throws IOException, CommandFailed {
+    public Archive open(String target, Archive.Mode mode) throws IOException, CommandFailed {
         Path keyFile = settings.keyFile();
         ArchiveKey key = keyFile == null ? null : ArchiveKey.read(keyFile);
         Path directory = directoryOf(target);
         Store store = directory == null ? openBucketStore(target) : directory(directory);
         try {
-            return Archive.open(store, key, create);
+            return Archive.open(store, key, mode, Safeguards.ALL);
         } catch (IOException failure) {
             store.close();
             throw failure;

@@ -58,7 +58,7 @@ public final class BackupWriter implements AutoCloseable {
         this.lease = lease;
         this.clusterId = clusterId;
         this.uploads = new Uploads(files);
-        Manifest previous = archive.findNewestBackup(clusterId);
+        Manifest previous = archive.findNewest(backup -> backup.clusterId().equals(clusterId));
         this.sequence = previous == null ? 1 : previous.sequence() + 1;
         // The saved progress comes second, so its parts replace those of the previous backup.
         Stream.of(previous, readSavedProgress())

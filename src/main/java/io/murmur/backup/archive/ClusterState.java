@@ -15,6 +15,7 @@ import java.util.TreeMap;
 /// @param fencingTokens the highest token that each namespace has issued, by namespace name
 /// @param libraries the sources of the libraries of functions
 /// @param feeds a position for each stream of the namespaces that have a change feed
+/// @param origin stored only with feeds
 public record ClusterState(
         Instant startedAt,
         List<Namespace> namespaces,
@@ -22,7 +23,16 @@ public record ClusterState(
         List<String> scripts,
         Map<String, Long> fencingTokens,
         List<Value> libraries,
-        List<FeedPosition> feeds) {
+        List<FeedPosition> feeds,
+        Origin origin) {
+
+    /// How a backup was made.
+    ///
+    /// @param finishedMillis the time at which its last key had been read, or 0 if that is not known
+    /// @param isByFollower whether `backup follow` has made it, and not an operator or a schedule
+    public record Origin(long finishedMillis, boolean isByFollower) {
+        static final Origin UNKNOWN = new Origin(0, false);
+    }
 
     /// A namespace of the cluster that was backed up.
     ///
@@ -46,7 +56,7 @@ public record ClusterState(
             List<String> users,
             List<String> scripts,
             Map<String, Long> fencingTokens) {
-        this(startedAt, namespaces, users, scripts, fencingTokens, List.of(), List.of());
+        this(startedAt, namespaces, users, scripts, fencingTokens, List.of(), List.of(), Origin.UNKNOWN);
     }
 
     public ClusterState {
@@ -59,25 +69,27 @@ public record ClusterState(
     }
 
     public ClusterState withLibraries(List<Value> sources) {
-        return new ClusterState(startedAt, namespaces, users, scripts, fencingTokens, sources, feeds);
+        return new ClusterState(startedAt, namespaces, users, scripts, fencingTokens, sources, feeds, origin);
     }
 
-    public ClusterState withFeeds(List<FeedPosition> positions) {
-        return new ClusterState(startedAt, namespaces, users, scripts, fencingTokens, libraries, positions);
+    public ClusterState withFeeds(List<FeedPosition> positions, Origin newOrigin) {
+        return new ClusterState(startedAt, namespaces, users, scripts, fencingTokens, libraries, positions, newOrigin);
     }
 
-    public ClusterState withTokens(Map<String, Long> tokens) {
-        return new ClusterState(startedAt, namespaces, users, scripts, tokens, libraries, feeds);
+    /// Returns where the feed of a namespace was cut. The list is empty if it had no feed.
+    public List<FeedPosition> cutOf(String namespace) {
+        return feeds.stream().filter(feed -> feed.namespace().equals(namespace)).toList();
     }
 
-    /// Returns the time at which the first stream of a feed was cut, or [Long#MAX_VALUE] if there is no feed.
-    public long firstCutMillis() {
-        return feeds.stream().mapToLong(FeedPosition::millis).min().orElse(Long.MAX_VALUE);
+    /// Returns the time after which no write can be in the backup, as far as that is known.
+    public long endMillis() {
+        return feeds.stream()
+                .mapToLong(FeedPosition::millis)
+                .reduce(Math.max(startedAt.toEpochMilli(), origin.finishedMillis()), Math::max);
     }
 
-    /// Returns the earliest moment that this backup and its feeds can restore, or [Long#MAX_VALUE] if there is no feed.
-    public long lastCutMillis() {
-        return feeds.stream().mapToLong(FeedPosition::millis).max().orElse(Long.MAX_VALUE);
+    public List<String> namespaceNames() {
+        return namespaces.stream().map(Namespace::name).toList();
     }
 
     /// Returns the names of the namespaces that were left out of the backup.

@@ -1,5 +1,6 @@
 package io.murmur.backup.archive;
 
+import io.murmur.backup.archive.store.Store;
 import java.io.IOException;
 
 /// Thrown when a file of a backup is missing, or its content differs from what was written.
@@ -7,8 +8,16 @@ public final class DamagedFile extends IOException {
 
     private static final long serialVersionUID = 1;
 
+    private final String name;
+
     /// @param problem the rest of a sentence whose subject is the file, such as "is truncated"
-    DamagedFile(String file, String problem) {
-        super("the backup is damaged: " + file + " " + problem);
+    DamagedFile(Store store, String name, String problem) {
+        super("the backup is damaged: " + store.locate(name) + " " + problem);
+        this.name = name;
+    }
+
+    /// Returns the name of the file within its target.
+    public String name() {
+        return name;
     }
 }

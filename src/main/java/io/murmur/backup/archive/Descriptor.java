@@ -38,8 +38,9 @@ final class Descriptor {
     /// would take its chunks for damaged ones.
     private static final int FORMAT_WITH_SIBLING_EXPIRIES = 4;
 
-    /// The format of a target with the positions or entries of change feeds.
-    private static final int FORMAT_WITH_FEEDS = 5;
+    /// The format of a target with the positions or entries of change feeds. Format 5 has them in [Chains]. Version
+    /// 0.7.0 would overlook the later [FeedSegment]s, and take the later manifests for damaged ones.
+    private static final int FORMAT_WITH_FEEDS = 6;
 
     private static final int FORMAT_MAX = FORMAT_WITH_FEEDS;
 
@@ -65,6 +66,11 @@ final class Descriptor {
         raise(FORMAT_WITH_SIBLING_EXPIRIES, store, key);
     }
 
+    /// Must be called before a [FeedSegment] is written.
+    static void allowFeeds(Store store, @Nullable ArchiveKey key) throws IOException {
+        raise(FORMAT_WITH_FEEDS, store, key);
+    }
+
     private static void raise(int format, Store store, @Nullable ArchiveKey key) throws IOException {
         byte[] stored = store.read(FILE_NAME);
         if (IntStream.rangeClosed(format, FORMAT_MAX)
@@ -88,7 +94,7 @@ final class Descriptor {
         }
         Matcher text = CONTENT_PATTERN.matcher(new String(stored, StandardCharsets.UTF_8));
         if (!text.matches()) {
-            throw new DamagedFile(store.locate(FILE_NAME), "is not a file of a Murmur backup");
+            throw new DamagedFile(store, FILE_NAME, "is not a file of a Murmur backup");
         }
         int format = Integer.parseInt(text.group(1));
         if (format < SealedFiles.FORMAT_VERSION || format > FORMAT_MAX) {
@@ -102,7 +108,7 @@ final class Descriptor {
             throw new IOException(store.locate("")
                     + " is not encrypted; leave out --key-file, or use a new target for encrypted backups");
         } else if (!storedEncryptionLine.matches(ENCRYPTED_PREFIX + "[0-9a-f]{64}\n")) {
-            throw new DamagedFile(store.locate(FILE_NAME), "is truncated or was changed");
+            throw new DamagedFile(store, FILE_NAME, "is truncated or was changed");
         }
         // The archive is encrypted, and the key is missing or wrong.
         throw new IOException(store.locate("")

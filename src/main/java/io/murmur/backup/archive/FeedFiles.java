@@ -4,15 +4,20 @@ import io.murmur.bytes.MalformedBytes;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
-/// The entries of change feeds in an [Archive]. `backup follow` writes them.
+/// Names, writes and reads the [FeedSegment]s of an [Archive]. Thread-safe.
 public final class FeedFiles {
 
-    /// A period in which every moment can be restored.
-    ///
-    /// @param namespaces the namespaces that have a feed
-    public record Period(String clusterId, long fromMillis, long untilMillis, List<String> namespaces) {}
+    static final String PREFIX = "changes/";
+
+    private static final Pattern NAME = Pattern.compile(PREFIX
+            + "(?<cluster>[^/]+)/(?<series>[0-9a-f]{16})/(?<since>[0-9]{1,18})-(?<read>[0-9]{1,18})"
+            + "-(?<from>[0-9a-f]{16})-(?<to>[0-9a-f]{16})(?<flush>-flush)?-(?<complete>[0-9]{1,18})");
 
     private final SealedFiles files;
 
@@ -20,89 +25,71 @@ public final class FeedFiles {
         this.files = files;
     }
 
-    /// Returns all segments, by chain and in order.
+    /// Returns all segments, in any order.
     public List<FeedSegment> list() throws IOException {
         List<FeedSegment> segments = new ArrayList<>();
         files.store()
                 .list(
-                        FeedSegment.PREFIX,
-                        file -> Optional.ofNullable(FeedSegment.parse(file.name()))
+                        PREFIX,
+                        file -> Optional.ofNullable(parse(file.name(), file.bytes()))
                                 .ifPresent(segments::add));
-        segments.sort(FeedSegment.ORDER);
         return segments;
     }
 
-    public void write(FeedSegment segment, List<FeedPage> pages) throws IOException {
-        files.write(segment.file(), FeedPage.encode(pages));
+    /// Returns null if the file is not a segment.
+    @Nullable
+    FeedSegment parse(String file, long bytes) {
+        Matcher name = NAME.matcher(file);
+        return !name.matches()
+                ? Chains.parse(this, file, bytes)
+                : new FeedSegment(
+                        this,
+                        file,
+                        bytes,
+                        name.group("cluster"),
+                        name.group("series"),
+                        name.group("flush") == null ? FeedSegment.Kind.PLAIN : FeedSegment.Kind.FLUSH,
+                        name.group("from"),
+                        name.group("to"),
+                        Long.parseLong(name.group("since")),
+                        Long.parseLong(name.group("read")),
+                        Long.parseLong(name.group("complete")));
     }
 
-    public List<FeedPage> read(FeedSegment segment) throws IOException {
+    /// Returns the directory of a namespace's segments. It is a hash, so that an encrypted target hides the name.
+    String seriesOf(String namespace) {
+        return SealedFiles.shortHashOf(namespace, files.key());
+    }
+
+    /// Writes the pages that lead from one place in the feed of a namespace to another.
+    public FeedSegment write(
+            String clusterId, String namespace, FeedEnd from, FeedEnd to, long completeMillis, List<FeedPage> pages)
+            throws IOException {
+        String flush = pages.stream().anyMatch(FeedPage::hasFlush) ? "-flush" : "";
+        String file = PREFIX + clusterId + "/" + seriesOf(namespace) + "/" + from.readMillis() + "-" + to.readMillis()
+                + "-" + from.digest() + "-" + to.digest() + flush + "-" + completeMillis;
+        return Objects.requireNonNull(parse(file, files.write(file, FeedPage.encode(pages))), file);
+    }
+
+    /// Returns the stored bytes, or null if the file is missing.
+    byte @Nullable [] download(FeedSegment segment) throws IOException {
+        return files.store().read(segment.file());
+    }
+
+    List<FeedPage> decode(FeedSegment segment, byte @Nullable [] stored) throws IOException {
+        boolean isOfChain = segment.kind() == FeedSegment.Kind.CHAIN;
+        // The name in a chain does not show whether the file had changes. If it had, the next file shows the gap.
+        if (stored == null && (segment.isEmpty() || isOfChain)) {
+            return List.of();
+        }
         try {
-            return FeedPage.decode(files.read(segment.file()));
-        } catch (MalformedBytes malformed) {
+            return FeedPage.decode(files.unseal(segment.file(), stored), isOfChain);
+        } catch (MalformedBytes | IllegalArgumentException malformed) {
             throw files.damaged(segment.file(), "is not a part of a change feed: " + malformed.getMessage());
         }
     }
 
-    /// Returns whether a segment still exists. A follower replaces its last one if that has no entries.
-    public boolean exists(FeedSegment segment) throws IOException {
-        return files.store().read(segment.file()) != null;
-    }
-
     public void delete(FeedSegment segment) throws IOException {
         files.store().delete(segment.file());
-    }
-
-    /// Returns the segments that continue a backup, up to the first one that is missing.
-    ///
-    /// @param all the result of [#list]
-    public static List<FeedSegment> after(Manifest backup, List<FeedSegment> all) {
-        long cutMillis = backup.state().firstCutMillis();
-        List<FeedSegment> best = List.of();
-        List<FeedSegment> run = new ArrayList<>();
-        long reachedMillis = 0;
-        for (FeedSegment segment : all) {
-            if (!segment.clusterId().equals(backup.clusterId()) || segment.readMillis() < cutMillis) {
-                continue;
-            } else if (!run.isEmpty() && !segment.chain().equals(run.getLast().chain())) {
-                run = new ArrayList<>();
-            }
-            if (run.isEmpty() ? segment.sinceMillis() < cutMillis : segment.sinceMillis() <= reachedMillis) {
-                reachedMillis = run.isEmpty() ? segment.readMillis() : Math.max(reachedMillis, segment.readMillis());
-                run.add(segment);
-                best = run;
-            }
-        }
-        return best;
-    }
-
-    public static long completeMillisOf(List<FeedSegment> segments) {
-        return segments.stream().mapToLong(FeedSegment::completeMillis).max().orElse(0);
-    }
-
-    /// Returns the periods that these backups and their segments can restore, oldest first.
-    public static List<Period> periodsOf(List<Manifest> backups, List<FeedSegment> all) {
-        List<Period> periods = new ArrayList<>();
-        for (Manifest backup : backups) {
-            long from = backup.state().lastCutMillis();
-            long until = completeMillisOf(after(backup, all));
-            List<String> namespaces = backup.state().feeds().stream()
-                    .map(FeedPosition::namespace)
-                    .distinct()
-                    .toList();
-            Period last = periods.isEmpty() ? null : periods.getLast();
-            if (until >= from
-                    && last != null
-                    && last.clusterId.equals(backup.clusterId())
-                    && last.namespaces.equals(namespaces)
-                    && from <= last.untilMillis) {
-                periods.set(
-                        periods.size() - 1,
-                        new Period(last.clusterId, last.fromMillis, Math.max(until, last.untilMillis), namespaces));
-            } else if (until >= from) {
-                periods.add(new Period(backup.clusterId(), from, until, namespaces));
-            }
-        }
-        return periods;
     }
 }

@@ -10,46 +10,66 @@ import java.util.List;
 /// @param from the position before the entries
 /// @param to the position after them. It equals `from` if there are none
 /// @param completeMillis all changes of the stream up to this time are at or before `to`
-public record FeedPage(String stream, String from, String to, long completeMillis, List<Entry> entries) {
+/// @param packed the entries, for [PackedEntries]
+public record FeedPage(String stream, EntryPosition from, EntryPosition to, long completeMillis, Value packed) {
 
-    /// An entry with its id.
-    ///
-    /// @param stored the result of `FeedEntry.toStored`
-    public record Entry(String id, Value stored) {
-        private static final int OVERHEAD_BYTES = 128;
-
-        /// Returns the approximate memory.
-        public long bytes() {
-            return OVERHEAD_BYTES + (long) stored.length();
-        }
+    /// Returns a page without entries.
+    public static FeedPage at(String stream, EntryPosition position, long completeMillis) {
+        return new FeedPage(stream, position, position, completeMillis, Value.EMPTY);
     }
 
-    public static byte[] encode(List<FeedPage> pages) {
+    /// Returns the page without entries that follows this one.
+    public FeedPage end() {
+        return at(stream, to, completeMillis);
+    }
+
+    public PackedEntries entries() {
+        return new PackedEntries(packed);
+    }
+
+    boolean hasFlush() {
+        for (PackedEntries entries = entries(); entries.next(); ) {
+            if (entries.isOfFlush()) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    static byte[] encode(List<FeedPage> pages) {
         BytesWriter out = new BytesWriter(1 << 12);
         ManifestFormat.list(out, pages, page -> {
-            List.of(page.stream, page.from, page.to).forEach(text -> ManifestFormat.text(out, text));
-            ManifestFormat.list(
-                    out.i64(page.completeMillis),
-                    page.entries,
-                    entry -> ManifestFormat.text(out, entry.id).shared(entry.stored.bytes()));
+            List.of(page.stream, page.from.toString(), page.to.toString())
+                    .forEach(text -> ManifestFormat.text(out, text));
+            out.i64(page.completeMillis).shared(page.packed.bytes());
         });
         return out.toByteArray();
     }
 
-    /// Reads the result of [#encode].
-    ///
-    /// @throws MalformedBytes if these are not the bytes of pages
-    public static List<FeedPage> decode(byte[] bytes) {
+    /// Reads the result of [#encode], or the file of a [chain][Chains].
+    static List<FeedPage> decode(byte[] bytes, boolean isOfChain) {
         BytesReader in = new BytesReader(bytes);
         List<FeedPage> pages = ManifestFormat.list(
                 in,
                 _ -> new FeedPage(
                         ManifestFormat.text(in),
-                        ManifestFormat.text(in),
-                        ManifestFormat.text(in),
+                        readPosition(in),
+                        readPosition(in),
                         in.i64(),
-                        ManifestFormat.list(in, _ -> new Entry(ManifestFormat.text(in), Value.ofOwned(in.bytes())))));
+                        Value.ofOwned(isOfChain ? packList(in) : in.bytes())));
         in.expectEnd();
         return pages;
+    }
+
+    private static byte[] packList(BytesReader in) {
+        BytesWriter out = new BytesWriter(0);
+        for (int left = in.count(in.remaining()); left > 0; left--) {
+            PackedEntries.write(out, readPosition(in), in.bytes());
+        }
+        return out.toByteArray();
+    }
+
+    private static EntryPosition readPosition(BytesReader in) {
+        return EntryPosition.parse(ManifestFormat.text(in));
     }
 }

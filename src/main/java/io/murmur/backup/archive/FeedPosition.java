@@ -1,6 +1,5 @@
 package io.murmur.backup.archive;
 
-import java.util.Comparator;
 import java.util.List;
 
 /// The place in one stream of a change feed at which a backup was cut.
@@ -10,12 +9,12 @@ import java.util.List;
 /// @param included the transactions that are in the backup, although their entries follow `position`
 public record FeedPosition(String namespace, String stream, String position, long millis, List<String> included) {
 
-    /// Orders the positions of one stream.
-    public static final Comparator<String> ORDER = Comparator.<String>comparingLong(
-                    id -> Long.parseLong(id, 0, id.indexOf('-'), 10))
-            .thenComparingLong(id -> Long.parseLong(id, id.indexOf('-') + 1, id.length(), 10));
-
     public FeedPosition {
         included = List.copyOf(included);
+    }
+
+    /// Returns the position as a page without entries.
+    public FeedPage toPage() {
+        return FeedPage.at(stream, EntryPosition.parse(position), 0);
     }
 }

@@ -1,49 +1,64 @@
 package io.murmur.backup.archive;
 
+import java.io.IOException;
 import java.util.Comparator;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import org.jspecify.annotations.Nullable;
+import java.util.List;
 
-/// The name of a file with [FeedPage]s, which says which period it covers. A listing thus shows what can be restored.
+/// A file with consecutive changes of one namespace. It has at least one [FeedPage] for every stream. All components
+/// come from a listing, which therefore shows what can be restored.
 ///
-/// A *chain* is the segments that follow one backup without a gap. Each segment has a page for every stream. Two
-/// followers may write the same chain, so segments can overlap.
-///
-/// @param chain the name of the backup at which the chain began. That backup may have been pruned since
-/// @param sinceMillis the `readMillis` of the previous segment
-/// @param readMillis the cluster's time when the segment's last positions were asked for
-/// @param piece counts the segments of one round of reading
-/// @param completeMillis all changes up to this time are in this segment or before it
+/// @param home the target that has the file
+/// @param series the directory of the file, which stands for its namespace. In a [chain][Chains], it is the chain's
+///     name
+/// @param from the [digest][FeedEnd#digest] of the positions before the changes
+/// @param to the digest of the positions after them
+/// @param sinceMillis a time of the cluster at which the feed had reached `from`
+/// @param readMillis a time of the cluster at which the feed had reached `to`
+/// @param completeMillis all changes up to this time are at or before `to`
 public record FeedSegment(
-        String clusterId, String chain, long sinceMillis, long readMillis, int piece, long completeMillis) {
+        FeedFiles home,
+        String file,
+        long bytes,
+        String clusterId,
+        String series,
+        Kind kind,
+        String from,
+        String to,
+        long sinceMillis,
+        long readMillis,
+        long completeMillis) {
 
-    static final String PREFIX = "changes/";
+    public enum Kind {
+        /// The file has no entry of a flush.
+        PLAIN,
 
-    private static final Pattern NAME =
-            Pattern.compile(PREFIX + "([^/]+)/([^/]+)/([0-9]{1,18})-([0-9]{1,18})-([0-9]{1,9})-([0-9]{1,18})");
+        /// The file has entries of a flush.
+        FLUSH,
 
-    static final Comparator<FeedSegment> ORDER = Comparator.comparing(FeedSegment::chain)
-            .thenComparingLong(FeedSegment::sinceMillis)
-            .thenComparingLong(FeedSegment::readMillis)
-            .thenComparingInt(FeedSegment::piece);
-
-    /// Returns null if the file is not a segment.
-    static @Nullable FeedSegment parse(String file) {
-        Matcher name = NAME.matcher(file);
-        return !name.matches()
-                ? null
-                : new FeedSegment(
-                        name.group(1),
-                        name.group(2),
-                        Long.parseLong(name.group(3)),
-                        Long.parseLong(name.group(4)),
-                        Integer.parseInt(name.group(5)),
-                        Long.parseLong(name.group(6)));
+        /// The file is part of a [chain][Chains], and may have entries of a flush.
+        CHAIN
     }
 
-    String file() {
-        return PREFIX + clusterId + "/" + chain + "/" + sinceMillis + "-" + readMillis + "-" + piece + "-"
-                + completeMillis;
+    static final Comparator<FeedSegment> ORDER = Comparator.comparingLong(FeedSegment::sinceMillis)
+            .thenComparingLong(FeedSegment::readMillis)
+            .thenComparingLong(FeedSegment::completeMillis)
+            .thenComparing(FeedSegment::file);
+
+    /// Returns the pages. There are none if a follower has replaced this file by a later one, which it does only with
+    /// files that have no changes.
+    ///
+    /// @throws DamagedFile if a file with changes is missing, or if any file is damaged
+    public List<FeedPage> read() throws IOException {
+        return home.decode(this, home.download(this));
+    }
+
+    /// Returns whether the name shows that the file has no changes.
+    public boolean isEmpty() {
+        return from.equals(to);
+    }
+
+    FeedSegment between(String newFrom, long newSinceMillis, String newTo) {
+        return new FeedSegment(
+                home, file, bytes, clusterId, series, kind, newFrom, newTo, newSinceMillis, readMillis, completeMillis);
     }
 }

@@ -29,7 +29,7 @@ final class Lease implements AutoCloseable {
     /// The time after which a lease that was not renewed expires. Its process is then assumed to be dead.
     static final Duration LIFETIME = Duration.ofMinutes(5);
 
-    private static final String DIRECTORY = "running/";
+    static final String DIRECTORY = "running/";
     private static final Duration RENEWAL_INTERVAL = Duration.ofSeconds(30);
 
     private static final Duration RELEASE_TIMEOUT = Duration.ofSeconds(10);

@@ -48,6 +48,8 @@ final class ManifestFormat {
                         .i64(feed.millis());
                 list(out, feed.included(), transaction -> text(out, transaction));
             });
+            ClusterState.Origin origin = manifest.state().origin();
+            out.i64(origin.finishedMillis()).u8(origin.isByFollower() ? 1 : 0);
         }
         return out.toByteArray();
     }
@@ -68,12 +70,14 @@ final class ManifestFormat {
                             in,
                             _ -> new FeedPosition(
                                     text(in), text(in), text(in), in.i64(), list(in, ManifestFormat::text)));
+            ClusterState.Origin origin =
+                    in.isAtEnd() ? ClusterState.Origin.UNKNOWN : new ClusterState.Origin(in.i64(), in.u8() == 1);
             in.expectEnd();
             return new Manifest(
                     backupName,
                     clusterId,
                     sequence,
-                    state.withLibraries(libraries).withFeeds(feeds),
+                    state.withLibraries(libraries).withFeeds(feeds, origin),
                     uploadedBytes,
                     parts);
         } catch (MalformedBytes | IllegalArgumentException malformed) {

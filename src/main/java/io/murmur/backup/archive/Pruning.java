@@ -4,28 +4,29 @@ import io.murmur.backup.archive.store.Store;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 
-/// Deletes old backups, and the chunks that no remaining backup needs. Manifests are deleted before chunks, so an
-/// interrupted prune never leaves a backup whose chunks are missing.
+/// Deletes the backups that a [Retention] does not keep, and the chunks and changes that no remaining backup needs.
+/// Manifests are deleted first, so an interrupted prune never leaves a backup whose files are missing.
 public final class Pruning {
 
     /// The outcome of a prune.
     ///
     /// @param deleted the names of the deleted backups
     /// @param kept the number of remaining backups
+    /// @param keptOfFollowers how many of those were made by a follower
     /// @param isBackupRunning whether all chunks were kept because a running backup may need them
     /// @param namespacesByOldBackup the backups that stay only because the newer ones lack these namespaces
     public record Result(
             List<String> deleted,
             int kept,
+            int keptOfFollowers,
             long freedBytes,
             boolean isBackupRunning,
             Map<String, List<String>> namespacesByOldBackup) {
@@ -52,82 +53,73 @@ public final class Pruning {
         this.lease = lease;
     }
 
-    /// Prunes the archive, keeping the newest `keep` backups of each cluster.
-    Result run(int keep) throws IOException {
+    Result run(Retention retention) throws IOException {
         // Check the leases before listing the backups. In the opposite order, a backup could complete between the two
         // steps, and neither step would see it.
         boolean isBackupRunning = lease.isAnyHeld(Lease.BACKUP_PREFIX);
-        List<String> names = archive.backupNames();
-        List<String> obsoleteBackups = new ArrayList<>();
-        Set<String> neededChunks = new HashSet<>();
-        Map<String, Integer> backupCountByCluster = new HashMap<>();
-        // Each cluster's newest backup with keys is always kept, so that empty backups after a FLUSHALL cannot
-        // displace it. So is the newest backup of each namespace that the cluster's newest backup has left out.
-        List<Manifest> protectedBackups = new ArrayList<>();
-        Set<String> clustersWithKeys = new HashSet<>();
-        Map<String, Set<String>> lackingByCluster = new HashMap<>();
-        Map<String, List<String>> namespacesByOldBackup = new HashMap<>();
-        Set<String> prunedClusters = new HashSet<>();
-        Map<String, Long> firstCutByCluster = new HashMap<>();
-        for (String name : names.reversed()) {
-            Manifest manifest = manifest(name);
-            boolean isNewestWithKeys = manifest.keys() > 0 && clustersWithKeys.add(manifest.clusterId());
-            List<String> lastOf = takeLackingNamespaces(manifest, lackingByCluster);
-            boolean isProtected = isNewestWithKeys || !lastOf.isEmpty();
-            // The loop goes from new to old, so the count is this backup's rank in its cluster: 1 for the newest.
-            boolean isOld = backupCountByCluster.merge(manifest.clusterId(), 1, Integer::sum) > keep;
-            if (isOld && !isProtected) {
-                obsoleteBackups.addFirst(name);
-                prunedClusters.add(manifest.clusterId());
-            } else {
-                manifest.chunkFiles().forEach(neededChunks::add);
-                firstCutByCluster.merge(manifest.clusterId(), manifest.state().firstCutMillis(), Math::min);
-            }
-            if (isProtected) {
-                protectedBackups.add(manifest);
-            }
-            if (isOld && !lastOf.isEmpty()) {
-                namespacesByOldBackup.put(name, lastOf);
-            }
-        }
-        List<Store.FileInfo> unusedChunks = findUnusedChunks(neededChunks);
-        unusedChunks.addAll(findOldSegments(firstCutByCluster));
-        // Before a cluster loses a backup, check that its protected backups can be restored.
-        for (Manifest backup : protectedBackups) {
-            if (prunedClusters.contains(backup.clusterId())) {
-                requireIntact(backup);
-            }
-        }
-        delete(obsoleteBackups.stream().map(Archive::manifestFile).toList());
-        lease.deleteExpired();
-        int kept = names.size() - obsoleteBackups.size();
-        if (isBackupRunning) {
-            return new Result(obsoleteBackups, kept, 0, true, namespacesByOldBackup);
-        }
-        delete(unusedChunks.stream().map(Store.FileInfo::name).toList());
-        long freedBytes = unusedChunks.stream().mapToLong(Store.FileInfo::bytes).sum();
-        return new Result(obsoleteBackups, kept, freedBytes, false, namespacesByOldBackup);
-    }
-
-    /// Returns the namespaces that a backup has and all newer ones lack, and removes them from `lackingByCluster`. Must
-    /// be called for each backup, newest first.
-    private static List<String> takeLackingNamespaces(Manifest backup, Map<String, Set<String>> lackingByCluster) {
-        List<String> skipped = backup.state().skippedNamespaces();
-        Set<String> lacking = lackingByCluster.computeIfAbsent(backup.clusterId(), _ -> new TreeSet<>(skipped));
-        List<String> found = lacking.stream()
-                .filter(namespace -> backup.parts().stream().anyMatch(part -> part.belongsTo(namespace)))
-                .toList();
-        found.forEach(lacking::remove);
-        return found;
-    }
-
-    private Manifest manifest(String name) throws IOException {
-        try {
-            return archive.manifest(name);
-        } catch (DamagedFile damaged) {
+        Inventory inventory = archive.survey();
+        if (!inventory.unreadableBackups().isEmpty()) {
+            DamagedFile damaged = inventory.unreadableBackups().firstEntry().getValue();
             throw new IOException(
                     damaged.getMessage() + ". Nothing was pruned; delete that file to discard this backup", damaged);
         }
+        Set<String> keptNames = new HashSet<>();
+        Set<String> oldSegments = new HashSet<>();
+        Map<String, Long> horizons = new TreeMap<>();
+        Map<String, List<String>> namespacesByOldBackup = new TreeMap<>();
+        List<String> oldNotes = new ArrayList<>();
+        for (ClusterHistory cluster : inventory.clusters()) {
+            if (cluster.backups().isEmpty()) {
+                cluster.segments().forEach(segment -> oldSegments.add(segment.file()));
+                oldNotes.addAll(archive.notes().filesOf(cluster.id()));
+                continue;
+            }
+            Retention.Choice choice = retention.choose(cluster, archive.safeguards());
+            keptNames.addAll(choice.kept());
+            namespacesByOldBackup.putAll(choice.namespacesByOldBackup());
+            oldSegments.addAll(findOldSegments(cluster, choice));
+            boolean losesBackups = choice.kept().size() < cluster.backups().size();
+            for (Manifest backup : choice.essential()) {
+                if (losesBackups || cluster.damageOf(backup) != null) {
+                    requireIntact(backup);
+                }
+            }
+            if (losesBackups) {
+                horizons.put(cluster.id(), choice.horizonMillis());
+            }
+        }
+        List<Manifest> kept = inventory.backups().stream()
+                .filter(backup -> keptNames.contains(backup.name()))
+                .toList();
+        List<Store.FileInfo> unused = findUnusedChunks(kept);
+        store.list(FeedFiles.PREFIX, file -> {
+            if (oldSegments.contains(file.name())) {
+                unused.add(file);
+            }
+        });
+        for (Map.Entry<String, Long> horizon : horizons.entrySet()) {
+            archive.notes().releaseBefore(horizon.getKey(), horizon.getValue());
+        }
+        List<String> deleted = inventory.backupNames().stream()
+                .filter(name -> !keptNames.contains(name))
+                .toList();
+        delete(deleted.stream().map(Archive::manifestFile).toList());
+        lease.deleteExpired();
+        if (!isBackupRunning) {
+            delete(unused.stream().map(Store.FileInfo::name).toList());
+            delete(oldNotes);
+        }
+        return new Result(
+                deleted,
+                kept.size(),
+                (int) kept.stream()
+                        .filter(backup -> inventory.cluster(backup.clusterId()).isByFollower(backup))
+                        .count(),
+                isBackupRunning
+                        ? 0
+                        : unused.stream().mapToLong(Store.FileInfo::bytes).sum(),
+                isBackupRunning,
+                namespacesByOldBackup);
     }
 
     private void requireIntact(Manifest backup) throws IOException {
@@ -141,9 +133,10 @@ public final class Pruning {
         }
     }
 
-    /// Returns the chunk files that are not in `neededChunks`. Fails if a needed chunk is missing, because an older
+    /// Returns the chunk files that none of these backups needs. Fails if a needed chunk is missing, because an older
     /// backup may then be the last intact one.
-    private List<Store.FileInfo> findUnusedChunks(Set<String> neededChunks) throws IOException {
+    private List<Store.FileInfo> findUnusedChunks(List<Manifest> kept) throws IOException {
+        Set<String> neededChunks = kept.stream().flatMap(Manifest::chunkFiles).collect(Collectors.toSet());
         List<Store.FileInfo> unusedChunks = new ArrayList<>();
         Set<String> missingChunks = new HashSet<>(neededChunks);
         store.list(SealedFiles.CHUNK_PREFIX, file -> {
@@ -155,7 +148,8 @@ public final class Pruning {
         });
         if (!missingChunks.isEmpty()) {
             throw new DamagedFile(
-                    store.locate(missingChunks.iterator().next()),
+                    store,
+                    missingChunks.iterator().next(),
                     "is missing. Nothing was pruned; bin/murmur backup verify shows which backups need it");
         }
         return unusedChunks;
@@ -178,15 +172,25 @@ public final class Pruning {
         }
     }
 
-    /// Returns the entries of change feeds that precede the oldest backup that stays.
-    private List<Store.FileInfo> findOldSegments(Map<String, Long> firstCutByCluster) throws IOException {
-        List<Store.FileInfo> old = new ArrayList<>();
-        store.list(FeedSegment.PREFIX, file -> {
-            FeedSegment segment = FeedSegment.parse(file.name());
-            if (segment != null && segment.readMillis() < firstCutByCluster.getOrDefault(segment.clusterId(), 0L)) {
-                old.add(file);
-            }
-        });
+    /// Returns the files whose changes precede all remaining backups of their namespaces. Files from after the start
+    /// of the newest backup always stay, because a follower may be about to make the backup that they need.
+    private static Set<String> findOldSegments(ClusterHistory cluster, Retention.Choice choice) {
+        long newestMillis = cluster.backups().getLast().state().startedAt().toEpochMilli();
+        Set<String> old = cluster.segments().stream()
+                .filter(segment -> segment.readMillis() < newestMillis)
+                .map(FeedSegment::file)
+                .collect(Collectors.toCollection(HashSet::new));
+        for (String namespace : cluster.namespacesWithFeeds()) {
+            long firstCutMillis = cluster.backups().stream()
+                    .filter(backup -> choice.kept().contains(backup.name()))
+                    .flatMap(backup -> backup.state().cutOf(namespace).stream())
+                    .mapToLong(FeedPosition::millis)
+                    .min()
+                    .orElse(Long.MAX_VALUE);
+            cluster.segmentsOf(namespace).stream()
+                    .filter(segment -> segment.readMillis() >= firstCutMillis)
+                    .forEach(segment -> old.remove(segment.file()));
+        }
         return old;
     }
 

@@ -30,8 +30,9 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
 
     private static final byte[] MAGIC = "MURMURAR".getBytes(StandardCharsets.US_ASCII);
     /// The size of the header: the magic bytes, the format version, the length of the body, and its CRC32C.
-    private static final int HEADER_BYTES = MAGIC.length + 1 + 2 * Integer.BYTES;
+    static final int HEADER_BYTES = MAGIC.length + 1 + 2 * Integer.BYTES;
     private static final int CONTENT_BYTES_MAX = 1 << 30;
+    private static final int SHORT_HASH_DIGITS = 16;
     private static final int BUFFER_BYTES = 1 << 16;
 
     /// Returns the file name of a chunk, such as `chunks/3f/3fa9...`.
@@ -41,6 +42,15 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
 
     /// Returns the hash that names a chunk with this content.
     String hashOf(byte[] content) {
+        return hashOf(content, key);
+    }
+
+    /// Returns 16 hex digits that stand for a text in the name of a file.
+    static String shortHashOf(String text, @Nullable ArchiveKey key) {
+        return hashOf(text.getBytes(StandardCharsets.UTF_8), key).substring(0, SHORT_HASH_DIGITS);
+    }
+
+    private static String hashOf(byte[] content, @Nullable ArchiveKey key) {
         try {
             return HexFormat.of()
                     .formatHex(
@@ -85,7 +95,11 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
     ///
     /// @throws DamagedFile if the file is missing or damaged
     byte[] read(String name) throws IOException {
-        byte[] file = store.read(name);
+        return unseal(name, store.read(name));
+    }
+
+    /// Like [#read], for the stored bytes of a file, or null if it is missing.
+    byte[] unseal(String name, byte @Nullable [] file) throws IOException {
         if (file == null) {
             throw damaged(name, "is missing");
         }
@@ -128,7 +142,7 @@ record SealedFiles(Store store, @Nullable ArchiveKey key) {
     }
 
     DamagedFile damaged(String name, String problem) {
-        return new DamagedFile(store.locate(name), problem);
+        return new DamagedFile(store, name, problem);
     }
 
     private static int checksum(byte[] body) {

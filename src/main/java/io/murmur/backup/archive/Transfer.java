@@ -5,9 +5,10 @@ import java.io.InterruptedIOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
+import org.jspecify.annotations.Nullable;
 
 /// A request to the backup target that runs in the background on its own virtual thread. The constructor starts it.
-final class Transfer<T> {
+final class Transfer<T extends @Nullable Object> {
 
     private final FutureTask<T> task;
 

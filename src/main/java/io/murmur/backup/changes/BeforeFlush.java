@@ -1,73 +1,73 @@
 package io.murmur.backup.changes;
 
+import io.murmur.backup.archive.EntryPosition;
 import io.murmur.backup.archive.FeedPosition;
+import io.murmur.backup.archive.Route;
 import io.murmur.engine.stream.FeedEntry;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
-import java.util.function.BiPredicate;
-import java.util.function.Predicate;
+import java.util.TreeMap;
 
-/// Selects the entries that precede a flush. Not thread-safe.
+/// Selects the entries that precede a [Flush]. Not thread-safe.
 ///
-/// In each stream, these are the entries before the flush's first marker. A time would not do, because a write can be
-/// acknowledged in the millisecond of the flush. A stream that the flush has not reached ends at the time of the flush.
+/// In each stream, these are the entries before its first marker. A time would not do, because a write can be
+/// acknowledged in the millisecond of the flush, or just before the flush reaches its master. A stream without a marker
+/// ends at the start of the flush.
 ///
-/// A flush waits only for the transactions of its own databases. Any other transaction can be before the marker in
-/// one stream, and after it in another. Such a transaction is selected as a whole.
-final class BeforeFlush implements BiPredicate<FeedPosition, FeedEntry> {
+/// Transactions across groups stay whole:
+///
+/// - A flush waits only for the transactions of its own databases. Any other one can be before the marker in one
+///   stream, and after it in another. Such a transaction is selected as a whole.
+/// - A transaction between the flushes of two masters may have read the deleted keys. Its streams end before it.
+final class BeforeFlush {
 
-    private final Changes.Flush flush;
-    private final Set<String> marked = new HashSet<>();
-    private final Set<String> passed = new HashSet<>();
+    private final Flush flush;
 
-    /// The transactions across groups that have an entry after the flush in some stream, although the time of that
-    /// entry is not later than the flush's last marker.
+    /// The first entry that is not selected, for the streams that have a marker.
+    private final Map<String, EntryPosition> ends;
+
+    /// The transactions across groups that have an entry after the end of some stream, although they are not later than
+    /// the first command of the flush.
     private final Set<String> late = new HashSet<>();
 
     private final Set<String> split = new HashSet<>();
 
-    BeforeFlush(Changes changes, Changes.Flush flush) throws IOException, CommandFailed {
+    /// Reads the routes up to twice, but only if the flush has markers in several streams.
+    BeforeFlush(List<Route> routes, Flush flush) throws IOException, CommandFailed {
         this.flush = flush;
-        long[] lastMarkerMillis = {flush.millis()};
-        changes.forEach((stream, entry) -> {
-            if (flush.id().equals(entry.flush()) && marked.add(stream.stream())) {
-                lastMarkerMillis[0] = Math.max(lastMarkerMillis[0], entry.millis());
-            }
-        });
-        if (marked.size() > 1) {
-            forEach(changes, false, entry -> entry.millis() <= lastMarkerMillis[0], late);
-            forEach(changes, true, entry -> late.contains(entry.transaction()), split);
+        this.ends = new TreeMap<>(flush.markers());
+        for (Route route : flush.markers().size() > 1 ? routes : List.<Route>of()) {
+            new RouteReader(route).read(flush.endMillis(), this::findLate);
+        }
+        for (Route route : late.isEmpty() ? List.<Route>of() : routes) {
+            new RouteReader(route).read(flush.endMillis(), (cut, id, entry) -> {
+                if (late.contains(entry.transaction()) && isBeforeEnd(cut, id, entry)) {
+                    split.add(entry.transaction());
+                }
+            });
         }
     }
 
-    /// Collects the transactions across groups on one side of the flush.
-    private void forEach(Changes changes, boolean isBefore, Predicate<FeedEntry> isWanted, Set<String> transactions)
-            throws IOException, CommandFailed {
-        changes.forEach((stream, entry) -> {
-            if (isBefore(stream, entry) == isBefore && entry.isAcrossGroups() && isWanted.test(entry)) {
-                transactions.add(entry.transaction());
-            }
-        });
-        passed.clear();
-    }
-
-    private boolean isBefore(FeedPosition stream, FeedEntry entry) {
-        if (flush.id().equals(entry.flush())) {
-            passed.add(stream.stream());
+    private void findLate(FeedPosition cut, EntryPosition id, FeedEntry entry) {
+        if (!entry.isAcrossGroups()) {
+            return;
+        } else if (entry.millis() > flush.markedMillis()) {
+            ends.computeIfPresent(cut.stream(), (_, end) -> end.isAfter(id) ? id : end);
+        } else if (!isBeforeEnd(cut, id, entry)) {
+            late.add(entry.transaction());
         }
-        return marked.contains(stream.stream()) ? !passed.contains(stream.stream()) : entry.millis() <= flush.millis();
     }
 
-    /// Must be called for all entries in their order. [#rewind] begins the next pass.
-    @Override
-    public boolean test(FeedPosition stream, FeedEntry entry) {
-        return isBefore(stream, entry) || split.contains(entry.transaction());
+    private boolean isBeforeEnd(FeedPosition cut, EntryPosition id, FeedEntry entry) {
+        EntryPosition end = ends.get(cut.stream());
+        return end == null ? entry.millis() <= flush.startMillis() : end.isAfter(id);
     }
 
-    BeforeFlush rewind() {
-        passed.clear();
-        return this;
+    boolean includes(FeedPosition cut, EntryPosition id, FeedEntry entry) {
+        return isBeforeEnd(cut, id, entry) || split.contains(entry.transaction());
     }
 }

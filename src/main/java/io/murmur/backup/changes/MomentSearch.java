@@ -2,89 +2,377 @@ package io.murmur.backup.changes;
 
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.DamagedFile;
-import io.murmur.backup.archive.FeedFiles;
-import io.murmur.backup.archive.FeedPosition;
+import io.murmur.backup.archive.FeedEnd;
 import io.murmur.backup.archive.FeedSegment;
-import io.murmur.backup.archive.KeyReader;
+import io.murmur.backup.archive.Inventory;
 import io.murmur.backup.archive.Manifest;
-import io.murmur.encoding.rdb.DumpedKey;
-import io.murmur.engine.stream.FeedEntry;
+import io.murmur.backup.archive.Period;
+import io.murmur.backup.archive.Route;
+import io.murmur.machine.Safeguard;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.time.ZoneId;
-import java.util.Collection;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalLong;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.BiPredicate;
-import java.util.function.Supplier;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
+import java.util.stream.Gatherer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/// Finds a moment in the backups and change feeds of one cluster.
+/// Finds the state of one cluster at a [Moment]. Not thread-safe.
 ///
-/// The changes come from the archive, and then from the running cluster. So a restore into the same cluster reaches the
-/// present, even if no follower runs.
+/// The *main backup* is the newest one that had ended at the moment. It tells which namespaces existed then:
+///
+/// | the namespace | is restored |
+/// |---|---|
+/// | has a period that contains the moment | from the newest backup of that period, and the changes after it |
+/// | has none, although it has a feed in the main backup | not at all, and the restore is refused |
+/// | has no feed in the main backup | as of that backup |
+///
+/// If a file turns out to be damaged, the search begins again without it. Another follower or an older backup may
+/// still lead to the moment.
 public final class MomentSearch {
 
-    /// A backup, and the changes that lead from it to a moment.
-    ///
-    /// @param backup has the highest fencing tokens that the feeds know
-    public record Found(Manifest backup, long millis, ReplayedKeys replay) {}
+    /// Chooses among the namespaces that a cluster had.
+    public interface Selector {
+        List<String> select(List<String> namespaces) throws CommandFailed;
+    }
 
-    /// The changes after a backup.
+    /// What to restore.
     ///
-    /// @param end why no later changes could be read
-    /// @param hasLiveGap whether the cluster is running, but its feed does not continue the changes
-    private record Read(Changes changes, String end, boolean hasLiveGap) {}
+    /// @param backupName the only backup to start from, or null
+    /// @param databaseMask the databases whose flushes count
+    /// @param acceptsLoss whether the latest moment may be restored although later ones were lost by damage
+    /// @param zone the zone of the times in messages
+    public record Wanted(
+            String clusterId,
+            @Nullable String backupName,
+            Moment moment,
+            Selector selector,
+            int databaseMask,
+            boolean acceptsLoss,
+            ZoneId zone) {}
 
-    /// How far a restore reads beyond its moment, to notice a flush that was still running.
-    private static final long FLUSH_STEP_MILLIS_MAX = 10_000;
+    /// How far from a moment the search looks for a flush that was running then.
+    private static final long FLUSH_WINDOW_MILLIS = 60_000;
+
+    /// The files of version 0.7.0 do not show in their names whether they have a flush. The search reads older ones
+    /// only if it finds no flush within this time before the end.
+    private static final long RECENT_MILLIS = TimeUnit.DAYS.toMillis(1);
 
     private final Archive archive;
-    private final List<Manifest> backups;
-    private final Collection<String> namespaces;
-    private final @Nullable LiveFeed live;
-    private final int databaseMask;
+    private final Wanted wanted;
+    private final @Nullable FeedSource live;
     private final Scratch scratch;
-    private final ZoneId zone;
+    private final Timelines timelines;
+    private final List<DamagedFile> foundDamage = new ArrayList<>();
 
-    /// @param backups the candidates, of one cluster and oldest first
-    /// @param namespaces the namespaces to restore. Those without a feed are ignored
-    /// @param live null unless the cluster of these backups is running
+    /// The namespaces and backups whose routes have proved shorter than their names, although no file is damaged.
+    private final Set<String> failedRoutes = new HashSet<>();
+
+    /// @param live null unless the cluster of the backups is running
     public MomentSearch(
-            Archive archive,
-            List<Manifest> backups,
-            Collection<String> namespaces,
-            int databaseMask,
-            @Nullable LiveFeed live,
-            Scratch scratch,
-            ZoneId zone)
-            throws CommandFailed {
-        this.databaseMask = databaseMask;
+            Archive archive, Inventory inventory, Wanted wanted, @Nullable FeedSource live, Scratch scratch) {
         this.archive = archive;
-        this.namespaces = namespaces;
-        this.backups =
-                backups.stream().filter(backup -> !feedsOf(backup).isEmpty()).toList();
+        this.wanted = wanted;
         this.live = live;
         this.scratch = scratch;
-        this.zone = zone;
-        if (this.backups.isEmpty()) {
-            throw refusal("no backup was made while " + String.join(" or ", namespaces)
-                    + " had a change feed, so there are no moments to choose from."
-                    + " Leave out --at and --before-flush to restore a backup as it is");
+        this.timelines = new Timelines(inventory, wanted.clusterId, wanted.backupName, scratch);
+    }
+
+    /// Replays the changes, and returns the result.
+    ///
+    /// @throws CommandFailed if a selected namespace cannot be restored to the moment
+    public RestorePoint find() throws IOException, CommandFailed, InterruptedException {
+        while (true) {
+            try {
+                return attempt();
+            } catch (DamagedFile damaged) {
+                if (!exclude(List.of(damaged))) {
+                    throw damaged;
+                }
+            } catch (Replay.Incomplete incomplete) {
+                if (!exclude(incomplete.damage())) {
+                    failedRoutes.add(nameOf(incomplete.route()));
+                }
+            }
         }
     }
 
-    private List<FeedPosition> feedsOf(Manifest backup) {
-        return backup.state().feeds().stream()
-                .filter(feed -> namespaces.contains(feed.namespace()))
+    private boolean exclude(List<DamagedFile> files) {
+        foundDamage.addAll(files);
+        archive.notes().noteDamage(files.stream().map(DamagedFile::name).toList(), false);
+        return timelines.exclude(files);
+    }
+
+    private static String nameOf(Route route) {
+        return route.namespace() + "/" + route.backup().name();
+    }
+
+    private RestorePoint attempt() throws Replay.Incomplete, IOException, CommandFailed, InterruptedException {
+        if (timelines.backups().isEmpty()) {
+            throw new CommandFailed(
+                    ExitCode.REFUSED,
+                    "nothing was restored, because no backup is intact: "
+                            + timelines.damagedBackups().lastEntry().getValue().getMessage());
+        }
+        return switch (wanted.moment) {
+            case Moment.At(long millis) -> at(millis);
+            case Moment.Now(long millis) -> live == null ? latest() : present(millis, live);
+            case Moment.Latest _ -> latest();
+            case Moment.BeforeLastFlush _ -> beforeLastFlush();
+        };
+    }
+
+    private RestorePoint at(long millis) throws Replay.Incomplete, IOException, CommandFailed, InterruptedException {
+        for (String namespace : selectFeedsOfAllTimes()) {
+            if (live != null && !timelines.of(namespace).contains(millis)) {
+                timelines.extend(namespace, newestRoute(namespace, millis), live);
+            }
+        }
+        Plan plan = plan(millis, millis);
+        FlushLog log = new FlushLog(wanted.databaseMask, archive.safeguards());
+        for (Route route : plan.routes) {
+            // A follower that catches up writes old changes into late files, so their times are no upper limit.
+            Set<String> near = route.segments().stream()
+                    .gather(untilComplete(millis + FLUSH_WINDOW_MILLIS))
+                    .filter(segment -> segment.readMillis() >= millis - FLUSH_WINDOW_MILLIS)
+                    .map(FeedSegment::file)
+                    .collect(Collectors.toSet());
+            log.read(route, segment -> near.contains(segment.file()));
+        }
+        for (Flush flush : log.flushes()) {
+            if (flush.isRunningAt(millis)) {
+                long beforeMillis = flush.startMillis() - 1;
+                throw refusal("a flush was deleting keys at " + describe(millis) + ". Choose "
+                        + (beforeMillis > 0
+                                ? "--at " + beforeMillis + " for the millisecond before it"
+                                : "another time")
+                        + ", or --before-flush if it was the last flush");
+            }
+        }
+        return replay(plan, _ -> millis, 0, null, List.of());
+    }
+
+    private RestorePoint present(long millis, FeedSource feeds)
+            throws Replay.Incomplete, IOException, CommandFailed, InterruptedException {
+        for (String namespace : selectFeedsOfAllTimes()) {
+            timelines.extend(namespace, newestRoute(namespace, Long.MAX_VALUE), feeds);
+            if (timelines.liveGapOf(namespace) != null
+                    && hasFeed(timelines.backups().getLast(), namespace)) {
+                return at(millis);
+            }
+        }
+        return latest();
+    }
+
+    private List<Route> newestRoute(String namespace, long millis) {
+        return timelines.of(namespace).routesUpTo(millis).limit(1).toList();
+    }
+
+    /// Passes on the files up to the first one that is complete up to a time.
+    private static Gatherer<FeedSegment, ?, FeedSegment> untilComplete(long millis) {
+        return Gatherer.ofSequential((_, segment, next) -> next.push(segment) && segment.completeMillis() < millis);
+    }
+
+    /// Returns the selected namespaces that had a feed at some time.
+    private List<String> selectFeedsOfAllTimes() throws CommandFailed {
+        List<String> selected = wanted.selector.select(timelines.backups().stream()
+                .flatMap(backup -> backup.state().namespaceNames().stream())
+                .distinct()
+                .toList());
+        List<String> withFeeds = selected.stream()
+                .filter(namespace -> !timelines.of(namespace).routes().isEmpty())
+                .toList();
+        if (withFeeds.isEmpty()) {
+            throw lacksFeed(selected);
+        }
+        return withFeeds;
+    }
+
+    private CommandFailed lacksFeed(List<String> namespaces) {
+        return refusal("no backup was made while " + String.join(" or ", namespaces)
+                + " had a change feed, so there are no moments to choose from."
+                + " Leave out --at and --before-flush to restore a backup as it is");
+    }
+
+    /// The main backup, the selected namespaces that come from it, and the routes of the others.
+    private record Plan(long millis, Manifest main, List<String> asOfBackup, List<Route> routes) {}
+
+    /// @param backupMillis the backups must not have changes from after this time
+    private Plan plan(long millis, long backupMillis) throws CommandFailed {
+        SortedMap<String, Route> routes = new TreeMap<>();
+        for (String namespace : replayableNamespaces()) {
+            if (timelines.of(namespace).contains(millis)) {
+                usableRoutes(namespace, backupMillis)
+                        .filter(route -> route.period().contains(millis))
+                        .findFirst()
+                        .ifPresent(route -> routes.put(namespace, route));
+            }
+        }
+        // During the first backup, a moment can have changes although no backup has ended.
+        Manifest main = timelines.backups().reversed().stream()
+                .filter(backup -> backup.state().endMillis() <= backupMillis)
+                .findFirst()
+                .or(() -> routes.values().stream().map(Route::backup).findFirst())
+                .orElse(timelines.backups().getFirst());
+        GapReport gaps = new GapReport(timelines, wanted.zone);
+        List<String> selected = wanted.selector.select(Stream.concat(
+                        main.state().namespaceNames().stream(),
+                        replayableNamespaces().stream()
+                                .filter(namespace -> routes.containsKey(namespace) || gaps.isLost(namespace, millis)))
+                .distinct()
+                .toList());
+        routes.keySet().retainAll(selected);
+        List<String> missing = selected.stream()
+                .filter(namespace -> !routes.containsKey(namespace)
+                        && replayableNamespaces().contains(namespace)
+                        && (hasFeed(main, namespace)
+                                || gaps.isLost(namespace, millis)
+                                || (routes.isEmpty()
+                                        && !timelines.of(namespace).routes().isEmpty())))
+                .toList();
+        if (!missing.isEmpty()) {
+            throw gaps.refusal(millis, missing, List.copyOf(routes.keySet()));
+        } else if (routes.isEmpty()) {
+            throw lacksFeed(selected);
+        }
+        return new Plan(millis, main, withoutRoute(main, selected, routes), List.copyOf(routes.values()));
+    }
+
+    private Set<String> replayableNamespaces() {
+        Set<String> names = timelines.cluster().namespacesWithFeeds();
+        if (!archive.safeguards().has(Safeguard.MOMENT_SELECTS_NAMESPACES)) {
+            names.removeIf(name -> !hasFeed(timelines.backups().getLast(), name));
+        }
+        return names;
+    }
+
+    private Stream<Route> usableRoutes(String namespace, long backupMillis) {
+        return timelines.of(namespace).routesUpTo(backupMillis).filter(route -> !failedRoutes.contains(nameOf(route)));
+    }
+
+    private static boolean hasFeed(Manifest backup, String namespace) {
+        return !backup.state().cutOf(namespace).isEmpty();
+    }
+
+    private static List<String> withoutRoute(Manifest main, List<String> selected, Map<String, Route> routes) {
+        return selected.stream()
+                .filter(namespace -> !routes.containsKey(namespace)
+                        && !main.state().skippedNamespaces().contains(namespace))
                 .toList();
     }
 
-    private long cutMillisOf(Manifest backup) {
-        return backup.state().withFeeds(feedsOf(backup)).lastCutMillis();
+    /// Each namespace of the newest backup gets the end of its last period, unless that backup is later.
+    private RestorePoint latest() throws Replay.Incomplete, IOException, CommandFailed {
+        Manifest main = timelines.backups().getLast();
+        List<String> selected = wanted.selector.select(main.state().namespaceNames());
+        SortedMap<String, Route> routes = new TreeMap<>();
+        for (String namespace : selected) {
+            List<Period> periods = timelines.of(namespace).periods();
+            long untilMillis = periods.isEmpty() ? 0 : periods.getLast().untilMillis();
+            boolean isSkipped = main.state().skippedNamespaces().contains(namespace);
+            if (isSkipped
+                    || (hasFeed(main, namespace)
+                            && untilMillis
+                                    >= FeedEnd.ofCut(main.state().cutOf(namespace))
+                                            .readMillis())) {
+                usableRoutes(namespace, untilMillis)
+                        .filter(route -> route.period().contains(untilMillis))
+                        .findFirst()
+                        .ifPresent(route -> routes.put(namespace, route));
+            }
+        }
+        long millis = routes.values().stream()
+                .mapToLong(route -> route.period().untilMillis())
+                .reduce(main.state().startedAt().toEpochMilli(), Math::max);
+        Plan plan = new Plan(millis, main, withoutRoute(main, selected, routes), List.copyOf(routes.values()));
+        RestorePoint point = replay(plan, route -> route.period().untilMillis(), 0, null, List.of());
+        if (!wanted.acceptsLoss) {
+            // A namespace whose backups are all lost is known only from the notes of its follower.
+            List<String> known = Stream.concat(main.state().namespaceNames().stream(), replayableNamespaces().stream())
+                    .distinct()
+                    .toList();
+            new GapReport(timelines, wanted.zone).requireNoLossAfter(point, wanted.selector.select(known));
+        }
+        return point;
+    }
+
+    private RestorePoint beforeLastFlush() throws Replay.Incomplete, IOException, CommandFailed, InterruptedException {
+        List<String> namespaces = selectFeedsOfAllTimes();
+        for (String namespace : live == null ? List.<String>of() : namespaces) {
+            timelines.extend(namespace, timelines.of(namespace).routes(), Objects.requireNonNull(live));
+        }
+        List<Flush> flushes = findFlushes(namespaces);
+        GapReport gaps = new GapReport(timelines, wanted.zone);
+        gaps.requireNoLaterGap(namespaces, flushes.isEmpty() ? null : flushes.getLast());
+        Flush flush = flushes.getLast();
+        Plan plan = plan(flush.startMillis(), flush.startMillis() - 1);
+        return replay(plan, _ -> plan.millis, flush.endMillis(), new BeforeFlush(plan.routes, flush), flushes);
+    }
+
+    private List<Flush> findFlushes(List<String> namespaces) throws IOException {
+        List<Route> routes = namespaces.stream()
+                .flatMap(namespace -> timelines.of(namespace).routes().stream())
+                .toList();
+        FlushLog log = new FlushLog(wanted.databaseMask, archive.safeguards());
+        for (long sinceMillis : List.of(timelines.cluster().lastMillis() - RECENT_MILLIS, 0L)) {
+            for (Route route : routes) {
+                log.read(
+                        route,
+                        segment -> segment.kind() == FeedSegment.Kind.FLUSH || segment.readMillis() >= sinceMillis);
+            }
+            if (!log.damage().isEmpty()) {
+                throw log.damage().getFirst();
+            } else if (log.flushes().stream().anyMatch(flush -> flush.startMillis() > 0)) {
+                break;
+            }
+        }
+        return log.flushes().stream().filter(flush -> flush.startMillis() > 0).toList();
+    }
+
+    /// @param readMillis how far to read at least
+    /// @param beforeFlush null to select the entries by their time
+    private RestorePoint replay(
+            Plan plan,
+            ToLongFunction<Route> moments,
+            long readMillis,
+            @Nullable BeforeFlush beforeFlush,
+            List<Flush> flushes)
+            throws Replay.Incomplete, IOException, CommandFailed {
+        Replay replay = new Replay(archive, scratch);
+        SortedMap<String, RestorePoint.Source> sources = new TreeMap<>();
+        for (String namespace : plan.asOfBackup) {
+            sources.put(namespace, RestorePoint.Source.of(plan.main));
+        }
+        for (Route route : plan.routes) {
+            long millis = moments.applyAsLong(route);
+            Replay.Filter filter =
+                    beforeFlush == null ? (_, _, entry) -> entry.millis() <= millis : beforeFlush::includes;
+            sources.put(route.namespace(), replay.apply(route, millis, Math.max(millis, readMillis), filter));
+        }
+        List<String> warnings = new ArrayList<>();
+        foundDamage.forEach(damaged -> warnings.add("Warning: " + damaged.getMessage() + ". It was not used."));
+        timelines.damagedBackups().tailMap(plan.main.name()).keySet().stream()
+                .filter(name -> Archive.timeIn(name).toEpochMilli() <= plan.millis)
+                .map(name -> "Warning: the later backup " + name + " is damaged, and was not used.")
+                .forEach(warnings::add);
+        return new RestorePoint(
+                RestorePoint.combine(plan.main, sources, replay.tokens()),
+                plan.millis,
+                sources,
+                replay.keys(),
+                flushes,
+                warnings);
     }
 
     private static CommandFailed refusal(String reason) {
@@ -92,140 +380,6 @@ public final class MomentSearch {
     }
 
     private String describe(long millis) {
-        return Moments.describe(millis, zone);
-    }
-
-    /// Returns the state after all changes up to a time.
-    public Found at(long millis) throws IOException, CommandFailed, InterruptedException {
-        Manifest backup = backups.stream()
-                .filter(candidate -> cutMillisOf(candidate) <= millis)
-                .reduce((_, later) -> later)
-                .orElse(null);
-        if (backup == null) {
-            throw refusal(describe(millis) + " is before the oldest moment that can be restored, "
-                    + describe(cutMillisOf(backups.getFirst())));
-        }
-        Read read = read(backup, millis + FLUSH_STEP_MILLIS_MAX, millis);
-        long completeMillis = Math.max(read.changes.completeMillis(), cutMillisOf(backup));
-        if (read.changes.completeMillis() < millis) {
-            String next = backups.stream()
-                    .filter(later -> cutMillisOf(later) > millis)
-                    .findFirst()
-                    .map(later -> ". The next moment that can be restored is " + describe(cutMillisOf(later)))
-                    .orElse("");
-            throw refusal(describe(millis)
-                    + (millis > System.currentTimeMillis()
-                            ? " is in the future. The changes are known up to " + describe(completeMillis)
-                            : " cannot be restored. The changes are known only up to " + describe(completeMillis)
-                                    + ", because " + read.end)
-                    + next);
-        }
-        OptionalLong flushStart = read.changes.startOfFlushDuring(millis);
-        if (flushStart.isPresent()) {
-            long beforeMillis = flushStart.getAsLong() - 1;
-            throw refusal("a flush was deleting keys at " + describe(millis) + ". Choose "
-                    + (beforeMillis > 0 ? "--at " + beforeMillis + " for the millisecond before it" : "another time")
-                    + ", or --before-flush if it was the last flush");
-        }
-        return replay(backup, read.changes, millis, () -> (_, entry) -> entry.millis() <= millis);
-    }
-
-    /// Returns the state just before the last flush. It is refused if a later flush may be in a gap.
-    public Found beforeLastFlush() throws IOException, CommandFailed, InterruptedException {
-        long neededMillis = 0;
-        long untilMillis = 0;
-        for (Manifest backup : backups.reversed()) {
-            Read read = read(backup, Long.MAX_VALUE, Long.MAX_VALUE);
-            Changes.Flush flush = read.changes.lastFlush();
-            long completeMillis = Math.max(read.changes.completeMillis(), cutMillisOf(backup));
-            boolean missesPresent = neededMillis == 0 && read.hasLiveGap;
-            if (missesPresent || completeMillis < Math.max(neededMillis, flush == null ? 0 : flush.millis())) {
-                throw refusal("the last flush cannot be found. The changes after " + describe(completeMillis)
-                        + " are missing, because " + read.end + ". Choose a time with --at");
-            }
-            if (flush != null && flush.millis() >= cutMillisOf(backup)) {
-                return replay(backup, read.changes, flush.millis(), new BeforeFlush(read.changes, flush)::rewind);
-            }
-            untilMillis = Math.max(untilMillis, completeMillis);
-            neededMillis = cutMillisOf(backup);
-        }
-        throw refusal("no flush has deleted a key between " + describe(neededMillis) + " and " + describe(untilMillis)
-                + ". Choose a time with --at");
-    }
-
-    /// Reads the changes after a backup, until they are complete up to a time, or no more can be found.
-    ///
-    /// @param neededMillis the running cluster is asked only if the archive ends before this time
-    private Read read(Manifest backup, long wantedMillis, long neededMillis)
-            throws IOException, CommandFailed, InterruptedException {
-        Changes changes = new Changes(feedsOf(backup), databaseMask, scratch.newFile());
-        String end = "the target has no later ones";
-        try {
-            readArchive(backup, changes, wantedMillis);
-        } catch (FeedGap | DamagedFile gap) {
-            end = String.valueOf(gap.getMessage());
-        }
-        if (live == null || changes.completeMillis() >= neededMillis) {
-            return new Read(changes, end, false);
-        }
-        try {
-            changes.addFrom(live);
-            return new Read(changes, "a transaction is still open, or the cluster's time is behind", false);
-        } catch (FeedGap gap) {
-            return new Read(changes, end + ", and " + gap.getMessage(), true);
-        }
-    }
-
-    private void readArchive(Manifest backup, Changes changes, long wantedMillis) throws FeedGap, IOException {
-        FeedFiles files = archive.feeds();
-        for (FeedSegment segment : FeedFiles.after(backup, files.list())) {
-            try {
-                if (changes.completeMillis() < wantedMillis) {
-                    changes.add(files.read(segment));
-                }
-            } catch (DamagedFile damaged) {
-                if (files.exists(segment)) {
-                    throw damaged;
-                }
-                // A running follower has replaced this empty segment. If it had entries, the next one shows the gap.
-            }
-        }
-    }
-
-    private Found replay(
-            Manifest backup, Changes changes, long millis, Supplier<BiPredicate<FeedPosition, FeedEntry>> selections)
-            throws IOException, CommandFailed {
-        ReplayedKeys replay = new ReplayedKeys(scratch, millis);
-        BiPredicate<FeedPosition, FeedEntry> noted = selections.get();
-        changes.forEach((stream, entry) -> {
-            if (noted.test(stream, entry)) {
-                replay.note(stream.namespace(), entry.effect());
-            }
-        });
-        for (String namespace :
-                feedsOf(backup).stream().map(FeedPosition::namespace).distinct().toList()) {
-            KeyReader keys = archive.read(backup, namespace);
-            for (DumpedKey key = keys.next(); key != null; key = keys.next()) {
-                replay.load(namespace, key);
-            }
-        }
-        BiPredicate<FeedPosition, FeedEntry> applied = selections.get();
-        changes.forEach((stream, entry) -> {
-            if (applied.test(stream, entry)) {
-                replay.apply(entry);
-            }
-        });
-        Map<String, Long> tokens = new TreeMap<>(backup.state().fencingTokens());
-        changes.tokens().forEach((namespace, token) -> tokens.merge(namespace, token, Math::max));
-        return new Found(
-                new Manifest(
-                        backup.name(),
-                        backup.clusterId(),
-                        backup.sequence(),
-                        backup.state().withTokens(tokens),
-                        backup.uploadedBytes(),
-                        backup.parts()),
-                millis,
-                replay);
+        return Moments.describe(millis, wanted.zone);
     }
 }

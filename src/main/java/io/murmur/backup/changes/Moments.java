@@ -14,17 +14,20 @@ import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.time.zone.ZoneRules;
+import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 
 /// Reads and writes the time of a restore. A time without a zone is in that of the clock.
 public final class Moments {
 
     private static final String FORMS =
             "Write it as '2027-01-31 14:05', '14:05:30 UTC', 'yesterday 9pm Europe/Berlin', '10 minutes ago',"
-                    + " or as the field time of the change feed";
+                    + " 'latest', or as the field time of the change feed";
 
     private static final Pattern EPOCH = Pattern.compile("@?([0-9]{10})([0-9]{3})?");
     private static final Pattern AGO =
@@ -34,7 +37,7 @@ public final class Moments {
             "(?i)(?:(?<year>[0-9]{4})[-/](?<month>[0-9]{1,2})[-/](?<day>[0-9]{1,2})|(?<d>[0-9]{1,2})\\.(?<m>[0-9]{1,2})\\.(?<y>[0-9]{4})|(?<word>today|yesterday))?(?:,?"
                 + " |T)?(?:at"
                 + " )?(?<hour>[0-9]{1,2})(?::(?<minute>[0-9]{2})(?::(?<second>[0-9]{2})(?:[.,](?<fraction>[0-9]{1,9}))?)?|(?="
-                + " ?[ap]m)) ?(?<half>[ap]m\\b)? ?(?<zone>[^ ]+)?(?: \\([^)]*\\))?");
+                + " ?[ap]m)) ?(?<half>[ap]m\\b)? ?(?<zone>[^ (]+)?(?: ?\\((?<remark>[^)]*)\\))?");
     private static final DateTimeFormatter FORMAT =
             DateTimeFormatter.ofPattern("uuuu-MM-dd HH:mm:ss.SSS xxx", Locale.ROOT);
 
@@ -47,7 +50,9 @@ public final class Moments {
     }
 
     /// Returns the time that a person means, in the zone that they have named.
-    public static ZonedDateTime parse(String typed, Clock clock) throws CommandFailed {
+    ///
+    /// @param zoneVariable the variable `TZ`, or null
+    public static ZonedDateTime parse(String typed, Clock clock, @Nullable String zoneVariable) throws CommandFailed {
         String text = typed.replaceAll("[\\s\\u00a0\\u202f]+", " ").strip();
         ZonedDateTime now = ZonedDateTime.now(clock);
         Matcher epoch = EPOCH.matcher(text);
@@ -58,12 +63,10 @@ public final class Moments {
                 return Instant.ofEpochMilli(
                                 Long.parseLong(epoch.group(1) + Objects.requireNonNullElse(epoch.group(2), "000")))
                         .atZone(now.getZone());
-            } else if (text.equalsIgnoreCase("now")) {
-                return now;
             } else if (ago.matches()) {
                 return now.minus(durationOf(Objects.requireNonNullElse(ago.group(1), ago.group(2))));
             } else if (written.matches()) {
-                return timeOf(written, now);
+                return timeOf(written, now, zoneVariable);
             }
             throw new DateTimeException(
                     text.matches(".*[0-9]/[0-9]{1,2}/[0-9]{2,4}.*")
@@ -93,9 +96,13 @@ public final class Moments {
     }
 
     /// A time of day without a date is its latest occurrence.
-    private static ZonedDateTime timeOf(Matcher written, ZonedDateTime localNow) {
-        ZonedDateTime now =
-                written.group("zone") == null ? localNow : localNow.withZoneSameInstant(zoneOf(written.group("zone")));
+    private static ZonedDateTime timeOf(Matcher written, ZonedDateTime localNow, @Nullable String zoneVariable) {
+        String remark = written.group("remark");
+        String named = written.group("zone") == null ? remark : written.group("zone");
+        ZoneRules posixRules = named == null ? PosixZone.rulesOf(zoneVariable) : null;
+        ZoneId zone = named == null ? localNow.getZone() : zoneOf(named);
+        ZoneRules rules = Objects.requireNonNullElse(posixRules, zone.getRules());
+        ZonedDateTime now = localNow.withZoneSameInstant(rules.getOffset(localNow.toInstant()));
         LocalTime time = timeOfDay(written);
         LocalDate date;
         if (written.group("year") != null) {
@@ -107,13 +114,20 @@ public final class Moments {
             boolean isYesterday = word == null ? time.isAfter(now.toLocalTime()) : word.equalsIgnoreCase("yesterday");
             date = now.toLocalDate().minusDays(isYesterday ? 1 : 0);
         }
-        int offsets =
-                now.getZone().getRules().getValidOffsets(date.atTime(time)).size();
-        if (offsets != 1) {
-            throw new DateTimeException("the clocks of " + now.getZone()
-                    + (offsets == 0 ? " skipped it" : " showed it twice") + ", so it needs an offset such as +02:00");
+        List<ZoneOffset> offsets = rules.getValidOffsets(date.atTime(time));
+        if (offsets.size() != 1) {
+            throw new DateTimeException("the clocks of " + (posixRules == null ? zone : "this machine")
+                    + (offsets.isEmpty() ? " skipped it" : " showed it twice")
+                    + ", so it needs an offset such as +02:00");
         }
-        return date.atTime(time).atZone(now.getZone());
+        ZonedDateTime result = date.atTime(time).atZone(posixRules == null ? zone : offsets.getFirst());
+        // Beside a zone, a remark such as (Central European Time) is common. It must not name a different zone.
+        ZoneId remarked = remark == null ? null : findZone(remark);
+        if (remarked != null
+                && !remarked.getRules().getOffset(result.toInstant()).equals(result.getOffset())) {
+            throw new DateTimeException("it has two zones that differ");
+        }
+        return result;
     }
 
     private static LocalTime timeOfDay(Matcher written) {
@@ -131,16 +145,25 @@ public final class Moments {
     }
 
     private static ZoneId zoneOf(String name) {
-        String known = ZoneId.getAvailableZoneIds().stream()
-                .filter(id -> id.contains("/") && id.equalsIgnoreCase(name))
-                .findFirst()
-                .orElse(null);
-        if (known == null && !name.matches("(?i)Z|(UTC|GMT)?([-+][0-9:]+)?")) {
+        ZoneId zone = findZone(name);
+        if (zone == null) {
             // CST has three meanings, and people write CET in summer too.
             throw new DateTimeException(
                     "its zone must be UTC, an offset such as +02:00, or a name such as Europe/Berlin");
         }
-        return ZoneId.of(known == null ? name.toUpperCase(Locale.ROOT) : known);
+        return zone;
+    }
+
+    private static @Nullable ZoneId findZone(String text) {
+        String name = text.replace(" ", "");
+        if (name.matches("(?i)Z|UTC|GMT|(UTC|GMT)?[-+][0-9:]+")) {
+            return ZoneId.of(name.toUpperCase(Locale.ROOT));
+        }
+        return ZoneId.getAvailableZoneIds().stream()
+                .filter(id -> id.contains("/") && id.equalsIgnoreCase(name))
+                .findFirst()
+                .map(ZoneId::of)
+                .orElse(null);
     }
 
     private static int number(Matcher written, String group) {

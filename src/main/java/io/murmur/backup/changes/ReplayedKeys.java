@@ -23,7 +23,9 @@ import io.murmur.tool.ExitCode;
 import java.util.Collections;
 import java.util.Iterator;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// The keys that change feeds have changed since a backup, as they were at one moment. Not thread-safe.
 ///
@@ -50,17 +52,21 @@ public final class ReplayedKeys {
     /// The changed keys and fences of each namespace.
     private final Map<String, Scratch.Rows> changed = new TreeMap<>();
 
-    private final long momentMillis;
+    private final Map<String, Long> momentMillis = new TreeMap<>();
     private long count;
 
-    ReplayedKeys(Scratch scratch, long momentMillis) {
+    ReplayedKeys(Scratch scratch) {
         this.scratch = scratch;
         this.rows = scratch.newRows();
-        this.momentMillis = momentMillis;
+    }
+
+    /// Sets the moment of a namespace, before its steps.
+    void begin(String namespace, long millis) {
+        momentMillis.put(namespace, millis);
     }
 
     /// Returns the number of effects that were applied.
-    public long count() {
+    long count() {
         return count;
     }
 
@@ -125,6 +131,16 @@ public final class ReplayedKeys {
         }
     }
 
+    /// Checks that a stored key can be loaded, without keeping it. Returns the error, or null.
+    public static @Nullable String problemOf(DumpedKey key) {
+        Workspace empty = new Workspace(_ -> null, 0, ENVIRONMENT, () -> 0, Long.MAX_VALUE);
+        Request command =
+                Request.ofWords("RESTORE", key.key().name(), 0, key.payload().bytes());
+        return ENGINE.run(command, empty, Client.forDatabase(key.key().database())) instanceof Reply.Failure failure
+                ? failure.text()
+                : null;
+    }
+
     private void run(Key key, Request command, long millis) throws CommandFailed {
         Workspace workspace = open(millis);
         Reply reply = ENGINE.hasCommand(command.bytesAt(0))
@@ -158,7 +174,7 @@ public final class ReplayedKeys {
             } else if (item != null
                     && ENGINE.run(
                                     Request.ofWords(KeyCommands.EXACT_DUMP, key.name()),
-                                    open(momentMillis),
+                                    open(Objects.requireNonNull(momentMillis.get(namespace))),
                                     Client.forDatabase(key.database()))
                             instanceof Reply.Bulk payload) {
                 visitor.visit(new DumpedKey(key, item.expiresAt(), Value.ofOwned(payload.bytes())));

@@ -1,7 +1,8 @@
-/// Continuous backup, and the restore of a moment (`src/docs/internals/changes.md`).
+/// Copies, checks and replays change feeds (`src/docs/internals/backup.md`).
 ///
-/// `FeedFollower` copies the change feeds into an archive. [MomentSearch] chooses a backup and reads the changes after
-/// it, and [ReplayedKeys] applies them to the keys of that backup.
+/// [FeedCopier] copies a feed into files. [MomentSearch] asks the target's `Inventory` for the routes to a [Moment],
+/// [RouteReader] reads their changes, and [ReplayedKeys] applies them to the keys of a backup. [TargetCheck] reads the
+/// same files without applying them.
 @NullMarked
 package io.murmur.backup.changes;
 

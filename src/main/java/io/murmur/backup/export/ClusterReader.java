@@ -138,7 +138,7 @@ public final class ClusterReader implements AutoCloseable {
             refreshTokenCounters(fenceReader);
         }
         // If a plan has changed the namespaces during the read, keys may have been missed.
-        if (!Layout.parse(calls.send("LAYOUT")).hasSameNamespaces(layout)) {
+        if (!currentLayout().hasSameNamespaces(layout)) {
             throw new CommandFailed(
                     ExitCode.FAILURE, "a plan has changed the namespaces meanwhile; run the command again");
         }
@@ -206,13 +206,9 @@ public final class ClusterReader implements AutoCloseable {
         return session;
     }
 
-    /// Returns the namespaces that have a change feed now, and are not skipped.
-    public List<String> namespacesWithFeeds() throws CommandFailed, InterruptedException {
-        return Layout.parse(calls.send("LAYOUT")).namespaces().stream()
-                .filter(namespace -> !isSkipped(namespace)
-                        && namespace.limit().stream().anyMatch(setting -> setting.startsWith("changes=")))
-                .map(Layout.Namespace::name)
-                .toList();
+    /// Asks for the layout again. A plan may have changed it, or another cluster may now have the same address.
+    public Layout currentLayout() throws CommandFailed, InterruptedException {
+        return Layout.parse(calls.send("LAYOUT"));
     }
 
     /// Tells the nodes which period a continuous backup can restore. Returns at once; [#close] waits for the report.

@@ -44,6 +44,10 @@ public record Layout(
                     .orElse("");
         }
 
+        public boolean hasFeed() {
+            return limit.stream().anyMatch(setting -> setting.startsWith("changes="));
+        }
+
         boolean isRaft() {
             return setting("protocol").equals(ReplicationProtocol.RAFT.settingName());
         }
@@ -62,9 +66,9 @@ public record Layout(
                 fields.size() > 4 && Resp.number(fields.get(4), 0) == 1);
     }
 
-    /// Returns whether `other` has the same namespaces, apart from their size limits.
+    /// Returns whether `other` is the same cluster with the same namespaces, apart from their size limits.
     boolean hasSameNamespaces(Layout other) {
-        return withoutLimits().equals(other.withoutLimits());
+        return clusterId.equals(other.clusterId) && withoutLimits().equals(other.withoutLimits());
     }
 
     private List<Namespace> withoutLimits() {

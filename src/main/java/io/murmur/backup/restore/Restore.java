@@ -47,16 +47,12 @@ public record Restore(
     /// Runs the restore, or only its checks in a dry run.
     ///
     /// @param isSameCluster whether the backup was made from the cluster that it is restored into
-    public void run(boolean isSameCluster) throws IOException, CommandFailed, InterruptedException {
-        run(isSameCluster, null);
-    }
-
-    /// Restores like [#run(boolean)], and then deletes the keys that it has not written, unless `surplus` is null.
+    /// @param surplus deletes the keys that the restore has not written, or null
     public void run(boolean isSameCluster, @Nullable SurplusKeys surplus)
             throws IOException, CommandFailed, InterruptedException {
         Selection selection = selectedKeys.selection();
         ClusterState state = selectedKeys.backup().state();
-        reportSkippedNamespaces();
+        failIfAllSkipped();
         try (TargetSession session = cluster.session()) {
             if (selection.isFull()) {
                 // The manifest shows which namespaces have data, so this check can fail before any key is read.
@@ -104,10 +100,8 @@ public record Restore(
         }
     }
 
-    /// Prints the selected namespaces that were left out of the backup.
-    ///
-    /// @throws CommandFailed if no other namespace is selected
-    private void reportSkippedNamespaces() throws CommandFailed {
+    /// Fails the restore if all selected namespaces were left out of the backup.
+    private void failIfAllSkipped() throws CommandFailed {
         List<String> selected = selectedKeys.selection().namespaces();
         List<String> skipped = selectedKeys.backup().state().skippedNamespaces().stream()
                 .filter(selected::contains)
@@ -118,7 +112,6 @@ public record Restore(
                     "this backup was made without the namespace " + String.join(", ", skipped)
                             + ". Another backup may have it (--backup)");
         }
-        skipped.forEach(name -> out.println("This backup was made without the namespace " + name + "."));
     }
 
     /// Prints what will happen to the users, and returns the step that restores them. Returns null if users are not
@@ -168,8 +161,9 @@ public record Restore(
             });
             selectedKeys.forEachFence(survey::addFence);
         }
-        boolean matchesNoKey =
-                survey.keyCount() == 0 && !selectedKeys.selection().isFull();
+        boolean matchesNoKey = survey.keyCount() == 0
+                && !selectedKeys.selection().isFull()
+                && (surplus == null || !surplus.restoresEmptiness());
         if (matchesNoKey && survey.fenceCount() > 0) {
             out.println("The backup has only fences for this selection, and no values."
                     + " An older backup may have the values (--backup).");
@@ -177,7 +171,10 @@ public record Restore(
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"
-                            + " backup may have the key (--backup)");
+                            + " backup may have the key (--backup)"
+                            + (surplus == null
+                                    ? ""
+                                    : ". Without a match, --exact deletes only under the same name and namespace"));
         }
         survey.print(out);
         if (settings.isDryRun()) {

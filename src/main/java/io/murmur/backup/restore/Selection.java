@@ -4,6 +4,7 @@ import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -79,6 +80,15 @@ public record Selection(Kind kind, List<String> namespaces, Value oldPrefix, Val
                     : newPrefix.toString().substring(0, newPrefix.toString().length() - 1);
         }
         return startsWith(newPrefix.bytes(), prefixOf(namespace)) ? namespace : DEFAULT_NAMESPACE;
+    }
+
+    /// Returns whether the new names of the keys lead into one of these namespaces.
+    boolean receives(String namespace, Collection<String> all) {
+        String receiver = all.stream()
+                .filter(name -> !name.equals(DEFAULT_NAMESPACE) && startsWith(newPrefix.bytes(), prefixOf(name)))
+                .findAny()
+                .orElse(DEFAULT_NAMESPACE);
+        return !oldPrefix.equals(newPrefix) && receiver.equals(namespace);
     }
 
     private static boolean startsWith(byte[] name, Value prefix) {

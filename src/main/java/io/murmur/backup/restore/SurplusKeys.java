@@ -1,11 +1,12 @@
 package io.murmur.backup.restore;
 
-import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.changes.RestorePoint;
 import io.murmur.backup.changes.Scratch;
 import io.murmur.backup.fit.Findings;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
+import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
@@ -44,20 +45,30 @@ public final class SurplusKeys {
 
     private static @Nullable String obstacleIn(SelectedKeys keys) {
         Selection selection = keys.selection();
-        ClusterState state = keys.backup().state();
         String namespace = selection.namespaces().getFirst();
+        RestorePoint.Source source = keys.point().sources().get(namespace);
         if (selection.namespaces().size() > 1) {
             return "works in one namespace, but the selection matches keys of "
                     + String.join(" and ", selection.namespaces());
         } else if (selection.kind() != Selection.Kind.NAMESPACE
                 && selection.newPrefix().length() == 0) {
             return "with an empty --as would delete all other keys";
-        } else if (state.skippedNamespaces().contains(namespace)) {
+        } else if (source == null) {
             return "needs a backup that has the namespace " + namespace;
         }
-        boolean lacksFeed = keys.replay() != null
-                && state.feeds().stream().noneMatch(feed -> feed.namespace().equals(namespace));
-        return lacksFeed ? "at a moment needs a change feed, which " + namespace + " did not have" : null;
+        boolean lacksFeed = keys.point().replay() != null && !source.isReplayed();
+        return lacksFeed ? "at a moment needs the changes of " + namespace + ", which the target does not have" : null;
+    }
+
+    /// Returns whether a selection without keys means that all keys under its name must go. With a new name, or in a
+    /// namespace that the source did not have, a mistyped selection is more likely.
+    boolean restoresEmptiness() {
+        return selection.oldPrefix().equals(selection.newPrefix())
+                && selection.namespaces().contains(destination().name());
+    }
+
+    private TargetNamespace destination() {
+        return cluster.namespaceOf(Key.inDatabase(0, selection.newPrefix().bytes()));
     }
 
     /// Protects a key that the restore writes from deletion. A key that has expired since the backup is not
@@ -123,9 +134,6 @@ public final class SurplusKeys {
 
     /// A prefix in the namespace `default` can also match the keys of other namespaces, which must stay.
     private boolean isSurplus(Key key) {
-        return cluster.namespaceOf(key)
-                        .equals(cluster.namespaceOf(
-                                Key.inDatabase(0, selection.newPrefix().bytes())))
-                && !restored.contains(key);
+        return cluster.namespaceOf(key).equals(destination()) && !restored.contains(key);
     }
 }

@@ -2,10 +2,15 @@ package io.murmur.cli.backup;
 
 import io.murmur.backup.ArchiveActions;
 import io.murmur.backup.OnlineBackup;
+import io.murmur.backup.Rehearsal;
+import io.murmur.backup.Verification;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.MissingArchive;
+import io.murmur.backup.archive.Retention;
+import io.murmur.backup.changes.Scratch;
 import io.murmur.backup.export.ClusterReader;
 import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.load.ProgressLine;
@@ -14,8 +19,10 @@ import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
 import java.io.PrintWriter;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -62,7 +69,7 @@ record BackupActions(CommandLine command) {
                                 + ". If you expected earlier backups there, check the path and the mount."
                                 + " Give scheduled backups --require-existing.");
             }
-            Manifest backup = OnlineBackup.create(cluster, archive);
+            Manifest backup = OnlineBackup.create(cluster, archive, false);
             progress.clear();
             out.printf(
                     Locale.ROOT,
@@ -94,7 +101,9 @@ record BackupActions(CommandLine command) {
     /// stopped node's data directory.
     ///
     /// @param name the only backup to verify; null for all backups
-    void verify(ArchiveOpener opener, String target, @Nullable String name) throws IOException, CommandFailed {
+    /// @param acceptsLoss whether to give up the periods that were lost by damage
+    void verify(ArchiveOpener opener, String target, @Nullable String name, boolean acceptsLoss)
+            throws IOException, CommandFailed {
         Path directory = name == null ? ArchiveOpener.directoryOf(target) : null;
         if (directory != null && Files.notExists(directory)) {
             throw new CommandFailed(
@@ -106,17 +115,58 @@ record BackupActions(CommandLine command) {
             return;
         }
         try (Archive archive = opener.open(target)) {
-            new ArchiveActions(archive, command.getOut()).verify(name);
+            Verification verification = new Verification(archive, command.getOut());
+            if (name == null) {
+                verification.verifyAll(acceptsLoss);
+            } else {
+                verification.verifyBackup(name);
+            }
+        } catch (DamagedFile damaged) {
+            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(damaged.getMessage()));
         }
     }
 
-    /// Deletes all but the newest `keep` backups of each cluster.
-    void prune(ArchiveOpener opener, String target, int keep) throws IOException, CommandFailed {
-        if (keep < 1) {
+    /// Verifies `target`, and rehearses its latest moments. Damage to older ones fails the command, but only after the
+    /// rehearsal.
+    void rehearse(ArchiveOpener opener, String target, boolean acceptsLoss, ScratchOptions scratchOptions)
+            throws IOException, CommandFailed, InterruptedException {
+        try (Archive archive = opener.open(target);
+                Scratch scratch = scratchOptions.open()) {
+            CommandFailed damage = null;
+            try {
+                new Verification(archive, command.getOut()).verifyAll(acceptsLoss);
+            } catch (CommandFailed failed) {
+                damage = failed;
+            }
+            new Rehearsal(archive, scratch, command.getOut()).run();
+            if (damage != null) {
+                throw damage;
+            }
+        } catch (MissingArchive | DamagedFile unusable) {
+            throw new CommandFailed(ExitCode.REFUSED, String.valueOf(unusable.getMessage()));
+        } catch (UncheckedIOException failure) {
+            throw scratchOptions.explain(failure.getCause());
+        } catch (IOException failure) {
+            throw scratchOptions.explain(failure);
+        }
+    }
+
+    /// Deletes the backups of each cluster that neither limit keeps.
+    ///
+    /// @param keep the number of backups, or null
+    /// @param keepFor how far back moments stay restorable, or null
+    void prune(ArchiveOpener opener, String target, @Nullable Integer keep, @Nullable Duration keepFor)
+            throws IOException, CommandFailed {
+        if (keep == null && keepFor == null) {
+            throw new CommandFailed(ExitCode.USAGE, "say what to keep, such as --keep 14 or --keep-for 14d");
+        } else if (keep != null && keep < 1) {
             throw new CommandFailed(ExitCode.USAGE, "--keep must be at least 1");
         }
+        var retention = new Retention(
+                keep == null ? 0 : keep,
+                keepFor == null ? Long.MAX_VALUE : Math.max(1, System.currentTimeMillis() - keepFor.toMillis()));
         try (Archive archive = opener.open(target)) {
-            new ArchiveActions(archive, command.getOut()).prune(keep);
+            new ArchiveActions(archive, command.getOut()).prune(retention);
         }
     }
 

@@ -119,9 +119,9 @@ public final class BackupCommand implements Callable<Integer> {
         } else if (listTarget != null) {
             actions.list(archiveOptions.opener(), listTarget);
         } else if (verifyTarget != null) {
-            actions.verify(archiveOptions.opener(), verifyTarget, backupName);
+            actions.verify(archiveOptions.opener(), verifyTarget, backupName, false);
         } else if (pruneTarget != null && keep != null) {
-            actions.prune(archiveOptions.opener(), pruneTarget, keep);
+            actions.prune(archiveOptions.opener(), pruneTarget, keep, null);
         } else {
             throw usageError();
         }

@@ -1,17 +1,16 @@
 package io.murmur.cli.backup;
 
-import io.murmur.backup.FeedFollower;
 import io.murmur.backup.archive.Archive;
-import io.murmur.backup.export.ClusterReader;
+import io.murmur.backup.follow.ConnectedCluster;
+import io.murmur.backup.follow.FeedFollower;
+import io.murmur.backup.follow.FollowLoop;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
-import io.murmur.tool.Pause;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.concurrent.TimeUnit;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,13 +23,10 @@ import picocli.CommandLine.Spec;
         name = "follow",
         description = {
             "Copies the change feeds of a cluster to a target every five seconds, until it is stopped.",
-            "It first makes a backup, and again whenever changes are missing. 'murmur restore --at' then restores any"
-                    + " moment."
+            "It makes a backup whenever the changes continue none. 'murmur restore --at' then restores any" + " moment."
         },
         mixinStandardHelpOptions = true)
 final class FollowSubcommand implements Callable<Integer> {
-
-    private static final long ROUND_MILLIS = 5_000;
 
     @Spec
     private CommandSpec spec = CommandSpec.create();
@@ -43,7 +39,9 @@ final class FollowSubcommand implements Callable<Integer> {
             description = "Fail instead of starting a new target, for example if its volume is not mounted.")
     private boolean requiresExisting;
 
-    @Option(names = "--once", description = "Copy the changes up to now, and exit.")
+    @Option(
+            names = "--once",
+            description = "Exit as soon as the present can be restored, which it checks by reading the files back.")
     private boolean runsOnce;
 
     @Mixin
@@ -61,34 +59,22 @@ final class FollowSubcommand implements Callable<Integer> {
     public Integer call() throws IOException, CommandFailed, InterruptedException {
         PrintWriter out = BackupActions.forSubcommand(spec).command().getOut();
         ProgressLine progress = new ProgressLine(out, false);
-        FeedFollower.Connector connector = () -> readOptions.open(progress);
-        try (ClusterReader first = connector.open();
-                Archive archive = requiresExisting
-                        ? archiveOptions.opener().open(target)
-                        : archiveOptions.opener().openOrCreate(target)) {
-            FeedFollower follower = new FeedFollower(connector, archive, progress::printLine);
-            // A mistake in the options or the cluster ends the command. After one good round, it outlasts any outage.
-            follower.runRound(first);
-            while (!runsOnce) {
-                try (ClusterReader cluster = connector.open()) {
-                    follow(follower, cluster);
-                } catch (IOException | CommandFailed failure) {
-                    progress.printLine("The backup is falling behind, and tries again: " + failure.getMessage());
-                    Pause.millis(ROUND_MILLIS);
+        Archive.Mode mode = requiresExisting ? Archive.Mode.REPAIR : Archive.Mode.CREATE_OR_REPAIR;
+        try (ConnectedCluster cluster = new ConnectedCluster(() -> readOptions.open(progress), progress::printLine)) {
+            // A wrong address must not leave a new target behind.
+            var _ = cluster.namespaces();
+            try (Archive archive = archiveOptions.opener().open(target, mode)) {
+                var follower = new FeedFollower(cluster, archive, new FeedFollower.Settings(mode), progress::printLine);
+                FollowLoop loop = new FollowLoop(follower, cluster, progress::printLine);
+                // A mistake in the options or the cluster ends the command, but no later outage does.
+                loop.runUntilRestorable();
+                if (!runsOnce) {
+                    loop.runForever();
                 }
             }
             return ExitCode.OK;
         } finally {
             out.flush();
-        }
-    }
-
-    private static void follow(FeedFollower follower, ClusterReader cluster)
-            throws IOException, CommandFailed, InterruptedException {
-        while (true) {
-            long startNanos = System.nanoTime();
-            follower.runRound(cluster);
-            Pause.millis(Math.max(1, ROUND_MILLIS - TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos)));
         }
     }
 }

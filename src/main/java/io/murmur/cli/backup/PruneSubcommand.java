@@ -3,8 +3,10 @@ package io.murmur.cli.backup;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -24,10 +26,17 @@ final class PruneSubcommand implements Callable<Integer> {
 
     @Option(
             names = "--keep",
-            required = true,
             paramLabel = "N",
-            description = "Keep the newest N backups of each cluster.")
-    private int keep;
+            description =
+                    "Keep the newest N backups of each cluster. Those that 'backup follow' has made do not count.")
+    private @Nullable Integer keep;
+
+    @Option(
+            names = "--keep-for",
+            paramLabel = "AGE",
+            converter = AgeConverter.class,
+            description = "Keep every backup and moment of this age, such as 14d. With --keep, keep what either keeps.")
+    private @Nullable Duration keepFor;
 
     @Mixin
     private final ArchiveOptions archiveOptions;
@@ -39,7 +48,7 @@ final class PruneSubcommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, CommandFailed {
-        BackupActions.forSubcommand(spec).prune(archiveOptions.opener(), target, keep);
+        BackupActions.forSubcommand(spec).prune(archiveOptions.opener(), target, keep, keepFor);
         return ExitCode.OK;
     }
 }

@@ -18,7 +18,7 @@ import picocli.CommandLine.Spec;
         name = "verify",
         description = {
             "Checks the backups in a target, or a copy of a data directory.",
-            "It reads all data back, and exits with 3 if any of it is damaged."
+            "It reads all data back, and exits with 3 if a backup is damaged or a period was lost."
         },
         mixinStandardHelpOptions = true)
 final class VerifySubcommand implements Callable<Integer> {
@@ -34,6 +34,19 @@ final class VerifySubcommand implements Callable<Integer> {
     @Option(names = "--backup", paramLabel = "NAME", description = "Check only this backup.")
     private @Nullable String backupName;
 
+    @Option(
+            names = "--rehearse",
+            description = "Also replay the latest moment, without a cluster, and report its keys and the time it took.")
+    private boolean rehearses;
+
+    @Option(
+            names = "--accept-loss",
+            description = "Give up the periods that damage has destroyed, so that they no longer fail this command.")
+    private boolean acceptsLoss;
+
+    @Mixin
+    private final ScratchOptions scratchOptions = new ScratchOptions();
+
     @Mixin
     private final ArchiveOptions archiveOptions;
 
@@ -43,8 +56,15 @@ final class VerifySubcommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() throws IOException, CommandFailed {
-        BackupActions.forSubcommand(spec).verify(archiveOptions.opener(), target, backupName);
+    public Integer call() throws IOException, CommandFailed, InterruptedException {
+        BackupActions actions = BackupActions.forSubcommand(spec);
+        if (backupName != null && (rehearses || acceptsLoss)) {
+            throw new CommandFailed(ExitCode.USAGE, "--backup cannot be combined with --rehearse or --accept-loss");
+        } else if (rehearses) {
+            actions.rehearse(archiveOptions.opener(), target, acceptsLoss, scratchOptions);
+        } else {
+            actions.verify(archiveOptions.opener(), target, backupName, acceptsLoss);
+        }
         return ExitCode.OK;
     }
 }

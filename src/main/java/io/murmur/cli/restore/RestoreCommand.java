@@ -2,20 +2,15 @@ package io.murmur.cli.restore;
 
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.DamagedFile;
-import io.murmur.backup.archive.Manifest;
-import io.murmur.backup.changes.LiveFeed;
-import io.murmur.backup.changes.MomentSearch;
 import io.murmur.backup.changes.Scratch;
 import io.murmur.backup.load.ProgressLine;
 import io.murmur.backup.load.TargetCluster;
-import io.murmur.backup.load.TargetSession;
-import io.murmur.backup.restore.DefaultBackup;
 import io.murmur.backup.restore.Restore;
 import io.murmur.backup.restore.RestoreSettings;
 import io.murmur.backup.restore.SelectedKeys;
-import io.murmur.backup.restore.Selection;
 import io.murmur.backup.restore.SurplusKeys;
 import io.murmur.cli.backup.ArchiveOptions;
+import io.murmur.cli.backup.ScratchOptions;
 import io.murmur.cli.command.NodeAddressOptions;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.CommandFailed;
@@ -24,9 +19,8 @@ import io.murmur.tool.NodeClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
-import java.time.temporal.ChronoUnit;
-import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -72,11 +66,21 @@ public final class RestoreCommand implements Callable<Integer> {
             description = "A name that 'murmur backup list' shows. Default: the newest backup.")
     private @Nullable String backupName;
 
+    @Option(
+            names = "--cluster",
+            paramLabel = "ID",
+            description =
+                    "The cluster whose backups to use, if the target has several. 'murmur backup list' shows them.")
+    private @Nullable String sourceId;
+
     @Mixin
     private final SelectionOptions selectionOptions = new SelectionOptions();
 
     @Mixin
     private final MomentOptions momentOptions = new MomentOptions();
+
+    @Mixin
+    private final ScratchOptions scratchOptions = new ScratchOptions();
 
     @Mixin
     private final RestoreOptions options = new RestoreOptions();
@@ -87,6 +91,7 @@ public final class RestoreCommand implements Callable<Integer> {
     @Mixin
     private final NodeAddressOptions nodeOptions;
 
+    private final Map<String, String> environment;
     private final boolean isTerminal;
 
     /// @param environment the environment variables
@@ -94,6 +99,7 @@ public final class RestoreCommand implements Callable<Integer> {
     public RestoreCommand(Map<String, String> environment, boolean isTerminal) {
         this.archiveOptions = new ArchiveOptions(environment);
         this.nodeOptions = new NodeAddressOptions(environment);
+        this.environment = Map.copyOf(environment);
         this.isTerminal = isTerminal;
     }
 
@@ -109,70 +115,33 @@ public final class RestoreCommand implements Callable<Integer> {
             throw new ParameterException(
                     spec.commandLine(), "--exact deletes keys, so it needs --namespace, --prefix or --key.");
         }
-        momentOptions.validate(spec.commandLine());
+        MomentOptions.Parsed moment = momentOptions.parse(spec.commandLine(), environment);
         PrintWriter out = spec.commandLine().getOut();
         try (Archive archive = archiveOptions.opener().open(target);
                 NodeClient node = nodeOptions.connect();
-                Scratch scratch = momentOptions.isGiven() || options.isExact() ? momentOptions.openScratch() : null) {
+                Scratch scratch = moment != null || options.isExact() ? scratchOptions.open() : null) {
             NodeStatus.Cluster cluster = node.status().cluster();
             String clusterId = cluster == null ? "" : cluster.id();
             ProgressLine progress = new ProgressLine(out, isTerminal);
-            SelectedKeys keys = scratch != null && momentOptions.isGiven()
-                    ? selectMoment(archive, node, clusterId, scratch, out)
-                    : selectBackup(archive, clusterId, out);
-            out.flush();
             TargetCluster into = TargetCluster.discover(node, progress::printLine);
             into.requireClockNotAhead(System.currentTimeMillis());
+            var source = new SourceChoice(archive, archive.survey(), backupName, sourceId, selectionOptions, out);
+            SelectedKeys keys = moment == null
+                    ? source.selectBackup(into, clusterId)
+                    : source.selectMoment(into, clusterId, moment, Objects.requireNonNull(scratch));
             new Restore(keys, into, settings, out, progress)
                     .run(
-                            clusterId.equals(keys.backup().clusterId()),
+                            clusterId.equals(keys.point().backup().clusterId()),
                             scratch != null && options.isExact() ? new SurplusKeys(keys, into, scratch) : null);
             return ExitCode.OK;
         } catch (UncheckedIOException failure) {
-            throw failure.getCause();
+            throw scratchOptions.explain(failure.getCause());
         } catch (DamagedFile damaged) {
             throw new CommandFailed(ExitCode.REFUSED, damaged.getMessage() + "; choose another backup with --backup");
+        } catch (IOException failure) {
+            throw scratchOptions.explain(failure);
         } finally {
             out.flush();
         }
-    }
-
-    private SelectedKeys selectBackup(Archive archive, String clusterId, PrintWriter out)
-            throws IOException, CommandFailed {
-        Manifest backup = backupName == null ? DefaultBackup.choose(archive, clusterId) : archive.find(backupName);
-        describe(backup, out);
-        if (backupName == null) {
-            out.println("If this restore is interrupted, run it again with --backup " + backup.name() + ".");
-        }
-        Selection selection = selectionOptions.toSelection(backup.state());
-        if (backup.state().feeds().stream()
-                .anyMatch(feed -> selection.namespaces().contains(feed.namespace()))) {
-            out.println(
-                    "Changes after the backup are left out. To replay the change feed, add --at or --before-flush.");
-        }
-        out.flush();
-        return new SelectedKeys(archive, backup, selection);
-    }
-
-    private SelectedKeys selectMoment(
-            Archive archive, NodeClient node, String clusterId, Scratch scratch, PrintWriter out)
-            throws IOException, CommandFailed, InterruptedException {
-        List<Manifest> backups = MomentOptions.candidates(archive, backupName, clusterId);
-        Selection selection = selectionOptions.toSelection(backups.getLast().state());
-        try (TargetSession session = TargetCluster.discover(node, _ -> {}).session()) {
-            LiveFeed live = clusterId.equals(backups.getLast().clusterId()) ? new LiveFeed(session) : null;
-            MomentSearch.Found found = momentOptions.find(archive, backups, selection, live, scratch, out);
-            describe(found.backup(), out);
-            return new SelectedKeys(
-                    archive,
-                    found.backup(),
-                    selectionOptions.toSelection(found.backup().state()),
-                    found.replay());
-        }
-    }
-
-    private static void describe(Manifest backup, PrintWriter out) {
-        out.println("Backup " + backup.name() + " of cluster " + backup.clusterId() + ", started at "
-                + backup.state().startedAt().truncatedTo(ChronoUnit.SECONDS) + ".");
     }
 }

@@ -1,12 +1,14 @@
 package io.murmur.cli.restore;
 
-import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.archive.Manifest;
+import io.murmur.backup.load.KeyNames;
 import io.murmur.backup.restore.Selection;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.tool.CommandFailed;
 import io.murmur.tool.ExitCode;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -40,6 +42,12 @@ final class SelectionOptions {
             description = "Only the keys of this numbered database. Default: all.")
     private @Nullable Integer database;
 
+    @Option(
+            names = "--skip-namespace",
+            paramLabel = "NAME",
+            description = "Leave out the keys of this namespace of the backup. May be repeated.")
+    private List<String> skippedNamespaces = new ArrayList<>();
+
     boolean selectsAll() {
         return Stream.of(namespace, prefix, key, database).allMatch(Objects::isNull);
     }
@@ -54,6 +62,9 @@ final class SelectionOptions {
                 Stream.of(namespace, prefix, key).filter(Objects::nonNull).count();
         if (selectorCount > 1) {
             throw new ParameterException(command, "Give only one of --namespace, --prefix and --key.");
+        } else if (selectorCount > 0 && !skippedNamespaces.isEmpty()) {
+            throw new ParameterException(
+                    command, "--skip-namespace cannot be combined with --namespace, --prefix or --key.");
         } else if (selectorCount == 0 && newName != null) {
             throw new ParameterException(command, "--as needs --namespace, --prefix or --key.");
         } else if (namespace != null && newName != null && (newName.isEmpty() || newName.contains(":"))) {
@@ -73,10 +84,25 @@ final class SelectionOptions {
         }
     }
 
-    Selection toSelection(ClusterState backup) throws CommandFailed {
-        int databaseMask = database == null ? Key.ALL_DATABASES : 1 << database;
-        List<String> allNamespaces =
-                backup.namespaces().stream().map(ClusterState.Namespace::name).toList();
+    int databaseMask() {
+        return database == null ? Key.ALL_DATABASES : 1 << database;
+    }
+
+    /// Fails if a namespace to leave out is mistyped, because it would then be restored.
+    void requireSkippedIn(List<Manifest> backups) throws CommandFailed {
+        for (String name : skippedNamespaces) {
+            if (backups.stream()
+                    .noneMatch(backup -> backup.state().namespaceNames().contains(name))) {
+                throw new CommandFailed(
+                        ExitCode.USAGE,
+                        "no backup has the namespace " + KeyNames.maskControlCharacters(name) + " of --skip-namespace");
+            }
+        }
+    }
+
+    /// @param allNamespaces the namespaces of the backup
+    Selection toSelection(List<String> allNamespaces) throws CommandFailed {
+        int databaseMask = databaseMask();
         if (namespace != null) {
             if (!allNamespaces.contains(namespace)) {
                 throw new CommandFailed(
@@ -93,7 +119,13 @@ final class SelectionOptions {
         }
         String keyOrPrefix = key == null ? prefix : key;
         if (keyOrPrefix == null) {
-            return new Selection(Selection.Kind.ALL, allNamespaces, Value.EMPTY, Value.EMPTY, databaseMask);
+            List<String> rest = allNamespaces.stream()
+                    .filter(name -> !skippedNamespaces.contains(name))
+                    .toList();
+            if (rest.isEmpty() && !allNamespaces.isEmpty()) {
+                throw new CommandFailed(ExitCode.USAGE, "--skip-namespace leaves out all namespaces of the backup");
+            }
+            return new Selection(Selection.Kind.ALL, rest, Value.EMPTY, Value.EMPTY, databaseMask);
         }
         return new Selection(
                 key == null ? Selection.Kind.PREFIX : Selection.Kind.KEY,

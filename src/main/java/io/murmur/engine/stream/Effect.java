@@ -51,6 +51,11 @@ public record Effect(
         }
     }
 
+    /// Returns the cause in the result of [#writeTo].
+    static Cause causeIn(BytesReader in) {
+        return CAUSES.get(in.skip(1).count(CAUSES.size() - 1));
+    }
+
     public static Effect readFrom(BytesReader in) {
         int database = in.count(Key.DATABASES - 1);
         Cause cause = CAUSES.get(in.count(CAUSES.size() - 1));

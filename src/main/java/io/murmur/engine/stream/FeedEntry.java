@@ -71,7 +71,11 @@ public record FeedEntry(Effect effect, long millis, String transaction, boolean 
 
     /// Reads the result of [#toStored].
     public static FeedEntry ofStored(byte[] stored) {
-        BytesReader in = new BytesReader(stored);
+        return readFrom(new BytesReader(stored));
+    }
+
+    /// Reads the result of [#toStored].
+    public static FeedEntry readFrom(BytesReader in) {
         long millis = in.varint();
         boolean isEnd = in.u8() != 0;
         String transaction = text(in.bytes());
@@ -140,8 +144,15 @@ public record FeedEntry(Effect effect, long millis, String transaction, boolean 
     }
 
     /// Returns the time in the result of [#toStored], without reading the rest.
-    public static long millisIn(byte[] stored) {
-        return new BytesReader(stored).varint();
+    public static long millisIn(BytesReader stored) {
+        return stored.varint();
+    }
+
+    /// Returns the cause in the result of [#toStored], without reading the command.
+    public static Cause causeIn(BytesReader stored) {
+        var _ = stored.varint();
+        int transactionBytes = stored.skip(1).count(stored.remaining());
+        return Effect.causeIn(stored.skip(transactionBytes));
     }
 
     private static String text(byte @Nullable [] bytes) {

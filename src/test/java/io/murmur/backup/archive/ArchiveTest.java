@@ -198,8 +198,8 @@ final class ArchiveTest {
     void refusesForeignDirectoryAndNewerFormat() throws IOException {
         Files.writeString(directory.resolve("thesis.txt"), "mine");
         assertFails("contains files that are not backups", this::open);
-        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 6\nwho knows");
-        assertFails("has backup format 6", this::open);
+        Files.writeString(directory.resolve(Descriptor.FILE_NAME), "Murmur backups, format 7\nwho knows");
+        assertFails("has backup format 7", this::open);
     }
 
     @Test
@@ -236,7 +236,7 @@ final class ArchiveTest {
             old.add(Backups.write(archive, Backups.keys(count, 100), 2).name());
         }
         Manifest newest = Backups.write(archive, Backups.keys(13, 100), 2);
-        Pruning.Result result = archive.prune(1);
+        Pruning.Result result = archive.prune(Retention.ofCount(1));
         assertEquals(old, result.deleted());
         assertTrue(result.freedBytes() > 0);
         assertEquals(List.of(foreign, newest.name()), archive.backupNames());
@@ -251,12 +251,12 @@ final class ArchiveTest {
         NavigableMap<Key, DumpedKey> keys = Backups.keys(10_000, 10);
         try (BackupWriter writer = open().beginBackup("cluster")) {
             Backups.writeParts(writer, keys, 20, 20);
-            assertTrue(open().prune(1).isBackupRunning());
+            assertTrue(open().prune(Retention.ofCount(1)).isBackupRunning());
             assertEquals(keys, Backups.read(open(), writer.commit(Backups.STATE).name()));
         }
         Path abandoned = Files.writeString(directory.resolve(Lease.BACKUP_PREFIX + "killed"), "");
         Files.setLastModifiedTime(abandoned, FileTime.from(Instant.EPOCH));
-        assertFalse(open().prune(1).isBackupRunning());
+        assertFalse(open().prune(Retention.ofCount(1)).isBackupRunning());
         assertFalse(Files.exists(abandoned));
     }
 
@@ -268,9 +268,9 @@ final class ArchiveTest {
         Backups.write(open(), Backups.keys(10, 10), 1);
         assertFalse(Files.exists(prune));
         Files.createFile(directory.resolve(Lease.BACKUP_PREFIX + "killed" + LeaseHolder.suffixFor(ended)));
-        assertFalse(open().prune(1).isBackupRunning());
+        assertFalse(open().prune(Retention.ofCount(1)).isBackupRunning());
         Files.createFile(directory.resolve(Lease.BACKUP_PREFIX + "running_elsewhere_" + ended));
-        assertTrue(open().prune(1).isBackupRunning());
+        assertTrue(open().prune(Retention.ofCount(1)).isBackupRunning());
     }
 
     /// A signal releases the lease while the backup still runs.
@@ -286,7 +286,7 @@ final class ArchiveTest {
     void pruneKeepsOldBackupsIfTheNewestLacksAFile() throws IOException {
         Backups.write(open(), Backups.keys(10, 10), 1);
         Files.delete(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0));
-        assertFails("Nothing was pruned", () -> open().prune(1));
+        assertFails("Nothing was pruned", () -> open().prune(Retention.ofCount(1)));
         assertEquals(2, open().backupNames().size());
     }
 
@@ -294,7 +294,7 @@ final class ArchiveTest {
     void pruneKeepsOldBackupsIfTheNewestIsDamaged() throws IOException {
         Backups.write(open(), Backups.keys(10, 10), 1);
         Files.writeString(chunk(Backups.write(open(), Backups.keys(11, 10), 1), 1, 0), "");
-        assertFails("is truncated. Nothing was pruned", () -> open().prune(1));
+        assertFails("is truncated. Nothing was pruned", () -> open().prune(Retention.ofCount(1)));
         assertEquals(2, open().backupNames().size());
     }
 
@@ -303,7 +303,7 @@ final class ArchiveTest {
         String full = Backups.write(open(), Backups.keys(10, 10), 1).name();
         String empty = Backups.write(open(), new TreeMap<>(), 1).name();
         Backups.write(open(), new TreeMap<>(), 1);
-        assertEquals(List.of(empty), open().prune(1).deleted());
+        assertEquals(List.of(empty), open().prune(Retention.ofCount(1)).deleted());
         assertEquals(Backups.keys(10, 10), Backups.read(open(), full));
     }
 
@@ -313,13 +313,13 @@ final class ArchiveTest {
         String full = Backups.write(open(), Backups.keys(10, 10), 1).name();
         String partial = writeWithoutDefaultNamespace();
         writeWithoutDefaultNamespace();
-        Pruning.Result result = open().prune(1);
+        Pruning.Result result = open().prune(Retention.ofCount(1));
         assertEquals(List.of(oldest, partial), result.deleted());
         assertEquals(Map.of(full, List.of("default")), result.namespacesByOldBackup());
         assertEquals(Backups.keys(10, 10), Backups.read(open(), full));
 
         String newest = Backups.write(open(), Backups.keys(11, 10), 1).name();
-        assertEquals(Map.of(), open().prune(1).namespacesByOldBackup());
+        assertEquals(Map.of(), open().prune(Retention.ofCount(1)).namespacesByOldBackup());
         assertEquals(List.of(newest), open().backupNames());
     }
 

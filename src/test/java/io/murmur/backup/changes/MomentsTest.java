@@ -7,8 +7,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.tool.CommandFailed;
 import java.time.Clock;
 import java.time.Instant;
+import java.time.LocalDate;
 import java.time.ZoneId;
+import java.time.ZoneOffset;
 import java.time.ZonedDateTime;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -33,6 +36,9 @@ final class MomentsTest {
                 "yesterday at 9pm america/new_york | 2027-10-31T01:00:00Z",
                 "9:00 America/New_York | 2027-10-31T13:00:00Z",
                 "today 02:30 +01:00 | 2027-10-31T01:30:00Z",
+                "14:05 (UTC +2) | 2027-10-31T12:05:00Z",
+                "9:00 (America/New_York) | 2027-10-31T13:00:00Z",
+                "12:05 GMT+0100 (Central European Time) | 2027-10-31T11:05:00Z",
                 "10 minutes ago | 2027-10-31T13:20:00Z",
                 "1h 30m ago | 2027-10-31T12:00:00Z",
                 "-90s | 2027-10-31T13:28:30Z",
@@ -40,12 +46,12 @@ final class MomentsTest {
                 "@1824989400 | 2027-10-31T13:30:00Z"
             })
     void readsTime(String typed, Instant expected) throws CommandFailed {
-        ZonedDateTime time = Moments.parse(typed, CLOCK);
+        ZonedDateTime time = Moments.parse(typed, CLOCK, null);
 
         assertEquals(expected, time.toInstant());
         assertEquals(
                 expected,
-                Moments.parse(Moments.describe(expected.toEpochMilli(), time.getZone()), CLOCK)
+                Moments.parse(Moments.describe(expected.toEpochMilli(), time.getZone()), CLOCK, null)
                         .toInstant());
     }
 
@@ -57,6 +63,9 @@ final class MomentsTest {
                 "2027-03-28 02:30 | skipped it",
                 "10/11/2027 12:00 | order of its day and month",
                 "14:05 CST | its zone must be",
+                "14:05 (Berlin time) | its zone must be",
+                "14:05 () | its zone must be",
+                "12:05 UTC (Europe/Berlin) | two zones",
                 "2027-02-30 10:00 | FEBRUARY 30",
                 "25:00 | HourOfDay",
                 "13pm | from 1 to 12",
@@ -65,9 +74,36 @@ final class MomentsTest {
                 "'' | no time of day"
             })
     void namesWhatIsWrong(String typed, String cause) {
-        String message = String.valueOf(assertThrows(CommandFailed.class, () -> Moments.parse(typed, CLOCK))
+        String message = String.valueOf(assertThrows(CommandFailed.class, () -> Moments.parse(typed, CLOCK, null))
                 .getMessage());
 
         assertTrue(message.contains(cause), message);
+    }
+
+    /// Java reads each of these variables as one fixed offset.
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "CET-1CEST,M3.5.0,M10.5.0/3 | Europe/Berlin",
+                "EST5EDT,M3.2.0,M11.1.0 | America/New_York",
+                "ACST-9:30ACDT,M10.1.0,M4.1.0/3 | Australia/Adelaide",
+                "<+1030>-10:30<+11>-11,M10.1.0,M4.1.0 | Australia/Lord_Howe"
+            })
+    void readsSummerTimeFromTheVariable(String variable, ZoneId zone) throws CommandFailed {
+        Clock fixed = CLOCK.withZone(ZoneOffset.ofHours(1));
+        for (LocalDate day :
+                LocalDate.of(2027, 1, 1).datesUntil(LocalDate.of(2028, 1, 1)).toList()) {
+            assertEquals(
+                    day.atTime(12, 0).atZone(zone).toInstant(),
+                    Moments.parse(day + " 12:00", fixed, variable).toInstant());
+        }
+    }
+
+    @Test
+    void needsAZoneIfTheVariableHasUnknownRules() throws CommandFailed {
+        String variable = "CET-1CEST,J90,J300";
+        assertThrows(CommandFailed.class, () -> Moments.parse("12:00", CLOCK, variable));
+        assertEquals(12, Moments.parse("12:00 UTC", CLOCK, variable).getHour());
     }
 }

@@ -6,7 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ArchiveOpener;
+import io.murmur.backup.archive.BackupWriter;
 import io.murmur.backup.archive.Backups;
+import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.store.DirectoryStore;
 import io.murmur.cli.command.ErrorMessages;
@@ -17,6 +19,10 @@ import java.io.PrintWriter;
 import java.io.StringWriter;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -77,6 +83,26 @@ final class ArchiveCommandsTest {
         assertEquals(1, onlyFirst.lines().count());
         backup(ExitCode.USAGE, "prune");
         assertTrue(backup(ExitCode.OK, "prune", "--keep", "1").contains("Deleted " + first.name()));
+    }
+
+    @Test
+    void prunesByAge() throws IOException {
+        Archive archive = Archive.open(new DirectoryStore(directory), null, true);
+        List<String> names = new ArrayList<>();
+        for (int days : List.of(30, 20, 10, 5)) {
+            try (BackupWriter writer = archive.beginBackup("cluster")) {
+                Instant time = Instant.now().minus(Duration.ofDays(days));
+                names.add(writer.commit(new ClusterState(time, List.of(), List.of(), List.of(), Map.of()))
+                        .name());
+            }
+        }
+        assertTrue(backup(ExitCode.USAGE, "prune", "--keep-for", "14").contains("such as 14d"));
+        backup(ExitCode.OK, "prune", "--keep-for", "2w", "--keep", "3");
+        assertEquals(names.subList(1, 4), archive.backupNames());
+        backup(ExitCode.OK, "prune", "--keep-for", "14d", "--keep", "1");
+        assertEquals(names.subList(2, 4), archive.backupNames());
+        backup(ExitCode.OK, "prune", "--keep-for", "1h");
+        assertEquals(names.subList(3, 4), archive.backupNames());
     }
 
     @Test

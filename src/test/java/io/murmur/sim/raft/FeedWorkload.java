@@ -1,6 +1,6 @@
 package io.murmur.sim.raft;
 
-import io.murmur.backup.archive.FeedPosition;
+import io.murmur.backup.archive.EntryPosition;
 import io.murmur.bytes.BytesReader;
 import io.murmur.cluster.namespace.CommitProtocol;
 import io.murmur.consensus.group.message.CutStep;
@@ -209,7 +209,7 @@ final class FeedWorkload {
         for (Status known : statuses) {
             if (known.group.equals(group)
                     && entry.millis() <= known.status.completeMillis()
-                    && FeedPosition.ORDER.compare(id, known.status.last()) > 0) {
+                    && EntryPosition.parse(id).isAfter(EntryPosition.parse(known.status.last()))) {
                 simulation.violations.add("the entry " + id + " of " + entry.millis() + " follows " + known.status);
             }
         }

@@ -1,0 +1,94 @@
+package io.murmur.backup.follow;
+
+import io.murmur.backup.archive.Period;
+import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
+import java.io.IOException;
+import java.util.function.Consumer;
+
+/// Runs the rounds of a [FeedFollower], and decides which failures end the command.
+public record FollowLoop(FeedFollower follower, FollowedCluster cluster, Consumer<String> out) {
+
+    private static final long ROUND_MILLIS = 5_000;
+
+    /// The interval of rounds that copy at least [#BUSY_BYTES_PER_SECOND]. Their files are large enough anyway.
+    private static final long BUSY_ROUND_MILLIS = 1_000;
+
+    private static final long BUSY_BYTES_PER_SECOND = 256 << 10;
+    private static final long POLL_MILLIS = 10;
+
+    /// How long the first moment may fail to become restorable, while no backup or survey is running.
+    private static final long STALL_MILLIS_MAX = 60_000;
+
+    private static final int FIRST_BACKUPS_MAX = 3;
+
+    /// After this time, only a restart can help: it gives the process a new environment.
+    private static final long LOGIN_REFUSED_MILLIS_MAX = 60_000;
+
+    /// Returns when the moment of this call, or a later one, can be restored. Any failure ends it.
+    public void runUntilRestorable() throws IOException, CommandFailed, InterruptedException {
+        follower.runRound();
+        long presentMillis = follower.clusterMillis();
+        long idleSinceMillis = cluster.monotonicMillis();
+        while (!isRestorable(presentMillis)) {
+            if (follower.backupCount() >= FIRST_BACKUPS_MAX && follower.isMakingBackup()) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "the changes after " + FIRST_BACKUPS_MAX + " new backups could not be copied. If the feed was"
+                                + " trimmed each time, raise changes-max");
+            } else if (follower.isBusy()) {
+                await(BUSY_ROUND_MILLIS);
+                idleSinceMillis = cluster.monotonicMillis();
+            } else if (cluster.monotonicMillis() - idleSinceMillis > STALL_MILLIS_MAX) {
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "the present cannot be restored yet. A transaction is blocked, or the clocks of the nodes and"
+                                + " of this machine differ");
+            } else {
+                await(Math.clamp(cluster.monotonicMillis() - idleSinceMillis, POLL_MILLIS, BUSY_ROUND_MILLIS));
+            }
+            follower.runRound();
+        }
+    }
+
+    private boolean isRestorable(long millis) {
+        Period period = follower.restorable();
+        return period != null && period.untilMillis() >= millis;
+    }
+
+    /// Outlasts any outage of the cluster or the target.
+    ///
+    /// @throws CommandFailed only if the nodes keep refusing the login
+    public void runForever() throws CommandFailed, InterruptedException {
+        long refusedSinceMillis = Long.MAX_VALUE;
+        long intervalMillis = BUSY_ROUND_MILLIS;
+        for (long startMillis = cluster.monotonicMillis(); ; ) {
+            await(startMillis + intervalMillis - cluster.monotonicMillis());
+            long sinceLastMillis = cluster.monotonicMillis() - startMillis;
+            startMillis += sinceLastMillis;
+            try {
+                boolean isBusy = follower.runRound() * 1_000 > BUSY_BYTES_PER_SECOND * sinceLastMillis;
+                intervalMillis = isBusy ? BUSY_ROUND_MILLIS : ROUND_MILLIS;
+                refusedSinceMillis = Long.MAX_VALUE;
+            } catch (IOException | CommandFailed failure) {
+                if (failure instanceof CommandFailed refusal && refusal.isLoginRefused()) {
+                    refusedSinceMillis = Math.min(refusedSinceMillis, startMillis);
+                    if (startMillis - refusedSinceMillis >= LOGIN_REFUSED_MILLIS_MAX) {
+                        throw refusal;
+                    }
+                }
+                out.accept("The backup is falling behind, and tries again: " + failure.getMessage());
+                cluster.disconnect();
+                cluster.pause(ROUND_MILLIS);
+            }
+        }
+    }
+
+    /// Pauses, but only until a backup or a survey has ended.
+    private void await(long millis) throws InterruptedException {
+        long endMillis = cluster.monotonicMillis() + millis;
+        while (!follower.hasResult() && cluster.monotonicMillis() < endMillis) {
+            cluster.pause(follower.isBusy() ? POLL_MILLIS : endMillis - cluster.monotonicMillis());
+        }
+    }
+}
