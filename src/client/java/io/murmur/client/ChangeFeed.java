@@ -4,6 +4,8 @@ import io.murmur.client.data.Change;
 import io.murmur.client.reply.Reply;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -36,6 +38,13 @@ public final class ChangeFeed {
     private List<String> ids = new ArrayList<>();
     private int pageEntries = PAGE_ENTRIES;
 
+    /// An entry's place in the feed.
+    private record Place(int stream, String id) {}
+
+    // The ids before the last poll that returned, and the place of each of its changes.
+    private List<String> idsBeforePoll;
+    private List<Place> polled = List.of();
+
     /// @param position null for the present
     ChangeFeed(MurmurClient client, String namespace, @Nullable String position) {
         this.client = client;
@@ -51,11 +60,22 @@ public final class ChangeFeed {
         if (ids.size() != streams.size() || !ids.stream().allMatch(id -> id.matches("[0-9]+-[0-9]+"))) {
             throw new IllegalArgumentException("this is not a position in the change feed of " + namespace);
         }
+        idsBeforePoll = ids;
     }
 
     /// Returns the position after the changes that [#poll] has returned, for [MurmurClient#changes(String, String)].
     public String position() {
         return String.join(",", ids);
+    }
+
+    /// Returns the position after the first `count` changes of the last [#poll], for a program that applies them in
+    /// parts.
+    ///
+    /// @throws IndexOutOfBoundsException if that poll has returned fewer changes
+    public String positionAfter(int count) {
+        List<String> reached = new ArrayList<>(idsBeforePoll);
+        polled.subList(0, count).forEach(place -> reached.set(place.stream(), place.id()));
+        return String.join(",", reached);
     }
 
     /// Returns the next changes, or none if there are none within `wait`. After an exception the position is unchanged,
@@ -81,8 +101,8 @@ public final class ChangeFeed {
         }
     }
 
-    /// Throws if the feed was switched off. Without this check, such a feed would look idle. Only `KV.CHANGES`
-    /// reports the cause, but it writes to the log, so it is sent only if the stream is missing.
+    /// Throws if the feed was switched off. In release 0.7.0, such a feed looks idle, and only `KV.CHANGES`
+    /// reports the cause. That command writes to the log, so it is sent only if the stream is missing.
     private void checkIsOn() {
         if (client.call("EXISTS", streams.get(0)).asLong() == 0) {
             client.call("KV.CHANGES", namespace);
@@ -95,27 +115,55 @@ public final class ChangeFeed {
             pages.add(client.async().call(request(i, ids.get(i), 0)));
         }
         List<Change> changes = new ArrayList<>();
+        List<Place> places = new ArrayList<>();
         List<String> reached = new ArrayList<>(ids);
         for (int i = 0; i < streams.size(); i++) {
             Reply page = pages.isEmpty()
                     ? null
                     : pages.get(i).exceptionally(failure -> null).join();
-            boolean isInTransaction = true;
-            while (isInTransaction) {
-                List<Reply> entries = entriesOf(page == null ? read(i, reached.get(i), blockMillis) : page);
-                isInTransaction = false;
-                for (Reply entry : entries) {
-                    Map<String, Reply> fields = entry.asList().get(1).asMap();
-                    changes.add(new Change(fields));
-                    reached.set(i, entry.asList().get(0).toString());
-                    isInTransaction = fields.containsKey("tx") && !fields.containsKey("end");
-                }
-                page = null;
+            for (Reply entry :
+                    toEndOfTransaction(i, page == null ? read(i, ids.get(i), blockMillis) : page, blockMillis)) {
+                changes.add(new Change(fieldsOf(entry)));
+                reached.set(i, idOf(entry));
+                places.add(new Place(i, idOf(entry)));
             }
         }
+        idsBeforePoll = ids;
+        polled = places;
         ids = reached;
         pageEntries = Math.min(PAGE_ENTRIES, pageEntries + 1);
         return changes;
+    }
+
+    /// Returns the entries of a page, and the rest of its last transaction. Every page may end within a transaction,
+    /// so adding whole pages could load the whole backlog.
+    private List<Reply> toEndOfTransaction(int stream, Reply page, long blockMillis) {
+        List<Reply> entries = new ArrayList<>(entriesOf(page));
+        Iterator<Reply> following = Collections.emptyIterator();
+        while (!entries.isEmpty() && isFollowedInTransaction(entries.get(entries.size() - 1))) {
+            if (!following.hasNext()) {
+                following = entriesOf(read(stream, idOf(entries.get(entries.size() - 1)), blockMillis))
+                        .iterator();
+            }
+            if (!following.hasNext()) {
+                break;
+            }
+            entries.add(following.next());
+        }
+        return entries;
+    }
+
+    private static boolean isFollowedInTransaction(Reply entry) {
+        Map<String, Reply> fields = fieldsOf(entry);
+        return fields.containsKey("tx") && !fields.containsKey("end");
+    }
+
+    private static String idOf(Reply entry) {
+        return entry.asList().get(0).toString();
+    }
+
+    private static Map<String, Reply> fieldsOf(Reply entry) {
+        return entry.asList().get(1).asMap();
     }
 
     private Reply read(int stream, String id, long blockMillis) {

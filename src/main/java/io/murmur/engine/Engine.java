@@ -199,7 +199,7 @@ public final class Engine {
             // A command such as SELECT changes the client's state for the commands after it.
             client = client.afterCommand(command, results.getLast());
             replyBytes += Replies.estimateBytes(results.getLast());
-            workspace.checkChangeLimit(replyBytes);
+            workspace.checkReplyLimit(replyBytes);
         }
         return new Reply.Array(results);
     }

@@ -27,6 +27,13 @@ public final class FeedNames {
         return streamOf(namespace) + "{" + tag + "}";
     }
 
+    /// Returns the error for a reader of a namespace whose feed is off.
+    public static CommandError offError(String namespace) {
+        return new CommandError(
+                "NOFEED",
+                "the change feed is off; switch it on with murmur plan namespace " + namespace + " changes=24h");
+    }
+
     /// Returns the prefix of the namespace if a key has the form of such a name, and otherwise null. Every key of every
     /// command gets here, so most are ruled out by their last byte.
     public static @Nullable String prefixIn(byte[] key) {

@@ -3,21 +3,23 @@ package io.murmur.node;
 import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.client.ChangeFeed;
 import io.murmur.client.MurmurClient;
 import io.murmur.client.MurmurException;
 import io.murmur.client.NotExecutedException;
 import io.murmur.client.data.Change;
-import io.murmur.examples.mirror.Mirror;
 import io.murmur.testing.Full;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -104,6 +106,13 @@ final class FeedPositionsPathTest {
                 nodes.start(2);
                 nodes.awaitInTouch(1, 2, 3);
 
+                client.call("XGROUP", "CREATE", "one:__changes__", "index", "0");
+                // These writes need n1, which therefore has the group too.
+                nodes.stop(2);
+                writeAndFollow(client, feeds, "on-n1");
+                nodes.start(2);
+                nodes.awaitInTouch(1, 2, 3);
+
                 nodes.stop(1);
                 writeAndFollow(client, feeds, "lost");
                 positions = feeds.stream().map(ChangeFeed::position).toList();
@@ -126,6 +135,13 @@ final class FeedPositionsPathTest {
                 for (int i = 0; i < positions.size(); i++) {
                     assertEquals("TRIMMED", errorOf(client.changes(NAMESPACES.get(i), positions.get(i))));
                 }
+                Object[] read = {"XREADGROUP", "GROUP", "index", "one", "STREAMS", "one:__changes__", ">"};
+                assertEquals(
+                        "TRIMMED",
+                        assertThrows(NotExecutedException.class, () -> client.call(read))
+                                .errorCode());
+                client.call("XGROUP", "SETID", "one:__changes__", "index", "0");
+                assertTrue(client.call(read).toString().contains("one:recovered0"));
             }
         }
     }
@@ -143,38 +159,54 @@ final class FeedPositionsPathTest {
 
             ChangeFeed one = client.changes("one");
             client.set("one:k", "v");
+            var blocked = client.async().call("XREAD", "BLOCK", 60_000, "STREAMS", "one:__changes__", "$");
             nodes.plan(1, "namespace one changes=off").assertIs(0, "Draft");
             nodes.plan(1, "commit").assertIs(0, "");
             assertEquals("NOFEED", errorOf(one));
+            String failure =
+                    assertThrows(ExecutionException.class, blocked::get).toString();
+            assertTrue(failure.contains("NOFEED"), failure);
+        }
+    }
+
+    /// Each node passes the entry on from the leader, or reads it itself.
+    @Test
+    void deliversAnEntryOfTheWidestCommandThroughEveryNode() throws Exception {
+        int arguments = 600_000;
+        try (OperatedNodes nodes =
+                        new OperatedNodes(folder, SETTINGS + "murmur.redis.arguments-max = 1048576").form(2, "");
+                MurmurClient client = MurmurClient.connect(nodes.url(1))) {
+            ChangeFeed feed = client.changes("one");
+            client.call(
+                    Stream.concat(Stream.of("XADD", "one:wide", "1-1"), Collections.nCopies(arguments, "x").stream())
+                            .toArray());
+
+            assertEquals(
+                    3 + arguments,
+                    feed.poll(Duration.ofSeconds(30)).getFirst().effect().size());
+            for (int node : List.of(1, 2)) {
+                assertTrue(nodes.ask(node, "XREAD", "STREAMS", "one:__changes__", "0")
+                                .length()
+                        > 2 * arguments);
+            }
         }
     }
 
     @Test
-    void letsTheExampleKeepACopyInStepAcrossItsRestart() throws Exception {
-        try (OperatedNodes from = new OperatedNodes(folder.resolve("from"), SETTINGS).form(1, "");
-                OperatedNodes to = new OperatedNodes(folder.resolve("to"), "murmur.namespaces.spread.protocol = raft")
-                        .form(1, "");
-                MurmurClient source = MurmurClient.connect(from.url(1));
-                MurmurClient copy = MurmurClient.connect(to.url(1))) {
-            source.call("RPUSH", "spread:list", "a", "b");
-            source.call("KV.FENCE", 7, "SET", "spread:fenced", "1");
-            source.call("MSET", "spread:x", "1", "spread:y", "2");
-            Mirror.copyNext(source.changes("spread", ChangeFeed.OLDEST), copy, "spread:position");
+    void endsAPollAlthoughEveryPageEndsWithinATransaction() throws Exception {
+        try (OperatedNodes nodes = new OperatedNodes(folder, SETTINGS).form(1, "");
+                MurmurClient client = MurmurClient.connect(nodes.url(1))) {
+            ChangeFeed feed = client.changes("one");
+            client.set("one:odd", "v");
+            IntStream.range(0, 1_500)
+                    .mapToObj(_ -> client.async().call("MSET", "one:a", "v", "one:b", "v"))
+                    .toList()
+                    .forEach(CompletableFuture::join);
 
-            source.call("LPOP", "spread:list");
-            source.call("RENAME", "spread:x", "spread:z");
-            ChangeFeed feed = source.changes("spread", Objects.requireNonNull(copy.get("spread:position")));
-            await("the copy has all changes", () -> {
-                Mirror.copyNext(feed, copy, "spread:position");
-                return copy.get("spread:x") == null && copy.get("spread:z") != null;
-            });
-            assertEquals(
-                    "[b]", copy.call("LRANGE", "spread:list", 0, -1).asList().toString());
-            assertEquals(
-                    "[1, 2, 1]",
-                    copy.call("MGET", "spread:z", "spread:y", "spread:fenced")
-                            .asList()
-                            .toString());
+            assertEquals(1_001, feed.poll(Duration.ZERO).size());
+            assertEquals(feed.position(), feed.positionAfter(1_001));
+            List<Change> rest = client.changes("one", feed.positionAfter(2)).poll(Duration.ZERO);
+            assertEquals("one:b", rest.getFirst().keyText());
         }
     }
 }

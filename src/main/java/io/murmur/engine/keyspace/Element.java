@@ -21,7 +21,7 @@ public final class Element {
     }
 
     /// Returns the approximate encoded size of the element in a page.
-    int sizeBytes() {
+    public int sizeBytes() {
         // Each of the two length prefixes usually takes one byte.
         return name.length + value.length + 2;
     }

@@ -11,23 +11,12 @@ import java.util.List;
 /// listings, flushes, eviction, size limits and backups all skip it.
 final class FeedAccess {
 
-    private static final List<String> COMMANDS = List.of(
-            "xread",
-            "xreadgroup",
-            "xrange",
-            "xrevrange",
-            "xlen",
-            "xinfo",
-            "xpending",
-            "xack",
-            "xclaim",
-            "xautoclaim",
-            "xgroup",
-            "type",
-            "exists",
-            "ttl",
-            "pttl",
-            "memory");
+    /// The commands that return entries.
+    private static final List<String> READS =
+            List.of("xread", "xreadgroup", "xrange", "xrevrange", "xclaim", "xautoclaim");
+
+    private static final List<String> OTHER_COMMANDS =
+            List.of("xlen", "xinfo", "xpending", "xack", "xgroup", "type", "exists", "ttl", "pttl", "memory");
 
     private FeedAccess() {}
 
@@ -35,8 +24,12 @@ final class FeedAccess {
     static Key rowOf(Key key, byte[] name, Invocation call) {
         String prefix = FeedNames.prefixIn(name);
         Workspace workspace = call.workspace();
-        FeedSettings feed = prefix == null ? null : workspace.environment().feed();
+        if (prefix == null) {
+            return key;
+        }
+        FeedSettings feed = workspace.environment().feed();
         if (feed == null) {
+            refuseReader(key, prefix, call);
             return key;
         } else if (!FeedNames.prefixOf(feed.namespace()).equals(prefix)) {
             if ("default:".equals(prefix) && call.name().startsWith("xread") && !workspace.has(key)) {
@@ -54,7 +47,7 @@ final class FeedAccess {
         } else if (!Arrays.equals(name, Value.of(feed.stream()).bytes())) {
             throw new CommandError(
                     "the change feed has no such stream; KV.CHANGES " + feed.namespace() + " lists its streams");
-        } else if (!COMMANDS.contains(call.name())) {
+        } else if (!READS.contains(call.name()) && !OTHER_COMMANDS.contains(call.name())) {
             throw new CommandError(
                     "the key is a change feed, which only stream commands can read, and only Murmur can change");
         } else if (!exists) {
@@ -62,5 +55,25 @@ final class FeedAccess {
                     "TRYAGAIN", "the change feed has not started; KV.CHANGES " + feed.namespace() + " shows why");
         }
         return HiddenKeys.FEED;
+    }
+
+    /// Tells a reader that the feed is off, unless a client has an ordinary key of that name. Where the feed has
+    /// been on, `XGROUP` is refused too. Its option `MKSTREAM` would create such a key, and the group would then
+    /// wait forever.
+    private static void refuseReader(Key key, String prefix, Invocation call) {
+        Workspace workspace = call.workspace();
+        boolean isRead = READS.contains(call.name());
+        if (!workspace.canHaveFeed() || !(isRead || call.name().equals("xgroup"))) {
+            return;
+        }
+        String namespace = workspace.environment().namespaceOf(key);
+        if (FeedNames.prefixOf(namespace).equals(prefix) && !workspace.has(key) && (isRead || hadFeed(workspace))) {
+            throw FeedNames.offError(namespace);
+        }
+    }
+
+    private static boolean hadFeed(Workspace workspace) {
+        return !workspace.isAcrossGroups()
+                && (workspace.has(HiddenKeys.FEED) || workspace.has(HiddenKeys.STOPPED_FEED));
     }
 }

@@ -54,6 +54,9 @@ public final class HiddenKeys {
     /// The row that stores the sizes of a Raft group's limited databases. It exists only while there are any.
     public static final Key SIZES = numberedKey(GROUP_SIZES, 0);
 
+    /// The stream of a change feed that was switched off. It has no entries, but keeps the consumer groups.
+    public static final Key STOPPED_FEED = numberedKey(FEEDS, 2);
+
     /// The stream of a Raft group's change feed. It exists only while the feed is on.
     public static final Key FEED = numberedKey(FEEDS, 0);
 

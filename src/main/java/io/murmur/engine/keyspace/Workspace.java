@@ -31,6 +31,9 @@ public final class Workspace {
     private static final int RESERVE_STEPS = 4;
     private static final int LISTED_ROW_STEPS = 40;
 
+    /// The size of a short string in a message, in addition to its bytes.
+    private static final int ENCODED_OVERHEAD_BYTES = 2;
+
     private static final int LAST_PAGE_ROWS = 500;
 
     /// The most collections whose pages one command leaves to later commands.
@@ -54,6 +57,9 @@ public final class Workspace {
     private final EffectLog effects;
     private long changedBytes;
     private long reservedBytes;
+    /// The greatest count that [#reserveFeedFields] has seen.
+    private int widestFeedEntry;
+
     private long fieldRemovalBytes;
     private long steps;
     private long stepsAtLastCheck;
@@ -445,6 +451,18 @@ public final class Workspace {
         }
     }
 
+    /// Counts the fields and values of an entry of a change feed against the memory limit. The widest entry is
+    /// exempt from their overhead. Its command was accepted with half as many elements, and readers cannot get
+    /// past an entry that they cannot read.
+    public void reserveFeedFields(int count) {
+        spendSteps((long) RESERVE_STEPS * count);
+        reservedBytes += (long) OVERHEAD_BYTES * Math.min(count, widestFeedEntry);
+        widestFeedEntry = Math.max(count, widestFeedEntry);
+        if (reservedBytes > bytesMax) {
+            throw tooLargeError();
+        }
+    }
+
     /// Reverses [#reserveMemory] for an element that the command has dropped.
     public void releaseMemory(long bytes) {
         reservedBytes -= OVERHEAD_BYTES + bytes;
@@ -467,6 +485,19 @@ public final class Workspace {
         if (changedBytes + bytes > bytesMax) {
             throw tooLargeError();
         }
+    }
+
+    /// Checks that the changes and a reply of this estimated size are within the limit together. The widest entry
+    /// of a change feed counts with its size in a message; see [#reserveFeedFields].
+    ///
+    /// @throws Aborted if the limit is exceeded
+    public void checkReplyLimit(long bytes) {
+        checkChangeLimit(Math.max(0, bytes - (long) (OVERHEAD_BYTES - ENCODED_OVERHEAD_BYTES) * widestFeedEntry));
+    }
+
+    /// Returns whether the keys belong to a Raft group, which can have a change feed.
+    boolean canHaveFeed() {
+        return stored.protocol().equals("raft");
     }
 
     /// Returns whether the command is part of a cross-group transaction.

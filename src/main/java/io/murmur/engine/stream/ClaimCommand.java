@@ -47,12 +47,14 @@ final class ClaimCommand {
             optionsIndex++;
         }
         EntryId lastId = parseOptions(optionsIndex);
+        FeedReaders.checkPending(group);
         if (group.lastId().isBefore(lastId)) {
             group.setPosition(lastId, group.entriesRead());
         }
         ConsumerGroup.Consumer consumer = group.touch(request.bytesAt(3), nowMillis);
-        for (int index = FIRST_ID_INDEX; index < optionsIndex; index++) {
-            claim(group, consumer, EntryId.parseArgument(request, index));
+        PageBudget budget = PageBudget.forConsumer(group.stream, request.bytesAt(3));
+        for (int index = FIRST_ID_INDEX; index < optionsIndex && !budget.isFull(); index++) {
+            claim(group, consumer, budget, EntryId.parseArgument(request, index));
         }
         save(group, consumer);
         return new Reply.Array(claimed);
@@ -101,13 +103,18 @@ final class ClaimCommand {
             }
         }
         ConsumerGroup group = ConsumerGroup.open(call, 1, 2, "");
+        FeedReaders.checkPending(group);
         ConsumerGroup.Consumer consumer = group.touch(request.bytesAt(3), nowMillis);
+        PageBudget budget = PageBudget.forConsumer(group.stream, request.bytesAt(3));
         List<Element> nextPending = group.pending.first(1, group.pending.between(start, EntryId.MAX));
         for (long attempts = count * ATTEMPTS_PER_ENTRY;
                 attempts > 0 && !nextPending.isEmpty() && claimed.size() + deleted.size() < count;
                 attempts--) {
             EntryId id = EntryId.of(nextPending.getFirst());
-            claim(group, consumer, id);
+            claim(group, consumer, budget, id);
+            if (budget.isFull()) {
+                break;
+            }
             nextPending = group.pending.first(1, group.pending.after(id));
         }
         save(group, consumer);
@@ -122,12 +129,13 @@ final class ClaimCommand {
         group.save();
     }
 
-    private void claim(ConsumerGroup group, ConsumerGroup.Consumer consumer, EntryId id) {
+    private void claim(ConsumerGroup group, ConsumerGroup.Consumer consumer, PageBudget budget, EntryId id) {
         ConsumerGroup.Delivery previousDelivery = group.delivery(id);
         if (!group.stream.contains(id)) {
             group.acknowledge(id);
             deleted.add(id.toReply());
-        } else if (previousDelivery == null ? isForced : previousDelivery.idleMillis(nowMillis) >= idleMillisMin) {
+        } else if ((previousDelivery == null ? isForced : previousDelivery.idleMillis(nowMillis) >= idleMillisMin)
+                && (isJustId || budget.admit(id))) {
             // An entry that is not pending is claimed only with FORCE. A pending one must have been idle long enough.
             // JUSTID does not count as a delivery.
             long deliveryCount = (previousDelivery == null ? 1 : previousDelivery.count()) + (isJustId ? 0 : 1);

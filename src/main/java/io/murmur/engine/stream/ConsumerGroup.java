@@ -41,6 +41,9 @@ final class ConsumerGroup {
     private boolean isChanged;
     private boolean hasNewConsumer;
 
+    /// The name of an existing consumer whose new seen time no effect has reported yet, or null.
+    private byte @Nullable [] unreportedConsumer;
+
     private ConsumerGroup(StoredStream stream, byte[] name, long number) {
         this.stream = stream;
         this.name = name;
@@ -168,6 +171,8 @@ final class ConsumerGroup {
         if (existing == null) {
             hasNewConsumer = true;
             stream.report("XGROUP CREATECONSUMER", () -> List.of(name, consumerName));
+        } else if (existing.seenMillis() != millis) {
+            unreportedConsumer = consumerName;
         }
         return store(
                 existing == null
@@ -253,6 +258,7 @@ final class ConsumerGroup {
                         count,
                         "FORCE",
                         "JUSTID"));
+        unreportedConsumer = null;
         isChanged = true;
     }
 
@@ -268,6 +274,18 @@ final class ConsumerGroup {
         return previousDelivery != null;
     }
 
+    /// Removes the pending entries up to an id without reading them. Only for a change feed, which has no effects of
+    /// its own, and no [TrimProgress].
+    void dropPendingUpTo(EntryId last) {
+        if (pending.between(EntryId.MIN, last).count() > 0) {
+            pending.remove(pending.between(EntryId.MIN, last));
+            for (Consumer consumer : listConsumers()) {
+                Section own = pendingOf(consumer.number());
+                own.remove(own.between(EntryId.MIN, last));
+            }
+        }
+    }
+
     private void removePending(EntryId id) {
         pending.remove(id.bytes());
         stream.trimProgress.release(id);
@@ -275,6 +293,11 @@ final class ConsumerGroup {
 
     /// Saves the stream if a read, claim or acknowledgement has changed the group.
     void save() {
+        byte[] seen = unreportedConsumer;
+        if (seen != null) {
+            // No entry has the id 0-0, so this claim only marks the consumer as seen.
+            stream.report("XCLAIM", () -> List.of(name, seen, 0, EntryId.MIN.text(), "JUSTID"));
+        }
         if (hasNewConsumer) {
             stream.saveConsumed("xgroup-createconsumer");
         } else if (isChanged) {

@@ -11,7 +11,6 @@ import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
-import io.murmur.resp.CommandError;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,8 +23,6 @@ import java.util.function.BiConsumer;
 /// the position before its oldest entry.
 public final class FeedStream {
 
-    private static final String TRIMMED = "TRIMMED";
-
     /// Trimming removes this fraction more than it must, so that it is rare.
     private static final int SLACK_DIVISOR = 16;
 
@@ -35,14 +32,23 @@ public final class FeedStream {
         this.stream = new StoredStream(workspace, Elements.of(workspace, HiddenKeys.FEED, CollectionType.STREAM));
     }
 
-    /// Replaces the feed by an empty one, in which no earlier position is valid.
+    /// Starts the feed anew, without entries, so that no earlier position is valid. The consumer groups stay, and get
+    /// `TRIMMED`. If they were gone, their programs would create them again and never learn of the gap.
     public static FeedStream restart(Workspace workspace) {
-        long lastMillis = new FeedStream(workspace).stream.lastId.millis();
-        workspace.delete(HiddenKeys.FEED);
+        if (!workspace.has(HiddenKeys.FEED) && workspace.has(HiddenKeys.STOPPED_FEED)) {
+            workspace.move(HiddenKeys.STOPPED_FEED, HiddenKeys.FEED);
+        }
         FeedStream feed = new FeedStream(workspace);
-        feed.stream.lastId = new EntryId(Math.max(lastMillis + 1, workspace.wallMillis()), 0);
+        feed.stream.removeOldest(feed.stream.entries.size());
+        feed.stream.lastId = new EntryId(Math.max(feed.stream.lastId.millis() + 1, workspace.wallMillis()), 0);
         feed.stream.deletedIdMax = feed.stream.lastId;
         return feed;
+    }
+
+    /// Deletes the entries of a feed that was switched off, and keeps the rest for [#restart].
+    public static void stop(Workspace workspace) {
+        restart(workspace).save();
+        workspace.move(HiddenKeys.FEED, HiddenKeys.STOPPED_FEED);
     }
 
     /// Returns the position before the oldest entry.
@@ -130,34 +136,5 @@ public final class FeedStream {
 
     static boolean isFeed(StoredStream stream) {
         return stream.elements.key().equals(HiddenKeys.FEED) && stream.exists();
-    }
-
-    /// Returns the id after which a reader continues. In a feed, 0 stands for the position before the oldest entry.
-    ///
-    /// An id beyond the end is accepted, because this replica may be behind. Once the feed has grown past that id,
-    /// the id is refused unless it belongs to an entry.
-    ///
-    /// @throws CommandError if a reader of a feed would miss entries
-    static EntryId checkedPosition(StoredStream stream, EntryId id) {
-        if (!isFeed(stream) || id.equals(stream.deletedIdMax) || !id.isBefore(stream.lastId) || stream.contains(id)) {
-            return id;
-        } else if (id.equals(EntryId.MIN)) {
-            return stream.deletedIdMax;
-        }
-        throw trimmed(stream, id);
-    }
-
-    /// Refuses a range of a feed that begins among the trimmed entries, unless it begins with `-`.
-    static void checkRangeStart(StoredStream stream, EntryId first) {
-        if (isFeed(stream) && !first.equals(EntryId.MIN) && !stream.deletedIdMax.isBefore(first)) {
-            throw trimmed(stream, first);
-        }
-    }
-
-    private static CommandError trimmed(StoredStream stream, EntryId id) {
-        return new CommandError(
-                TRIMMED,
-                "the change feed does not have the position " + id.text() + ", so changes are missing. It begins after "
-                        + stream.deletedIdMax.text() + ". Read the keys again, and continue from a new position");
     }
 }

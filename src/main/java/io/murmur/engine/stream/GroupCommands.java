@@ -66,7 +66,8 @@ final class GroupCommands {
             throw call.subcommandError();
         }
         EntryId id = request.is(ID_INDEX, "$") ? stream.lastId : EntryId.parseArgument(request, ID_INDEX);
-        ConsumerGroup.create(stream, request.bytesAt(3), FeedStream.checkedPosition(stream, id), options.entriesRead());
+        ConsumerGroup.create(
+                stream, request.bytesAt(3), FeedReaders.checkedPosition(stream, id), options.entriesRead());
         stream.save("xgroup-create");
         return Replies.OK;
     }
@@ -81,7 +82,7 @@ final class GroupCommands {
         EntryId id = request.is(ID_INDEX, "$")
                 ? group.stream.lastId
                 : EntryId.parseBound(EntryId.argumentText(request, ID_INDEX), 0);
-        group.setPosition(FeedStream.checkedPosition(group.stream, id), options.entriesRead());
+        FeedReaders.moveGroup(group, id, options.entriesRead());
         group.stream.save("xgroup-setid");
         return Replies.OK;
     }

@@ -124,7 +124,7 @@ final class References {
         // Going through one group at a time reads each page of its pending entries once.
         groups.forEach(group -> ids.removeIf(id -> group.delivery(id) != null));
         List<EntryId> removed = ids.subList(0, (int) Math.min(ids.size(), countMax));
-        removed.forEach(stream::remove);
+        stream.trim(removed);
         progress.advanceTo(removed.size() < ids.size() ? removed.getLast() : examined);
         return removed.size();
     }

@@ -65,8 +65,11 @@ final class Section {
     }
 
     void clear() {
-        Ranks all = ranks();
-        elements.remove(all.from(), all.to());
+        remove(ranks());
+    }
+
+    void remove(Ranks range) {
+        elements.remove(range.from(), range.to());
     }
 
     long size() {
@@ -104,12 +107,6 @@ final class Section {
 
     List<Element> first(long count, Ranks range) {
         return elements.slice(range.from(), range.from() + Math.min(count, range.count()));
-    }
-
-    /// Returns the last `count` elements of a range, in reverse order.
-    List<Element> last(long count, Ranks range) {
-        return elements.slice(range.to() - Math.min(count, range.count()), range.to())
-                .reversed();
     }
 
     void visit(Ranks ranks, Elements.Visitor visitor) {

@@ -16,6 +16,7 @@ import java.util.function.Supplier;
 
 /// A mutable view of one stream. The ids and counters of the stream are stored in [Elements#attributes].
 final class StoredStream {
+    final Workspace workspace;
     final Elements elements;
     final Section entries;
     final Section groups;
@@ -29,7 +30,6 @@ final class StoredStream {
 
     long entriesAdded;
 
-    private final Workspace workspace;
     /// The last number that was given to a group or consumer; see [Section].
     private long lastNumber;
 
@@ -103,8 +103,19 @@ final class StoredStream {
         }
     }
 
-    /// Removes an entry without changing [#deletedIdMax], and returns whether it existed.
-    boolean remove(EntryId id) {
+    /// Removes existing entries that are not the oldest, as trimming does. Unlike [#delete], that does not raise
+    /// [#deletedIdMax] to their ids.
+    void trim(List<EntryId> ids) {
+        ids.forEach(this::remove);
+        if (!ids.isEmpty() && elements.effects().isRecording()) {
+            // The effect XDEL raises that id, so XSETID must lower it again. XSETID cannot set it to 0-0, so both the
+            // stream and its copies get the next id.
+            deletedIdMax = deletedIdMax.equals(EntryId.MIN) ? EntryId.MIN.next() : deletedIdMax;
+            report("XSETID", () -> List.of(lastId.text(), "MAXDELETEDID", deletedIdMax.text()));
+        }
+    }
+
+    private boolean remove(EntryId id) {
         boolean existed = entries.remove(id.bytes());
         if (existed) {
             report("XDEL", () -> List.of(id.text()));
@@ -117,7 +128,7 @@ final class StoredStream {
     List<byte[]> decodeFields(byte[] stored) {
         if (FeedStream.isFeed(this)) {
             List<byte[]> fields = FeedEntry.ofStored(stored).fields();
-            fields.forEach(_ -> workspace.reserveMemory(0));
+            workspace.reserveFeedFields(fields.size());
             return fields;
         }
         List<byte[]> fieldsAndValues = new ArrayList<>();

@@ -1,7 +1,8 @@
 package io.murmur.engine.stream;
 
-import io.murmur.engine.collection.Ranks;
+import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Command;
+import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Invocation;
 import io.murmur.resp.CommandError;
 import io.murmur.resp.NameTable;
@@ -165,9 +166,18 @@ public final class StreamCommands {
         if (count <= 0) {
             return stream.exists() ? Replies.NULL_ARRAY : Replies.EMPTY_ARRAY;
         }
-        FeedStream.checkRangeStart(stream, first);
-        Ranks ranks = stream.entries.between(first, last);
-        return stream.toReply(isBackward ? stream.entries.last(count, ranks) : stream.entries.first(count, ranks));
+        FeedReaders.checkRangeStart(stream, first);
+        PageBudget budget = PageBudget.forRange(stream);
+        List<Element> found = budget.take(count, stream.entries.between(first, last), isBackward);
+        // A reader that follows a feed continues after the last id. One that names an end would take a part of the
+        // range for the whole.
+        if (budget.isFull() && !(isBackward ? first.equals(EntryId.MIN) : last.equals(EntryId.MAX))) {
+            throw new Aborted(
+                    "TOOLARGE",
+                    "this range of the change feed is too large for one reply; nothing was done. Read it in pages,"
+                            + " beginning with COUNT " + found.size() + " or less");
+        }
+        return stream.toReply(found);
     }
 
     /// Executes `XSETID key id [ENTRIESADDED count] [MAXDELETEDID id]`.

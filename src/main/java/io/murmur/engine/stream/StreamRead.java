@@ -13,6 +13,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -126,11 +127,11 @@ final class StreamRead {
     }
 
     /// Returns the request with `$` resolved. A blocked `XREAD` must keep the id that `$` meant at first, or it
-    /// would never see a new entry.
+    /// would never see a new entry. The same holds for 0 in a change feed, or trimming could go unnoticed.
     private Request requestWithIds(List<EntryId> ids) {
         int firstIdIndex = request.size() - ids.size();
         return Request.ofBytes(IntStream.range(0, request.size())
-                .mapToObj(index -> index < firstIdIndex || !request.is(index, "$")
+                .mapToObj(index -> index < firstIdIndex || request.is(index, "+")
                         ? request.bytesAt(index)
                         : Value.of(ids.get(index - firstIdIndex).text()).bytes())
                 .toArray(byte[][]::new));
@@ -142,6 +143,9 @@ final class StreamRead {
 
     private EntryId parseId(int keyIndex, int idIndex) {
         StoredStream stream = isGroupRead ? group(keyIndex).stream : StoredStream.open(call, keyIndex);
+        if (isGroupRead && FeedStream.isFeed(stream)) {
+            FeedReaders.checkPending(group(keyIndex));
+        }
         boolean isAtEnd = request.is(idIndex, "$") || request.is(idIndex, "+");
         if (isGroupRead && isAtEnd) {
             String id = request.text(idIndex);
@@ -156,12 +160,12 @@ final class StreamRead {
             return stream.lastId;
         } else if (request.is(idIndex, ">")) {
             if (FeedStream.isFeed(stream)) {
-                var _ = FeedStream.checkedPosition(stream, group(keyIndex).lastId());
+                var _ = FeedReaders.checkedPosition(stream, group(keyIndex).lastId());
             }
             return UNDELIVERED;
         }
         EntryId id = EntryId.parseArgument(request, idIndex);
-        return isGroupRead ? id : FeedStream.checkedPosition(stream, id);
+        return isGroupRead ? id : FeedReaders.checkedPosition(stream, id);
     }
 
     /// @param wantsLast whether the id was `+`, which asks for the last entry instead of those after `afterId`
@@ -170,8 +174,9 @@ final class StreamRead {
             throw Invocation.syntaxError();
         }
         Section entries = stream.entries;
+        PageBudget budget = PageBudget.forRead(stream, isPacked);
         List<Element> found =
-                wantsLast ? entries.last(1, entries.ranks()) : entries.first(count, entries.after(afterId));
+                wantsLast ? budget.take(1, entries.ranks(), true) : budget.take(count, entries.after(afterId), false);
         if (found.isEmpty()) {
             return null;
         }
@@ -204,7 +209,8 @@ final class StreamRead {
 
     private @Nullable Reply deliverNew(ConsumerGroup group) {
         Section entries = group.stream.entries;
-        List<Element> found = entries.first(count, entries.after(group.lastId()));
+        List<Element> found = PageBudget.forConsumer(group.stream, request.bytesAt(groupIndex + 1))
+                .take(count, entries.after(group.lastId()), false);
         if (found.isEmpty()) {
             ConsumerGroup.Consumer existing = group.consumer(request.bytesAt(groupIndex + 1));
             if (existing == null || needsSeenTime(group, existing)) {
@@ -233,13 +239,21 @@ final class StreamRead {
     private Reply deliverAgain(ConsumerGroup group, EntryId afterId) {
         ConsumerGroup.Consumer consumer = touchConsumer(group);
         Section consumerPending = group.pendingOf(consumer.number());
+        PageBudget budget = PageBudget.forConsumer(group.stream, consumer.name().bytes());
+        List<EntryId> ids = new ArrayList<>();
+        consumerPending.visit(consumerPending.after(afterId), (_, element) -> {
+            if (budget.admit(EntryId.of(element))) {
+                call.workspace().reserveMemory(element.sizeBytes());
+                ids.add(EntryId.of(element));
+            }
+            return !budget.isFull() && ids.size() < count;
+        });
         List<Reply> replies = new ArrayList<>();
-        for (Element element : consumerPending.first(count, consumerPending.after(afterId))) {
-            ConsumerGroup.Delivery previousDelivery = group.deliveryOf(element);
-            replies.add(group.stream.toReply(previousDelivery.id()));
-            if (group.stream.contains(previousDelivery.id())) {
-                group.deliver(
-                        previousDelivery.id(), consumer, call.workspace().wallMillis(), previousDelivery.count() + 1);
+        for (EntryId id : ids) {
+            replies.add(group.stream.toReply(id));
+            if (group.stream.contains(id)) {
+                long deliveries = Objects.requireNonNull(group.delivery(id)).count();
+                group.deliver(id, consumer, call.workspace().wallMillis(), deliveries + 1);
             }
         }
         return new Reply.Array(replies);

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/// Runs shards with change feeds under faults ([FeedWorkload]).
+/// Runs shards with change feeds under faults ([FeedWorkload], [FeedReaderWorkload]).
 @Execution(ExecutionMode.CONCURRENT)
 final class FeedSimulationTest {
 
@@ -21,6 +21,11 @@ final class FeedSimulationTest {
     @Test
     void backupPlusFeedEqualsFinalState() {
         RaftSeeds.WITH_FEEDS.check();
+    }
+
+    @Test
+    void readersGetEveryChangeOrAnError() {
+        RaftSeeds.WITH_FEED_READERS.check();
     }
 
     @Full

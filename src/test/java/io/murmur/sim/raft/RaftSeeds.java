@@ -191,6 +191,18 @@ public record RaftSeeds(
                     FeedWorkload.MOMENTS,
                     300L));
 
+    static final RaftSeeds WITH_FEED_READERS = new RaftSeeds(
+            Seeds.of(3, 30),
+            seed -> ShardSimulation.runWithFeedReaders(seed, Safeguards.ALL),
+            50,
+            Map.of(
+                    FeedReaderWorkload.DELIVERED,
+                    500L,
+                    FeedReaderWorkload.GAPS,
+                    1L,
+                    FeedReaderWorkload.PENDING_GAPS,
+                    1L));
+
     static final RaftSeeds WITH_RETRIES = new RaftSeeds(
             Seeds.of(7, 12),
             seed -> ShardSimulation.runWithRetries(seed, Safeguards.ALL),

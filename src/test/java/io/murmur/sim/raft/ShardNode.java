@@ -385,6 +385,9 @@ final class ShardNode implements ShardLinks, ShardClients, ShardContext, SimStew
 
             @Override
             public @Nullable FeedSettings feed() {
+                if (simulation.feedReaders != null) {
+                    return FeedReaderWorkload.SETTINGS;
+                }
                 return simulation.feeds == null ? null : FeedWorkload.SETTINGS;
             }
 

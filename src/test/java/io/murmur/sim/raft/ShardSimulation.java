@@ -109,6 +109,9 @@ final class ShardSimulation {
     @Nullable
     FeedWorkload feeds;
 
+    @Nullable
+    FeedReaderWorkload feedReaders;
+
     private final long seed;
     private final SplittableRandom random;
     private final List<RaftWorkload> workloads = new ArrayList<>();
@@ -238,6 +241,13 @@ final class ShardSimulation {
         simulation.hasPatches = evicts && seed % 2 == 0;
         simulation.feeds = new FeedWorkload(simulation, evicts ? CommitProtocol.OFF : commit);
         return simulation.run("FeedSimulationTest");
+    }
+
+    /// Runs readers of change feeds that are trimmed soon.
+    static RaftResult runWithFeedReaders(long seed, Safeguards safeguards) {
+        ShardSimulation simulation = new ShardSimulation(seed, safeguards, CommitProtocol.TWO_PHASE, false);
+        simulation.feedReaders = new FeedReaderWorkload(simulation);
+        return simulation.run("FeedSimulationTest#readersGetEveryChangeOrAnError");
     }
 
     private static ShardSimulation withSessions(long seed, Safeguards safeguards) {
@@ -425,6 +435,9 @@ final class ShardSimulation {
         }
         if (feeds != null) {
             feeds.begin();
+        }
+        if (feedReaders != null) {
+            feedReaders.begin();
         }
         if (retries != null) {
             retries.begin();

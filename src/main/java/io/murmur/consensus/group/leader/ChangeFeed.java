@@ -152,7 +152,7 @@ final class ChangeFeed {
         boolean isCheck = isCheckDue(step);
         checked = isCheck ? step.now() : checked;
         if (newest.hasFeed() && wanted == null && isDeletionDue(step)) {
-            workspace.delete(HiddenKeys.FEED);
+            FeedStream.stop(workspace);
             newest.setHasFeed(false);
         } else if (newest.hasFeed() && !hasGap) {
             extend(new FeedStream(workspace), wanted, isCheck, workspace.wallMillis());

@@ -404,7 +404,7 @@ public final class LeaderTerm {
             if (workspace.changedBytes() != 0 && mustWaitForTransfer(command, step)) {
                 return false;
             }
-            workspace.checkChangeLimit(Replies.estimateBytes(reply));
+            workspace.checkReplyLimit(Replies.estimateBytes(reply));
             // A step of a flush would restart for every key of its page.
             sizes.measure(workspace, submit.operation() instanceof FlushStep ? newest::itemOf : keys::replacedItemOf);
         } catch (KeyLocked locked) {

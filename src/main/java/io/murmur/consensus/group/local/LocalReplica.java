@@ -149,7 +149,7 @@ public final class LocalReplica {
         Reply reply;
         try {
             reply = engine.runOrAbortIfUnknown(command, workspace, client);
-            workspace.checkChangeLimit(Replies.estimateBytes(reply));
+            workspace.checkReplyLimit(Replies.estimateBytes(reply));
         } catch (RowOnDisk missing) {
             return new Result.NeedsRows(missing.wanted());
         } catch (CommandDefect defect) {

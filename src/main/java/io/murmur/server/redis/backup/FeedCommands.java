@@ -44,9 +44,7 @@ public record FeedCommands(
             throw new CommandError(
                     "NOTSUPPORTED", "only raft has a change feed, and the namespace is " + namespace.describe());
         } else if (!namespace.changes().isOn() || queries == null) {
-            throw new CommandError(
-                    "NOFEED",
-                    "the change feed is off; switch it on with murmur plan namespace " + name + " changes=24h");
+            throw FeedNames.offError(name);
         }
         GroupPlan plan = queries.plan();
         call.await(
