@@ -1,8 +1,10 @@
 package io.murmur.engine;
 
 import io.murmur.capacity.NamespaceCapacity;
+import io.murmur.engine.feed.FeedRecorder;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CommandEnvironment;
+import io.murmur.engine.keyspace.EffectLog;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredKeys;
@@ -31,6 +33,7 @@ public final class MemoryKeys implements CommandEnvironment {
     private boolean expiresFields = true;
     private boolean marksPlainStrings = true;
     private boolean storesSizes;
+    private boolean recordsEffects;
     private long lookups;
     private NamespaceCapacity capacity = NamespaceCapacity.UNLIMITED;
 
@@ -108,6 +111,12 @@ public final class MemoryKeys implements CommandEnvironment {
         };
     }
 
+    /// Lets each workspace record its effects, as in a group with a change feed.
+    MemoryKeys recordingEffects() {
+        recordsEffects = true;
+        return this;
+    }
+
     /// Stops the clock at the given time.
     void setTime(long wallMillis) {
         clock = () -> wallMillis;
@@ -129,6 +138,11 @@ public final class MemoryKeys implements CommandEnvironment {
             @Override
             public boolean writesSinglePages() {
                 return true;
+            }
+
+            @Override
+            public EffectLog effects() {
+                return recordsEffects ? new FeedRecorder() : EffectLog.NONE;
             }
 
             @Override
@@ -180,6 +194,11 @@ public final class MemoryKeys implements CommandEnvironment {
         Reply reply = engine.run(request, keys, client);
         commit(keys);
         return reply;
+    }
+
+    /// Runs a command, and discards its changes.
+    Reply peek(Request request, Client client) {
+        return engine.run(request, open(), client);
     }
 
     /// Returns the workspace of the last command.

@@ -14,6 +14,7 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.engine.lock.LockCommands;
 import io.murmur.engine.stream.Effect;
 import io.murmur.engine.stream.FeedEntry;
+import io.murmur.engine.stream.StreamPayload;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
@@ -146,6 +147,12 @@ public final class ReplayedKeys {
         Reply reply = ENGINE.hasCommand(command.bytesAt(0))
                 ? ENGINE.run(command, workspace, Client.forDatabase(key.database()))
                 : Reply.error("this version does not know it");
+        if (command.is(0, "XSETID") && reply instanceof Reply.Failure) {
+            // Release 0.7.0 describes a trim with ACKED by XDEL alone, which raises the greatest deleted id. The source
+            // has accepted this command, so its own id was lower.
+            StreamPayload.forgetDeletions(workspace, key);
+            reply = ENGINE.run(command, workspace, Client.forDatabase(key.database()));
+        }
         if (reply instanceof Reply.Failure failure) {
             throw new CommandFailed(
                     ExitCode.FAILURE,

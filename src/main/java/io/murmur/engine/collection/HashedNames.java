@@ -40,7 +40,7 @@ public final class HashedNames {
     private static final int SINGLE_PAGE_MAX = 128;
 
     /// Up to this number, the members of a command rarely share a page, so sorting them would not pay.
-    private static final int UNSORTED_MEMBERS_MAX = 64;
+    public static final int UNSORTED_MEMBERS_MAX = 64;
 
     private HashedNames() {}
 

@@ -4,6 +4,7 @@ import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.engine.collection.HashedNames;
 import io.murmur.engine.keys.Contents;
 import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.StoredString;
@@ -27,6 +28,9 @@ final class KeySteps {
 
     /// The sizes at which a command is not extended any more.
     private static final int WORDS_MAX = 1_000;
+
+    /// A longer `HSET` would insert its fields in another order when it is replayed.
+    private static final int HSET_WORDS_MAX = 2 * HashedNames.UNSORTED_MEMBERS_MAX;
 
     static final int PIECE_BYTES = 4 << 20;
 
@@ -60,7 +64,7 @@ final class KeySteps {
     void join(String name, byte[]... element) {
         if (!isLastOpen
                 || !commands.getLast().getFirst().equals(name)
-                || commands.getLast().size() > WORDS_MAX
+                || commands.getLast().size() > (name.equals("HSET") ? HSET_WORDS_MAX : WORDS_MAX)
                 || lastBytes > PIECE_BYTES) {
             add(name);
             isLastOpen = true;
@@ -107,7 +111,7 @@ final class KeySteps {
                 entries.forEach((name, value) -> putElement(KeyType.HASH, name, value));
                 times.forEach((name, expiresAt) -> expireField(name.bytes(), expiresAt));
             }
-            case StreamContent stream -> add("RESTORE", 0, DumpWriter.write(stream));
+            case StreamContent stream -> add("RESTORE", 0, DumpWriter.writeExactly(stream));
             case Content.Text _, Content.Unsupported _ -> throw new InvariantViolation("a collection has no elements");
         }
         if (item.expires()) {

@@ -15,6 +15,9 @@ public final class OwnEffects {
     private static final List<String> NAMES =
             List.of("APPEND", "SETRANGE", "SETBIT", "BITFIELD", "PFADD", "LSET", "LINSERT", "LREM", "LTRIM", "XSETID");
 
+    /// A larger `PFADD` is described by the whole HyperLogLog, which has at most 12 KiB.
+    private static final int PFADD_BYTES_MAX = 64 << 10;
+
     private OwnEffects() {}
 
     /// Makes these commands of a table report themselves.
@@ -23,7 +26,8 @@ public final class OwnEffects {
             byte[] upperCase = Value.of(name).bytes();
             commands.replace(name, command -> call -> {
                 Reply reply = command.run(call);
-                if (call.workspace().effects() instanceof FeedRecorder recorder) {
+                if (call.workspace().effects() instanceof FeedRecorder recorder
+                        && !(name.equals("PFADD") && call.request().weight() > PFADD_BYTES_MAX)) {
                     byte[][] words = new byte[call.request().size()][];
                     Arrays.setAll(
                             words,

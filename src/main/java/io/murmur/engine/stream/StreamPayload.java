@@ -1,9 +1,13 @@
 package io.murmur.engine.stream;
 
 import io.murmur.encoding.rdb.StreamContent;
+import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Content;
 import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
+import io.murmur.engine.keyspace.Item;
 import io.murmur.engine.keyspace.Workspace;
+import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.List;
@@ -51,6 +55,17 @@ public final class StreamPayload {
 
     private static EntryId toEntryId(StreamContent.StreamId id) {
         return new EntryId(id.millis(), id.sequence());
+    }
+
+    /// Resets the greatest deleted id of a stream to 0-0, which no command can do. Does nothing for other keys.
+    public static void forgetDeletions(Workspace workspace, Key key) {
+        Item item = workspace.find(key);
+        if (item != null && item.content() instanceof Content.Head(var type, _) && type == CollectionType.STREAM) {
+            StoredStream stream = new StoredStream(workspace, Elements.of(workspace, key, type));
+            stream.deletedIdMax = EntryId.MIN;
+            stream.save();
+            workspace.endCommand();
+        }
     }
 
     /// Fills an empty stream with the content, and returns an action that saves it.

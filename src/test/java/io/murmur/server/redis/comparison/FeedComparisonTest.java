@@ -43,6 +43,19 @@ import org.junit.jupiter.api.parallel.ExecutionMode;
 @Execution(ExecutionMode.CONCURRENT)
 final class FeedComparisonTest {
 
+    /// Effects that depend on earlier commands, which a single variant does not have.
+    private static final String WORKERS = """
+        XADD jobs 1 f v
+        XADD jobs 2 f v
+        XADD jobs 3 f v
+        XGROUP CREATE jobs workers 0
+        XREADGROUP GROUP workers ann STREAMS jobs >
+        XACK jobs workers 2 3
+        XTRIM jobs MAXLEN 0 ACKED
+        XSETID jobs 2
+        XCLAIM jobs workers ann 3600000 1
+        """;
+
     @TempDir
     private Path folder;
 
@@ -75,6 +88,15 @@ final class FeedComparisonTest {
                     Optional.ofNullable(finding).map(Object::toString).ifPresent(problems::add);
                     count += data.length() > "*0\r\n".length() ? 1 : 0;
                 }
+            }
+            for (String line : WORKERS.lines().toList()) {
+                List<String> request = List.of(line.split(" ", -1));
+                var _ = exchange(ours, List.of(request));
+                replay(feed, copy, failure -> problems.add(request + ": " + failure));
+                List<List<String>> inspection = List.of(List.of("XINFO", "STREAM", "jobs", "FULL"));
+                var finding = RedisDifferences.findingIn(
+                        "data", line, exchange(theirs, inspection), exchange(ours, inspection));
+                Optional.ofNullable(finding).map(Object::toString).ifPresent(problems::add);
             }
         }
         assertEquals(
