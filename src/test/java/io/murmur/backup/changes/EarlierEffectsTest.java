@@ -34,7 +34,8 @@ final class EarlierEffectsTest {
 
         List<DumpedKey> restored = new ArrayList<>();
         try (Scratch scratch = new Scratch(folder)) {
-            ReplayedKeys replayed = new ReplayedKeys(scratch, 1);
+            ReplayedKeys replayed = new ReplayedKeys(scratch);
+            replayed.begin("default", 1);
             for (String line : effects) {
                 Effect effect = new Effect(Key.of("jobs"), Cause.WRITE, Request.of(line.split(" ", -1)), null);
                 replayed.note("default", effect);
