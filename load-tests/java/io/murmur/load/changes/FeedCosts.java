@@ -41,12 +41,16 @@ public final class FeedCosts implements Callable<Integer> {
     private static final int KEYS = 20_000;
     private static final String VALUE = "v".repeat(100);
     private static final int DELAY_SAMPLES = 500;
+    private static final int LOADED_PER_PIPELINE = 1_000;
     private static final double NANOS_PER_SECOND = 1e9;
 
     private record Load(String name, int connections, int depth) {}
 
     private static final Load SINGLE = new Load("single writes", 48, 1);
     private static final Load PIPELINED = new Load("pipelined writes", 12, 100);
+
+    /// The lag of a continuous backup under a load.
+    private record Lag(long writesPerSecond, double secondsMax, double secondsAtEnd) {}
 
     /// A namespace of one cluster.
     private record Side(FeedFleet fleet, String namespace) {}
@@ -59,14 +63,24 @@ public final class FeedCosts implements Callable<Integer> {
             description = "The measured rounds. As many precede them as a warm-up (default: ${DEFAULT-VALUE}).")
     private int rounds = 7;
 
+    @Option(
+            names = "--sustained-seconds",
+            description = "The length of each sustained load (default: ${DEFAULT-VALUE}).")
+    private int sustainedSeconds = 300;
+
+    @Option(names = "--restored-keys", description = "The keys of the restored backup (default: ${DEFAULT-VALUE}).")
+    private int restoredKeys = 3_000_000;
+
+    @Option(names = "--only-sustained", description = "Measure only the sustained loads and the restores.")
+    private boolean isOnlySustained;
+
     @Option(names = "--before", description = "The start script of a build without feeds, for the first rows.")
     private @Nullable Path before;
 
     @Mixin
     private final DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/changes.txt");
 
-    private final List<String> lines =
-            new ArrayList<>(List.of("| three nodes, one Raft group | measured | limit |", "|---|--:|--:|"));
+    private final List<String> lines = new ArrayList<>(List.of("| three nodes | measured | limit |", "|---|--:|--:|"));
     private boolean hasMissed;
 
     public static void main(String[] arguments) {
@@ -88,17 +102,31 @@ public final class FeedCosts implements Callable<Integer> {
             if (earlier != null) {
                 sides.add(new Side(earlier, "off"));
             }
-            measureRates(sides);
-            measureDelay(fleet);
-            measureReplay(fleet);
+            if (isOnlySustained) {
+                warmUp(fleet);
+            } else {
+                measureRates(sides);
+                measureDelay(fleet);
+                measureReplay(fleet);
+            }
+            measureSustainedRates(fleet);
             measureFollower(fleet);
         }
+        measureRestores(folder.resolve("restores"));
         lines.addAll(List.of("", version + " on " + Machine.description()));
         options.writeReport(lines);
         return hasMissed ? 1 : 0;
     }
 
-    private void row(String title, double measured, double limit, boolean isMet) {
+    private void atLeast(String title, double measured, double limit) {
+        row(title, measured, "at least " + limit, measured >= limit);
+    }
+
+    private void atMost(String title, double measured, double limit) {
+        row(title, measured, "at most " + limit, measured <= limit);
+    }
+
+    private void row(String title, double measured, String limit, boolean isMet) {
         lines.add("| %s | %.2f | %s%s |".formatted(title, measured, limit, isMet ? "" : ", missed"));
         hasMissed |= !isMet;
     }
@@ -126,18 +154,34 @@ public final class FeedCosts implements Callable<Integer> {
                     .toList();
             double off = medians.getFirst();
             if (medians.size() > 2) {
-                row(
+                atLeast(
                         "%s with the feed off, against %,.0f/s before".formatted(load.name, medians.get(2)),
                         off / medians.get(2),
-                        0.97,
-                        off >= 0.97 * medians.get(2));
+                        0.97);
             }
-            row(
+            atLeast(
                     "%s with the feed on, against %,.0f/s with it off".formatted(load.name, off),
                     medians.get(1) / off,
-                    0.6,
-                    medians.get(1) >= 0.6 * off);
+                    0.6);
         });
+    }
+
+    private void warmUp(FeedFleet fleet) throws Exception {
+        for (int round = 0; round < rounds; round++) {
+            write(new Side(fleet, "on"), PIPELINED, seconds);
+            write(new Side(fleet, "off"), PIPELINED, seconds);
+        }
+    }
+
+    /// The side without a feed goes first, so that it does not pay for the compactions that the feed leaves behind.
+    private void measureSustainedRates(FeedFleet fleet) throws Exception {
+        long off = write(new Side(fleet, "off"), PIPELINED, sustainedSeconds);
+        long on = write(new Side(fleet, "on"), PIPELINED, sustainedSeconds);
+        atLeast(
+                "%d seconds of pipelined writes with the feed on, against %,d/s with it off"
+                        .formatted(sustainedSeconds, off / sustainedSeconds),
+                on / (double) off,
+                0.6);
     }
 
     /// Returns the number of writes.
@@ -194,55 +238,66 @@ public final class FeedCosts implements Callable<Integer> {
                 millis.add((System.nanoTime() - repliedNanos) / 1e6);
             }
         }
-        row("milliseconds from a write's reply to a blocked reader", medianOf(millis), 20, medianOf(millis) <= 20);
+        atMost("milliseconds from a write's reply to a blocked reader", medianOf(millis), 20);
     }
 
     private void measureReplay(FeedFleet fleet) throws Exception {
         int duration = 5 * seconds;
         fleet.run("backup", "follow", fleet.target(), "--once");
-        long withoutFeed = write(new Side(fleet, "off"), PIPELINED, duration);
         long count = write(new Side(fleet, "on"), PIPELINED, duration);
-        long moment = System.currentTimeMillis();
-        row(
-                "%d seconds of pipelined writes with the feed on, against %,d/s"
-                        .formatted(duration, withoutFeed / duration),
-                count / (double) withoutFeed,
-                0.6,
-                count >= 0.6 * withoutFeed);
+        String moment = Long.toString(System.currentTimeMillis());
         fleet.run("backup", "follow", fleet.target(), "--once");
-        long startNanos = System.nanoTime();
-        fleet.run("restore", "--from", fleet.target(), "--namespace", "on", "--at", Long.toString(moment), "--dry-run");
-        double ratio = duration / ((System.nanoTime() - startNanos) / NANOS_PER_SECOND);
-        row(
+        atLeast(
                 "replaying %,d pipelined writes, against the rate at which they were written".formatted(count),
-                ratio,
-                1,
-                ratio >= 1);
+                duration / secondsToRestore(fleet, "--namespace", "on", "--at", moment, "--dry-run"),
+                1);
+    }
+
+    private static double secondsToRestore(FeedFleet fleet, String... selection) throws Exception {
+        long startNanos = System.nanoTime();
+        fleet.run(Stream.concat(Stream.of("restore", "--from", fleet.target()), Stream.of(selection))
+                .toArray(String[]::new));
+        return (System.nanoTime() - startNanos) / NANOS_PER_SECOND;
     }
 
     private void measureFollower(FeedFleet fleet) throws Exception {
+        fleet.run("backup", "follow", fleet.target(), "--once");
         long startMillis = System.currentTimeMillis();
         Process follower = fleet.start("backup", "follow", fleet.target());
-        try (Archive archive = Archive.open(new DirectoryStore(Path.of(fleet.target())), null, false);
-                ExecutorService writer = Executors.newSingleThreadExecutor()) {
+        try (Archive archive = Archive.open(new DirectoryStore(Path.of(fleet.target())), null, false)) {
             Waits.until(() -> completeMillisOf(archive) > startMillis ? null : "the follower has copied nothing");
-            for (Load load : List.of(SINGLE, PIPELINED)) {
-                int duration = 8 * seconds;
-                Future<Long> count = writer.submit(() -> write(new Side(fleet, "on"), load, duration));
-                long lagMillis = 0;
-                while (!count.isDone()) {
-                    lagMillis = Math.max(lagMillis, System.currentTimeMillis() - completeMillisOf(archive));
-                    Pause.millis(100);
-                }
-                row(
-                        "seconds that the continuous backup is behind at most, under %,d %s a second"
-                                .formatted(count.get() / duration, load.name),
-                        lagMillis / 1e3,
-                        10,
-                        lagMillis <= 10_000);
+            String title = "seconds that the continuous backup is behind ";
+            if (!isOnlySustained) {
+                Lag lag = lagUnder(fleet, archive, SINGLE, 8 * seconds);
+                atMost(
+                        title + "at most, under %,d single writes a second".formatted(lag.writesPerSecond),
+                        lag.secondsMax,
+                        10);
             }
+            Lag lag = lagUnder(fleet, archive, PIPELINED, sustainedSeconds);
+            atMost(
+                    title
+                            + "after %d seconds of %,d pipelined writes a second"
+                                    .formatted(sustainedSeconds, lag.writesPerSecond),
+                    lag.secondsAtEnd,
+                    10);
+            atMost(title + "at most, during those writes", lag.secondsMax, 10);
         } finally {
             follower.destroyForcibly().waitFor();
+        }
+    }
+
+    private static Lag lagUnder(FeedFleet fleet, Archive archive, Load load, int duration) throws Exception {
+        try (ExecutorService writer = Executors.newSingleThreadExecutor()) {
+            Future<Long> count = writer.submit(() -> write(new Side(fleet, "on"), load, duration));
+            long lagMillis;
+            long lagMillisMax = 0;
+            do {
+                Pause.millis(100);
+                lagMillis = System.currentTimeMillis() - completeMillisOf(archive);
+                lagMillisMax = Math.max(lagMillisMax, lagMillis);
+            } while (!count.isDone());
+            return new Lag(count.get() / duration, lagMillisMax / 1e3, lagMillis / 1e3);
         }
     }
 
@@ -251,5 +306,38 @@ public final class FeedCosts implements Callable<Integer> {
                 .mapToLong(FeedSegment::completeMillis)
                 .max()
                 .orElse(0);
+    }
+
+    /// Uses a new cluster, which has no feed to compact.
+    private void measureRestores(Path folder) throws Exception {
+        String namespaces =
+                "sample.protocol = raft, source.protocol = raft, strong.protocol = raft, loose.protocol = active";
+        try (FeedFleet fleet = new FeedFleet(options.program(), folder, namespaces)) {
+            load(fleet, "sample", Math.ceilDiv(restoredKeys, 10));
+            load(fleet, "source", restoredKeys);
+            fleet.run("backup", "--to", fleet.target());
+            for (String namespace : List.of("strong", "loose")) {
+                secondsToRestore(fleet, "--prefix", "sample:", "--as", namespace + ":warm-up:");
+            }
+            double raft = secondsToRestore(fleet, "--namespace", "source", "--as", "strong");
+            double active = secondsToRestore(fleet, "--namespace", "source", "--as", "loose");
+            atLeast(
+                    "restoring %,d keys into active, against %,.0f/s into raft"
+                            .formatted(restoredKeys, restoredKeys / raft),
+                    raft / active,
+                    0.3);
+        }
+    }
+
+    private static void load(FeedFleet fleet, String namespace, int keys) throws IOException {
+        try (RedisConnection connection = fleet.connect(0)) {
+            for (int first = 0; first < keys; first += LOADED_PER_PIPELINE) {
+                List<Request> pipeline = IntStream.range(first, Math.min(keys, first + LOADED_PER_PIPELINE))
+                        .mapToObj(number -> Request.of("SET", namespace + ":" + number, VALUE))
+                        .toList();
+                connection.write(pipeline);
+                receive(connection, pipeline.size());
+            }
+        }
     }
 }
