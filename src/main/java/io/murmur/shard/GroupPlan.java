@@ -112,7 +112,8 @@ public final class GroupPlan {
 
     /// The stream of a group has the lowest number as its tag whose slot is in that group.
     private void addFeeds(Namespace namespace, List<GroupId> groups) {
-        long bytesMax = Math.max(FEED_BYTES_MIN, namespace.changes().bytesMax() / groups.size());
+        long bytesMax = namespace.changes().bytesMax();
+        long shareBytes = Math.max(FEED_BYTES_MIN, bytesMax / groups.size());
         for (int tag = 0, named = 0; named < groups.size(); tag++) {
             String stream = namespace.together()
                     ? FeedNames.streamOf(namespace.name())
@@ -122,7 +123,7 @@ public final class GroupPlan {
                 feeds.put(
                         group,
                         new FeedSettings(
-                                namespace.name(), stream, namespace.changes().millis(), bytesMax));
+                                namespace.name(), stream, namespace.changes().millis(), shareBytes, bytesMax));
                 named++;
             }
         }

@@ -4,5 +4,6 @@ package io.murmur.engine.keyspace;
 ///
 /// @param stream the name under which clients read it
 /// @param retentionMillis the age at which entries are trimmed
-/// @param bytesMax the size above which the oldest entries are trimmed
-public record FeedSettings(String namespace, String stream, long retentionMillis, long bytesMax) {}
+/// @param shareBytes the size above which the oldest entries are trimmed, unless they are recent
+/// @param bytesMax the size above which recent entries are trimmed too. It is that of the whole namespace
+public record FeedSettings(String namespace, String stream, long retentionMillis, long shareBytes, long bytesMax) {}

@@ -60,6 +60,9 @@ public final class HiddenKeys {
     /// The stream of a Raft group's change feed. It exists only while the feed is on.
     public static final Key FEED = numberedKey(FEEDS, 0);
 
+    /// An empty row that exists while the change feed has a recent change that is large for its size limit.
+    public static final Key LARGE_CHANGE = numberedKey(FEEDS, 1);
+
     private HiddenKeys() {}
 
     public static boolean isHidden(Key key) {

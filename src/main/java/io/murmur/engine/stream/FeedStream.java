@@ -21,14 +21,27 @@ import java.util.function.BiConsumer;
 /// The second number of an entry's id counts the bytes of the feed up to that entry. The size of any range is thus the
 /// difference of two ids, and trimming reads none of the entries that it removes. The stream's greatest deleted id is
 /// the position before its oldest entry.
+///
+/// Trimming by size gives readers time to fetch a burst:
+///
+/// | entries | are trimmed above |
+/// |---|---|
+/// | older than [#RECENT_MILLIS] | the group's share of the limit |
+/// | recent | the whole limit |
+/// | recent, and one recent change takes over half of the limit | no size |
 public final class FeedStream {
+
+    /// How long an entry is recent. A continuous backup reads every few seconds, but may have to restart.
+    public static final long RECENT_MILLIS = 60_000;
 
     /// Trimming removes this fraction more than it must, so that it is rare.
     private static final int SLACK_DIVISOR = 16;
 
+    private final Workspace workspace;
     private final StoredStream stream;
 
     public FeedStream(Workspace workspace) {
+        this.workspace = workspace;
         this.stream = new StoredStream(workspace, Elements.of(workspace, HiddenKeys.FEED, CollectionType.STREAM));
     }
 
@@ -73,19 +86,50 @@ public final class FeedStream {
         stream.entries.put(id.bytes(), entry.toStored());
     }
 
+    /// Returns the size of all entries.
+    public long bytes() {
+        return stream.lastId.sequence() - stream.deletedIdMax.sequence();
+    }
+
+    /// Records that the entries of one command or transaction have been appended, and have this size.
+    public void endChange(FeedSettings settings, long bytes) {
+        if (bytes > settings.bytesMax() / 2) {
+            workspace.write(
+                    HiddenKeys.LARGE_CHANGE, Item.text(new byte[0]).withExpiry(workspace.wallMillis() + RECENT_MILLIS));
+        }
+    }
+
     /// Removes the entries that are too old, or exceed the size.
+    ///
+    /// @param checksAge whether to apply the rules that depend on the age of entries
     public void trim(FeedSettings settings, long wallMillis, boolean checksAge) {
-        long count = checksAge
-                ? stream.entries.rankOf(new EntryId(Math.max(0, wallMillis - settings.retentionMillis()), 0))
-                : 0;
-        long end = stream.lastId.sequence();
-        if (end - stream.deletedIdMax.sequence() > settings.bytesMax()) {
-            count = Math.max(count, countUpTo(end - settings.bytesMax() + settings.bytesMax() / SLACK_DIVISOR));
+        long count = 0;
+        if (checksAge) {
+            count = Math.max(
+                    countBefore(wallMillis - settings.retentionMillis()),
+                    Math.min(countBefore(wallMillis - RECENT_MILLIS), countAbove(settings.shareBytes())));
+        }
+        if (bytes() > settings.bytesMax() && !workspace.has(HiddenKeys.LARGE_CHANGE)) {
+            count = Math.max(count, countAbove(settings.bytesMax()));
         }
         if (count > 0) {
             stream.deletedIdMax = idAt(count - 1);
             stream.removeOldest(count);
         }
+    }
+
+    /// Returns whether entries will be trimmed for the group's share once they are no longer recent.
+    public boolean hasSurplus(FeedSettings settings) {
+        return countAbove(settings.shareBytes()) > 0;
+    }
+
+    private long countBefore(long millis) {
+        return stream.entries.rankOf(new EntryId(Math.max(0, millis), 0));
+    }
+
+    /// Returns the number of entries to remove for a size limit.
+    private long countAbove(long limit) {
+        return bytes() > limit ? countUpTo(stream.lastId.sequence() - limit + limit / SLACK_DIVISOR) : 0;
     }
 
     /// Returns the number of entries that end at or before a byte of the feed. The newest one never counts.

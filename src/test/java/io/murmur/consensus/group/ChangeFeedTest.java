@@ -16,6 +16,7 @@ import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.transport.redis.Resp;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
@@ -27,7 +28,10 @@ import org.junit.jupiter.params.provider.ValueSource;
 /// The change feed of one group, whose clock and expiry sweep the test controls.
 final class ChangeFeedTest {
 
-    private static final FeedSettings ON = new FeedSettings("default", "__changes__", 3_600_000, 1 << 30);
+    private static final FeedSettings ON = new FeedSettings("default", "__changes__", 3_600_000, 1 << 30, 1 << 30);
+    private static final FeedSettings SPREAD = new FeedSettings("default", "__changes__", 3_600_000, 64 << 10, 1 << 20);
+    private static final FeedSettings SMALL = new FeedSettings("default", "__changes__", 3_600_000, 64 << 10, 64 << 10);
+    private static final String VALUE = "v".repeat(10_000);
 
     private List<TestGroup> all = List.of();
 
@@ -107,6 +111,62 @@ final class ChangeFeedTest {
 
         assertEquals(List.of(position() + " XADD"), entries);
         assertEquals(Reply.error("syntax error"), run("XREAD", "PACKED", "STREAMS", "other", "0"));
+    }
+
+    private void rewriteKey(int times) {
+        for (int i = 0; i < times; i++) {
+            run("SET", "key", VALUE);
+        }
+    }
+
+    private void assertKeepsAbout(long bytes) {
+        long kept = ((Reply.Int) run("XLEN", ON.stream())).value() * VALUE.length();
+        assertTrue(kept > bytes * 0.85 && kept < bytes + VALUE.length(), kept + " bytes");
+    }
+
+    @Test
+    void hotKeyExceedsTheShareOfItsGroupOnlyWithRecentChanges() {
+        start(Safeguards.ALL);
+        setFeed(SPREAD);
+        String first = position();
+        for (int round = 0; round < 20; round++) {
+            String position = position();
+            rewriteKey(20);
+            passSeconds(5);
+            assertEquals(Collections.nCopies(20, "write SET"), entriesAfter(position));
+        }
+        assertEquals(List.of("TRIMMED"), entriesAfter(first));
+        assertKeepsAbout(SPREAD.bytesMax());
+
+        passSeconds(60);
+
+        assertKeepsAbout(SPREAD.shareBytes());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void keepsAChangeAboveTheLimitAndItsNeighboursWhileItIsRecent(boolean isOneValue) {
+        start(Safeguards.ALL);
+        setFeed(SMALL);
+        String position = position();
+        List<String> large = new ArrayList<>(List.of("MSET"));
+        for (int key = 0; key < (isOneValue ? 1 : 10); key++) {
+            Collections.addAll(large, "large" + key, VALUE.repeat(isOneValue ? 10 : 1));
+        }
+
+        run("SET", "before", "1");
+        run(large.toArray(String[]::new));
+        all = List.of(all.get(1), all.get(2), all.getFirst());
+        all.getFirst().lead(all.get(1), all.get(2));
+        rewriteKey(10);
+        passSeconds(55);
+        assertEquals(1 + large.size() / 2 + 10, entriesAfter(position).size());
+
+        passSeconds(10);
+        assertEquals(List.of("TRIMMED"), entriesAfter(position));
+        assertKeepsAbout(SMALL.bytesMax());
+        rewriteKey(10);
+        assertKeepsAbout(SMALL.bytesMax());
     }
 
     @Test

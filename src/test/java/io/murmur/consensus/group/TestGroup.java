@@ -333,6 +333,9 @@ public final class TestGroup implements GroupStep {
     ///
     /// @return the reply; null if there is none yet
     public @Nullable Reply ask(GroupOperation operation, List<TestGroup> all) {
+        // The numbers continue after a change of the leader. Otherwise commands would count as retries.
+        asked = Math.max(
+                asked, all.stream().mapToLong(replica -> replica.asked).max().orElse(0));
         AttemptId name = new AttemptId(new Caller(new NodeId(ASKER), 1), ++asked, 1);
         submit(new Submit(name, 1, 0, false, Client.forDatabase(0), null, operation));
         settle(all.toArray(TestGroup[]::new));

@@ -53,7 +53,7 @@ final class FeedWorkload {
     static final String MOMENTS = "moments with balanced accounts";
 
     static final FeedSettings SETTINGS =
-            new FeedSettings("default", "__changes__", Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
+            new FeedSettings("default", "__changes__", Long.MAX_VALUE / 2, Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
 
     /// The period of the other workloads, so that a backup often shares its batch with their writes.
     private static final long PERIOD_NANOS = 60 * World.MILLI;

@@ -67,6 +67,9 @@ final class ChangeFeed {
     /// The time of the oldest entry. It is 0 if it is not known.
     private long oldestMillis;
 
+    /// Whether the stream may keep entries beyond its share only because they are recent.
+    private boolean hasSurplus;
+
     ChangeFeed(NewestState newest, LockTable locks, GroupSettings settings, boolean isLossAccepted) {
         this.newest = newest;
         this.locks = locks;
@@ -132,9 +135,12 @@ final class ChangeFeed {
             return isDeletionDue(step);
         }
         offSince = null;
-        return wanted != null
-                && isCheckDue(step)
-                && (!newest.hasFeed() || oldestMillis < newest.groupTime(step) - wanted.retentionMillis());
+        return wanted != null && isCheckDue(step) && (!newest.hasFeed() || isOldestDue(wanted, step));
+    }
+
+    private boolean isOldestDue(FeedSettings wanted, GroupStep step) {
+        long keptMillis = Math.min(wanted.retentionMillis(), hasSurplus ? FeedStream.RECENT_MILLIS : Long.MAX_VALUE);
+        return oldestMillis < newest.groupTime(step) - keptMillis;
     }
 
     private boolean isCheckDue(GroupStep step) {
@@ -178,9 +184,16 @@ final class ChangeFeed {
 
     private void extend(FeedStream stream, @Nullable FeedSettings wanted, boolean checksAge, long wallMillis) {
         String first = checksAge ? stream.firstPosition() : "";
-        pending.forEach(changes -> append(stream, changes, wallMillis));
+        for (Pending changes : pending) {
+            long bytesBefore = stream.bytes();
+            append(stream, changes, wallMillis);
+            if (wanted != null) {
+                stream.endChange(wanted, stream.bytes() - bytesBefore);
+            }
+        }
         if (wanted != null) {
             stream.trim(wanted, wallMillis, checksAge);
+            hasSurplus = checksAge ? stream.hasSurplus(wanted) : stream.bytes() > wanted.shareBytes();
         }
         if (checksAge) {
             oldestMillis = stream.oldestMillis();
