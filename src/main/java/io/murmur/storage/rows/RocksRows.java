@@ -92,6 +92,8 @@ public final class RocksRows implements StoredRows {
     private static final int MANY_EXPIRED = 50;
     /// The total length of the expired keys at which a search ends.
     private static final int EXPIRED_BYTES_MAX = 4 << 20;
+    /// The number of stale expiry entries that may wait for a checkpoint that will probably become a table file.
+    private static final int WAITING_EXPIRIES_MAX = 1_000;
     /// The number of deleted rows below which skipping them costs no noticeable time.
     private static final long DELETIONS_MIN = 10_000;
     /// Rows are flushed and compacted early when their number shrinks by the number of rows divided by this value.
@@ -136,6 +138,7 @@ public final class RocksRows implements StoredRows {
     private final TableCounts counts = new TableCounts();
     /// Whether a checkpoint has become a table file since the last flush. A flush then has little or nothing to write.
     private volatile boolean hasNewTable;
+    private volatile boolean wasLastCheckpointTable;
     /// A bit set of the Redis databases that have ever had a row. Reads skip all other databases.
     private volatile int usedDatabases;
 
@@ -247,7 +250,8 @@ public final class RocksRows implements StoredRows {
             }
             otherEntries.put(RowKeys.KNOWN_RECORD, value.reset().i64(record).toByteArray());
             otherEntries.put(RowKeys.DATABASES, value.reset().i64(usedDatabases).toByteArray());
-            if (survey.isSorted() && survey.bytes() >= bufferBytes / TABLE_DIVISOR) {
+            wasLastCheckpointTable = survey.isSorted() && survey.bytes() >= bufferBytes / TABLE_DIVISOR;
+            if (wasLastCheckpointTable) {
                 writeTable(sorted, otherEntries);
             } else {
                 writeBatch(sorted, otherEntries.getWriteBatch());
@@ -800,7 +804,9 @@ public final class RocksRows implements StoredRows {
     /// Deletes the stale expiry entries, unless RocksDB would make the caller wait for a checkpoint or a compaction.
     /// The next search or the next checkpoint then deletes them.
     private void deleteStaleExpiries() throws RocksDBException {
-        if (!staleExpiries.isEmpty() && writeLock.tryLock()) {
+        // Between two table files, even one deletion needs a file of its own, which brings the next compaction closer.
+        boolean shouldWait = wasLastCheckpointTable && staleExpiries.size() < WAITING_EXPIRIES_MAX;
+        if (!shouldWait && !staleExpiries.isEmpty() && writeLock.tryLock()) {
             try (WriteBatch batch = new WriteBatch()) {
                 for (byte[] entry : staleExpiries) {
                     batch.delete(entry);

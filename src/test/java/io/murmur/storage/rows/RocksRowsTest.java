@@ -286,6 +286,20 @@ final class RocksRowsTest {
     }
 
     @Test
+    void deletesStaleExpiryEntriesWithTheNextTableInsteadOfAFileOfTheirOwn() throws IOException {
+        try (RocksRows rows = openWithSmallBuffer()) {
+            write(rows, GROUP, numbered(0, 600, new Row(TEXT.item().withExpiry(500), 1)));
+            int files = rows.tables().size();
+
+            rows.findExpired(GROUP, ExpiryMark.at(0), 500, 9_000, 9_000, (_, _) -> ExpiryStatus.GONE);
+            write(rows, GROUP, numbered(0, 600, TEXT));
+
+            assertEquals(files + 1, rows.tables().size());
+            assertEquals(Set.of(), dueKeys(rows, GROUP));
+        }
+    }
+
+    @Test
     void findsVeryLongExpiredKeysInSeveralSearches() throws IOException {
         Map<Key, @Nullable Row> expiring = new TreeMap<>();
         for (int i = 0; i < 100; i++) {
