@@ -8,6 +8,7 @@ import io.murmur.engine.keys.ListingCommands;
 import io.murmur.engine.keyspace.Aborted;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.engine.keyspace.CollectionType;
+import io.murmur.engine.keyspace.Element;
 import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Workspace;
@@ -20,8 +21,10 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
+import java.util.NavigableMap;
 import java.util.Random;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -93,6 +96,58 @@ final class ElementsTest {
         } else {
             elements.insert(rank, value.bytes());
             model.add(rank, value);
+        }
+    }
+
+    /// Runs go to the end of one of three sections, between single elements and removals, as in a change feed with
+    /// consumer groups.
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4})
+    void matchesMapModelWithRuns(int seed) {
+        Random random = new Random(seed);
+        NavigableMap<Value, Value> model = new TreeMap<>();
+        for (int round = 0; round < 150; round++) {
+            String prefix = "%d/%03d/".formatted(random.nextInt(3), round);
+            List<Element> run = IntStream.range(100, 101 + random.nextInt(random.nextBoolean() ? 5 : 400))
+                    .mapToObj(number -> new Element(
+                            Value.of(prefix + number).bytes(),
+                            randomValue(random).bytes()))
+                    .toList();
+            run.forEach(element -> model.put(Value.ofOwned(element.name()), Value.ofOwned(element.value())));
+            int from = random.nextBoolean() ? 0 : random.nextInt(model.size());
+            int to = Math.min(model.size(), from + random.nextInt(random.nextInt(40) == 0 ? 5_000 : 60));
+            List.copyOf(model.keySet()).subList(from, to).forEach(model::remove);
+            change(elements -> {
+                elements.addRun(run);
+                elements.remove(from, to);
+            });
+        }
+
+        Elements stored = Elements.of(keys.open(), KEY, CollectionType.LIST);
+        assertEquals(model.size(), stored.size());
+        long rank = 0;
+        for (Value name : model.keySet()) {
+            assertEquals(rank, stored.rankOf(name.bytes()));
+            assertEquals(model.get(name), Value.ofOwned(stored.at(rank++).value()));
+        }
+        keys.run("DEL", "key");
+        assertEquals(Set.of(HiddenKeys.LAST_PAGE), keys.rowsAfterExpiry());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void writesALongRunAsOneRow(boolean isAtEnd) {
+        change(elements -> elements.put(Value.of(isAtEnd ? "a" : "z").bytes(), new byte[1]));
+        for (int first = 1_000; first < 2_000; first += 100) {
+            List<Element> run = IntStream.range(first, first + 100)
+                    .mapToObj(number -> new Element(Value.of("m" + number).bytes(), new byte[150]))
+                    .toList();
+            int rows = keys.rowsAfterExpiry().size();
+
+            change(elements -> elements.addRun(run));
+
+            // The first run turns the root into an inner page.
+            assertTrue(first == 1_000 || keys.rowsAfterExpiry().size() == rows + 1);
         }
     }
 

@@ -419,6 +419,57 @@ public final class Elements {
         }
     }
 
+    /// Adds elements with new and ascending names, between which no other element belongs. Unless they are few, they
+    /// get large leaves of their own. That suits elements that are read in order and never change.
+    public void addRun(List<Element> run) {
+        long bytes = 0;
+        for (Element element : run) {
+            bytes += element.sizeBytes();
+        }
+        boolean isLong = !hasBuffers && Page.fillsLeaf(run.size(), bytes, leafBytesMax());
+        for (int from = 0; from < run.size(); ) {
+            Element first = run.get(from);
+            int to = isLong ? endOfLeaf(run, from) : from;
+            if (to > from && addAsLeaf(run.subList(from, to))) {
+                from = to;
+            } else {
+                put(first.name(), first.value());
+                from++;
+            }
+        }
+    }
+
+    private static int endOfLeaf(List<Element> run, int from) {
+        long bytes = run.get(from).sizeBytes();
+        int to = from + 1;
+        while (to < run.size() && bytes + run.get(to).sizeBytes() <= Page.RUN_LEAF_BYTES_MAX) {
+            bytes += run.get(to++).sizeBytes();
+        }
+        return to;
+    }
+
+    /// Adds a new leaf behind the leaf in which the elements belong. Returns false if that is not possible.
+    private boolean addAsLeaf(List<Element> elements) {
+        Place place = search(elements.getFirst().name());
+        Page leaf = place.page();
+        Page parent = leaf.parent;
+        if (parent == null || place.index() == 0) {
+            return false;
+        }
+        isReusable = false;
+        if (place.index() < leaf.size()) {
+            markChanged(leaf);
+            parent.splitChild(leaf.position, place.index());
+            finishAddition(parent, 0);
+            return addAsLeaf(elements);
+        } else if (!search(elements.getLast().name()).page().equals(leaf)) {
+            return false;
+        }
+        countBytes(parent.addLeafBeside(leaf.position, leaf, elements, false).bytes());
+        finishAddition(parent, elements.size());
+        return true;
+    }
+
     private boolean shouldBuffer(byte[] name, byte[] value) {
         return root.height > 1
                 && name.length + value.length <= Buffers.ELEMENT_BYTES_MAX
@@ -440,7 +491,7 @@ public final class Elements {
         int addedBytes;
         if (!replaces && leaf.parent != null && needsNewLeaf(leaf, at)) {
             page = leaf.parent;
-            addedBytes = page.addLeafBeside(leaf.position, leaf, name, value, at == 0)
+            addedBytes = page.addLeafBeside(leaf.position, leaf, List.of(new Element(name, value)), at == 0)
                     .bytes();
         } else {
             int oldBytes = markChanged(leaf).bytes();
@@ -448,8 +499,12 @@ public final class Elements {
             addedBytes = leaf.bytes() - oldBytes;
         }
         countBytes(addedBytes);
-        int added = replaces ? 0 : 1;
-        for (; page.parent != null; page = page.parent) {
+        finishAddition(page, replaces ? 0 : 1);
+    }
+
+    /// Counts new elements in the pages from `lowest` up to the root, and splits those that have become overfull.
+    private void finishAddition(Page lowest, int added) {
+        for (Page page = lowest; page.parent != null; page = page.parent) {
             markChanged(page).count += added;
             splitIfOverfull(page.parent, page.position);
         }
@@ -458,10 +513,10 @@ public final class Elements {
     }
 
     /// Returns whether an element that belongs at index `at` of a leaf gets a leaf of its own instead. That avoids
-    /// rewriting an oversized element. It also keeps the leaves well filled if a collection grows at one end, where
-    /// splits would leave them half empty.
+    /// rewriting an oversized element or a run. It also keeps the leaves well filled if a collection grows at one end,
+    /// where splits would leave them half empty.
     private boolean needsNewLeaf(Page leaf, int at) {
-        if (leaf.hasLongElement()) {
+        if (leaf.hasLongElement() || (at == leaf.size() && leaf.isOverfull(leafBytesMax()))) {
             return true;
         }
         boolean isAtEnd = (at == 0 || at == leaf.size()) && leaf.isWellFilled(leafBytesMax());
@@ -485,7 +540,7 @@ public final class Elements {
     private void splitIfOverfull(Page parent, int at, int bytesMax) {
         Page page = read(parent, at);
         while (page.isOverfull(bytesMax)) {
-            parent.splitChild(at);
+            parent.splitChild(at, page.size() / 2);
             splitIfOverfull(parent, at + 1, bytesMax);
         }
     }

@@ -8,6 +8,7 @@ import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.nio.ByteOrder;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -73,6 +74,24 @@ final class Entries {
         offsets[size] = at;
         in.skip(at - in.position());
         return new Entries(row, offsets, size);
+    }
+
+    /// Encodes elements that are sorted by name.
+    static Entries of(List<Element> elements) {
+        int[] offsets = new int[elements.size() + 2];
+        offsets[0] = HEADER_BYTES;
+        for (int index = 0; index < elements.size(); index++) {
+            Element element = elements.get(index);
+            offsets[index + 1] = offsets[index] + prefixedLength(element.name()) + prefixedLength(element.value());
+        }
+        byte[] bytes = new byte[offsets[elements.size()]];
+        for (int index = 0; index < elements.size(); index++) {
+            Element element = elements.get(index);
+            Varints.writePrefixed(bytes, Varints.writePrefixed(bytes, offsets[index], element.name()), element.value());
+        }
+        Entries entries = new Entries(bytes, offsets, elements.size());
+        entries.isOwned = true;
+        return entries;
     }
 
     int size() {

@@ -4,6 +4,7 @@ import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.machine.Value;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,9 @@ final class Page {
 
     /// A change feed only grows at its end, by whole batches, and each row costs every replica a checkpoint.
     static final int FEED_LEAF_BYTES_MAX = 8 << 10;
+
+    /// The limit for a leaf that [Elements#addRun] writes in one piece. It may have any number of elements.
+    static final int RUN_LEAF_BYTES_MAX = 24 << 10;
 
     private static final int LEAF_ELEMENTS_MAX = 32;
     private static final int CHILDREN_MAX = 32;
@@ -191,7 +195,11 @@ final class Page {
 
     /// Returns whether a leaf is more than three quarters full. The rest is room for later changes.
     boolean isWellFilled(int leafBytesMax) {
-        return size() > LEAF_ELEMENTS_MAX / 4 * 3 || bytes() > leafBytesMax / 4 * 3;
+        return fillsLeaf(size(), bytes(), leafBytesMax);
+    }
+
+    static boolean fillsLeaf(int elements, long bytes, int leafBytesMax) {
+        return elements > LEAF_ELEMENTS_MAX / 4 * 3 || bytes > leafBytesMax / 4 * 3L;
     }
 
     private boolean exceeds(int sizeMax, int bytesMax) {
@@ -366,10 +374,10 @@ final class Page {
         pending = pending.renumbered(at -> at < index ? at : at == index ? Corrections.DROPPED : at - 1);
     }
 
-    /// Moves the second half of a changed child to a new page, which becomes the next child.
-    void splitChild(int index) {
+    /// Moves the entries of a changed child from `from` on to a new page, which becomes the next child.
+    void splitChild(int index, int from) {
         Page first = Objects.requireNonNull(changedAt(index));
-        Page second = first.splitOff(first.size() / 2);
+        Page second = first.splitOff(from);
         byte[] name = second.entries.nameAt(0);
         addChild(index + 1, first.isLeaf() ? boundBetween(first.entries.nameAt(first.size() - 1), name) : name, second);
     }
@@ -396,19 +404,19 @@ final class Page {
         return Arrays.copyOf(second, Arrays.mismatch(first, second) + 1);
     }
 
-    /// Puts an element into a new leaf directly before or after another leaf, which stays unchanged.
+    /// Puts elements into a new leaf directly before or after another leaf, which stays unchanged.
     ///
     /// @param neighbour the other leaf, which is child `index`
     /// @return the new leaf
-    Page addLeafBeside(int index, Page neighbour, byte[] name, byte[] value, boolean isBefore) {
-        Page leaf = new Page(0);
-        leaf.entries.putElement(0, 0, name, value);
-        leaf.count = 1;
+    Page addLeafBeside(int index, Page neighbour, List<Element> elements, boolean isBefore) {
+        Page leaf = new Page(0, Entries.of(elements));
+        leaf.count = elements.size();
         if (isBefore) {
             addChild(index, entries.nameAt(index), leaf);
-            entries.renameChild(index + 1, boundBetween(name, neighbour.entries.nameAt(0)));
+            entries.renameChild(index + 1, boundBetween(elements.getLast().name(), neighbour.entries.nameAt(0)));
         } else {
-            addChild(index + 1, boundBetween(neighbour.entries.nameAt(neighbour.size() - 1), name), leaf);
+            byte[] last = neighbour.entries.nameAt(neighbour.size() - 1);
+            addChild(index + 1, boundBetween(last, elements.getFirst().name()), leaf);
         }
         return leaf;
     }

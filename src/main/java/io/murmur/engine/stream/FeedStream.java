@@ -39,6 +39,7 @@ public final class FeedStream {
 
     private final Workspace workspace;
     private final StoredStream stream;
+    private final List<Element> appended = new ArrayList<>();
 
     public FeedStream(Workspace workspace) {
         this.workspace = workspace;
@@ -74,7 +75,7 @@ public final class FeedStream {
         return stream.lastId.text();
     }
 
-    /// Appends an entry.
+    /// Appends an entry. [#endAppending] must follow before the stream is trimmed or saved.
     public void append(long wallMillis, FeedEntry entry) {
         // A deletion by a flush counts as one byte. Otherwise a flush could trim the history needed to undo it.
         long bytes = entry.effect().cause() == Cause.FLUSHED
@@ -83,7 +84,13 @@ public final class FeedStream {
         EntryId id = new EntryId(Math.max(wallMillis, stream.lastId.millis()), stream.lastId.sequence() + bytes);
         stream.lastId = id;
         stream.entriesAdded++;
-        stream.entries.put(id.bytes(), entry.toStored());
+        appended.add(stream.entries.elementOf(id.bytes(), entry.toStored()));
+    }
+
+    /// Stores the appended entries, all at once.
+    public void endAppending() {
+        stream.elements.addRun(appended);
+        appended.clear();
     }
 
     /// Returns the size of all entries.

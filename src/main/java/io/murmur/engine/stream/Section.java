@@ -41,10 +41,9 @@ final class Section {
     }
 
     private byte[] withPrefix(byte[] name) {
-        return new BytesWriter(prefix.length + name.length)
-                .raw(prefix)
-                .raw(name)
-                .toByteArray();
+        byte[] whole = Arrays.copyOf(prefix, prefix.length + name.length);
+        System.arraycopy(name, 0, whole, prefix.length, name.length);
+        return whole;
     }
 
     /// Returns the name of an element of this section, without the prefix.
@@ -58,6 +57,11 @@ final class Section {
 
     void put(byte[] name, byte[] value) {
         elements.put(withPrefix(name), value);
+    }
+
+    /// Returns an element of this section, for [Elements#addRun].
+    Element elementOf(byte[] name, byte[] value) {
+        return new Element(withPrefix(name), value);
     }
 
     boolean remove(byte[] name) {

@@ -191,6 +191,7 @@ final class ChangeFeed {
                 stream.endChange(wanted, stream.bytes() - bytesBefore);
             }
         }
+        stream.endAppending();
         if (wanted != null) {
             stream.trim(wanted, wallMillis, checksAge);
             hasSurplus = checksAge ? stream.hasSurplus(wanted) : stream.bytes() > wanted.shareBytes();
