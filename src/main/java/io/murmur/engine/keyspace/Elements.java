@@ -513,8 +513,8 @@ public final class Elements {
     }
 
     /// Returns whether an element that belongs at index `at` of a leaf gets a leaf of its own instead. That avoids
-    /// rewriting an oversized element or a run. It also keeps the leaves well filled if a collection grows at one end,
-    /// where splits would leave them half empty.
+    /// rewriting an oversized element or a run. It also keeps the leaves well filled if a collection grows at one
+    /// end, where splits would leave them half empty.
     private boolean needsNewLeaf(Page leaf, int at) {
         if (leaf.hasLongElement() || (at == leaf.size() && leaf.isOverfull(leafBytesMax()))) {
             return true;

@@ -149,6 +149,24 @@ public record Pages(Workspace workspace, Key owner) {
         }
     }
 
+    /// Frees the garbage that a workspace has made, until it has changed `rowsMax` rows. The rest is left to expiry.
+    public static void collectOwnGarbage(Workspace workspace, int rowsMax) {
+        List<Key> markers;
+        do {
+            markers = workspace.changes().entrySet().stream()
+                    .filter(row -> row.getValue() != null && HiddenKeys.pageOfGarbage(row.getKey()) != 0)
+                    .map(Map.Entry::getKey)
+                    .toList();
+            for (Key marker : markers) {
+                if (workspace.changes().size() >= rowsMax) {
+                    return;
+                }
+                // A marker has always expired, so its lookup frees the page.
+                workspace.has(marker);
+            }
+        } while (!markers.isEmpty());
+    }
+
     /// Returns whether the pages of both collections are in the same group.
     boolean isInSameGroupAs(Pages other) {
         return rowOf(0).equals(other.rowOf(0));

@@ -10,6 +10,7 @@ import io.murmur.engine.keyspace.Elements;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
 import io.murmur.engine.keyspace.Item;
+import io.murmur.engine.keyspace.Pages;
 import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
@@ -37,9 +38,17 @@ public final class FeedStream {
     /// Trimming removes this fraction more than it must, so that it is rare.
     private static final int SLACK_DIVISOR = 16;
 
+    /// The most that it removes in advance. The pages of that many bytes can be freed at once.
+    private static final long SLACK_BYTES_MAX = 8 << 20;
+
+    /// The number of changed rows from which trimmed pages are left to expiry. That is slower, because a `SET` must
+    /// read the row that it replaces while any row of its group is due to expire.
+    private static final int FREED_ROWS_MAX = 2_000;
+
     private final Workspace workspace;
     private final StoredStream stream;
     private final List<Element> appended = new ArrayList<>();
+    private boolean isTrimmed;
 
     public FeedStream(Workspace workspace) {
         this.workspace = workspace;
@@ -122,6 +131,7 @@ public final class FeedStream {
         if (count > 0) {
             stream.deletedIdMax = idAt(count - 1);
             stream.removeOldest(count);
+            isTrimmed = true;
         }
     }
 
@@ -136,7 +146,8 @@ public final class FeedStream {
 
     /// Returns the number of entries to remove for a size limit.
     private long countAbove(long limit) {
-        return bytes() > limit ? countUpTo(stream.lastId.sequence() - limit + limit / SLACK_DIVISOR) : 0;
+        long slack = Math.min(limit / SLACK_DIVISOR, SLACK_BYTES_MAX);
+        return bytes() > limit ? countUpTo(stream.lastId.sequence() - limit + slack) : 0;
     }
 
     /// Returns the number of entries that end at or before a byte of the feed. The newest one never counts.
@@ -167,6 +178,9 @@ public final class FeedStream {
 
     public void save() {
         stream.save();
+        if (isTrimmed) {
+            Pages.collectOwnGarbage(workspace, FREED_ROWS_MAX);
+        }
     }
 
     /// Returns the reply of `XREAD PACKED`: one string with the id and the [stored form][FeedEntry#toStored] of each

@@ -170,6 +170,26 @@ final class ChangeFeedTest {
     }
 
     @Test
+    void freesTrimmedPagesAtOnce() {
+        start(Safeguards.ALL);
+        setFeed(SPREAD);
+        rewriteKey(100);
+        assertKeepsAbout(SPREAD.bytesMax());
+        all.forEach(replica -> {
+            replica.wallMillis += FeedStream.RECENT_MILLIS + 1;
+            replica.nanos += TimeUnit.MILLISECONDS.toNanos(FeedStream.RECENT_MILLIS);
+        });
+
+        rewriteKey(1);
+
+        assertKeepsAbout(SPREAD.shareBytes());
+        long pages = all.getFirst().allRows().keySet().stream()
+                .filter(HiddenKeys::isPage)
+                .count();
+        assertTrue(pages < 10, pages + " pages");
+    }
+
+    @Test
     void missesNothingIfItIsOffOnlyBriefly() {
         start(Safeguards.ALL);
         String position = position();
