@@ -26,6 +26,8 @@ final class ChangedRows implements StoredRows.ChangeSource {
     /// The maximum number of deleted rows of a database that one page includes.
     private static final int PAGE_DELETIONS_MAX = 1_000;
 
+    private static final int PREFETCHED_ROWS = 32;
+
     private record HeapRow(Key key, @Nullable Row row) {}
 
     private final RowCache cache;
@@ -38,6 +40,8 @@ final class ChangedRows implements StoredRows.ChangeSource {
     private final List<HeapRow> heapRows = new ArrayList<>();
     /// The keys that were given a row with pages, which is the row of a large collection or string.
     private final Set<Key> keysWithPages = new HashSet<>();
+    /// Keeps the compiler from dropping the reads of [#prefetch].
+    private long prefetchedSum;
 
     ChangedRows(RowCache cache, int owner) {
         this.cache = cache;
@@ -153,11 +157,33 @@ final class ChangedRows implements StoredRows.ChangeSource {
             return;
         }
         byte[] buffer = cache.newBuffer();
+        long[] addresses = new long[PREFETCHED_ROWS];
         for (ChangedKeys keys : databases.values()) {
-            for (ChangedKeys.Cursor at = keys.from(Long.MIN_VALUE); at.next(); ) {
-                action.accept(keyAt(at.address()), rowAt(at.address(), buffer));
-            }
+            ChangedKeys.Cursor at = keys.from(Long.MIN_VALUE);
+            int count;
+            do {
+                count = prefetch(at, addresses);
+                for (int index = 0; index < count; index++) {
+                    action.accept(keyAt(addresses[index]), rowAt(addresses[index], buffer));
+                }
+            } while (count == addresses.length);
         }
+    }
+
+    /// Takes the next addresses of a cursor, and returns their number. The rows are scattered over the cache, and
+    /// touching them in a short loop lets the processor wait for all of them at once.
+    private int prefetch(ChangedKeys.Cursor at, long[] addresses) {
+        int count = 0;
+        while (count < addresses.length && at.next()) {
+            addresses[count++] = at.address();
+        }
+        long sum = prefetchedSum;
+        for (int index = 0; index < count; index++) {
+            long address = addresses[index];
+            sum += address < 0 ? 0 : cache.chunkOf(address).rowLengthAt(address);
+        }
+        prefetchedSum = sum;
+        return count;
     }
 
     /// Copies the changes that belong to a page into `rows`. A deleted row is copied as null.
