@@ -105,11 +105,18 @@ record SourceChoice(
                 point,
                 selectionOptions.toSelection(point.backup().state().namespaceNames()));
         report(keys, into, zone);
-        if (point.sources().values().stream().allMatch(source -> !source.isReplayed())) {
+        List<Long> moments = point.sources().values().stream()
+                .filter(RestorePoint.Source::isReplayed)
+                .map(RestorePoint.Source::millis)
+                .distinct()
+                .toList();
+        if (moments.isEmpty()) {
             out.println("If this restore is interrupted, run it again with --backup "
                     + point.backup().name() + ".");
+        } else if (moments.size() > 1) {
+            out.println("The namespaces end at different moments. For one moment in all of them, give --at TIME.");
         } else if (flushes.isEmpty()) {
-            out.println("If this restore is interrupted, run it again with --at " + point.millis()
+            out.println("If this restore is interrupted, run it again with --at " + moments.getFirst()
                     + (inventory.clusters().size() > 1 ? " --cluster " + clusterId : "") + ".");
         }
         out.flush();

@@ -1,6 +1,5 @@
 package io.murmur.engine.stream;
 
-import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.engine.collection.Ranks;
 import io.murmur.engine.keyspace.Cause;
@@ -15,7 +14,6 @@ import io.murmur.engine.keyspace.Workspace;
 import io.murmur.resp.Reply;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BiConsumer;
 
 /// A mutable view of the stream of a change feed ([HiddenKeys#FEED]).
 ///
@@ -190,13 +188,6 @@ public final class FeedStream {
         BytesWriter out = new BytesWriter(entries.size() * FeedEntry.OVERHEAD_BYTES);
         entries.forEach(entry -> out.raw(EntryId.of(entry).bytes()).bytes(entry.value()));
         return Reply.bulk(out.toByteArray());
-    }
-
-    /// Passes the id and the stored form of each entry in the reply of `XREAD PACKED` to `visitor`.
-    public static void unpack(byte[] packed, BiConsumer<String, byte[]> visitor) {
-        for (BytesReader in = new BytesReader(packed); !in.isAtEnd(); ) {
-            visitor.accept(EntryId.readFrom(in).text(), in.bytes());
-        }
     }
 
     static boolean isFeed(StoredStream stream) {

@@ -4,14 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.archive.PackedEntries;
 import io.murmur.consensus.group.message.GroupOperation;
 import io.murmur.engine.feed.FeedStatus;
 import io.murmur.engine.keyspace.FeedSettings;
 import io.murmur.engine.keyspace.HiddenKeys;
-import io.murmur.engine.stream.FeedEntry;
 import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
 import io.murmur.transport.redis.Resp;
@@ -104,10 +105,11 @@ final class ChangeFeedTest {
         Reply stream = Resp.elements(run("XREAD", "PACKED", "STREAMS", ON.stream(), position))
                 .getFirst();
         List<String> entries = new ArrayList<>();
-        FeedStream.unpack(
-                ((Reply.Bulk) Resp.elements(stream).getLast()).bytes(),
-                (id, stored) -> entries.add(
-                        id + " " + FeedEntry.ofStored(stored).effect().command().text(0)));
+        var packed = new PackedEntries(
+                Value.ofOwned(((Reply.Bulk) Resp.elements(stream).getLast()).bytes()));
+        while (packed.next()) {
+            entries.add(packed.id() + " " + packed.entry().effect().command().text(0));
+        }
 
         assertEquals(List.of(position() + " XADD"), entries);
         assertEquals(Reply.error("syntax error"), run("XREAD", "PACKED", "STREAMS", "other", "0"));

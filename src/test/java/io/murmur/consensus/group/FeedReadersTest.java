@@ -4,9 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.archive.PackedEntries;
 import io.murmur.engine.keyspace.FeedSettings;
-import io.murmur.engine.stream.FeedStream;
 import io.murmur.machine.Safeguards;
+import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.transport.redis.Resp;
@@ -25,7 +26,7 @@ final class FeedReadersTest {
 
     private static final int RETENTION_SECONDS = 30;
     private static final FeedSettings ON =
-            new FeedSettings("default", "__changes__", RETENTION_SECONDS * 1_000, 1 << 30);
+            new FeedSettings("default", "__changes__", RETENTION_SECONDS * 1_000, 1 << 30, 1 << 30);
     private static final long CALLER = 7;
     private static final int BACKLOG = 36;
 
@@ -98,7 +99,11 @@ final class FeedReadersTest {
     private List<String> readPacked(String position) {
         List<String> ids = new ArrayList<>();
         for (Reply stream : listIn(run("XREAD PACKED STREAMS __changes__ " + position))) {
-            FeedStream.unpack(((Reply.Bulk) listIn(stream).getLast()).bytes(), (id, _) -> ids.add(id));
+            var entries =
+                    new PackedEntries(Value.ofOwned(((Reply.Bulk) listIn(stream).getLast()).bytes()));
+            while (entries.next()) {
+                ids.add(entries.id().toString());
+            }
         }
         return ids;
     }

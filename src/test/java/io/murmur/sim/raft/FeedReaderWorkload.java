@@ -28,7 +28,8 @@ final class FeedReaderWorkload {
     static final String PENDING_GAPS = "trimmed pending entries";
 
     private static final String STREAM = FeedWorkload.SETTINGS.stream();
-    static final FeedSettings SETTINGS = new FeedSettings("default", STREAM, 300, Long.MAX_VALUE / 2);
+    static final FeedSettings SETTINGS =
+            new FeedSettings("default", STREAM, 300, Long.MAX_VALUE / 2, Long.MAX_VALUE / 2);
 
     private static final long PERIOD_NANOS = 20 * World.MILLI;
     private static final String KEY = "followed";
