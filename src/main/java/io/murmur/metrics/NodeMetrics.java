@@ -20,6 +20,7 @@ import io.murmur.consensus.commit.CommitMeter;
 import io.murmur.consensus.group.local.ReadOutcome;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.server.redis.statistics.KeyStatistics;
@@ -67,6 +68,7 @@ public final class NodeMetrics implements AutoCloseable {
     private volatile @Nullable RaftMetrics raft;
     private volatile @Nullable SizeMetrics sizes;
     private volatile @Nullable RefusalMetrics refusals;
+    private volatile @Nullable BackupMetrics backups;
     private volatile @Nullable RegionMetrics regions;
 
     /// Returns the counters of key lookups and expired keys, which the Redis server and the replicas update.
@@ -287,22 +289,9 @@ public final class NodeMetrics implements AutoCloseable {
         bindings.bytesGauge("murmur.disk.set.aside", "Bytes from before this node was declared lost", bytes);
     }
 
-    /// Registers the age of the last backup.
-    public void bindBackup(DoubleSupplier ageSeconds) {
-        bindings.secondsGauge(
-                "murmur.backup.age", "Time since the last online backup of the cluster finished", ageSeconds);
-    }
-
-    /// Registers the period in which a continuous backup can restore every moment.
-    public void bindRestorable(DoubleSupplier oldestSeconds, DoubleSupplier newestSeconds) {
-        bindings.secondsGauge(
-                "murmur.backup.oldest.moment.age",
-                "Age of the oldest moment that the continuous backup can restore",
-                oldestSeconds);
-        bindings.secondsGauge(
-                "murmur.backup.newest.moment.age",
-                "Age of the newest moment that the continuous backup can restore",
-                newestSeconds);
+    /// Registers the number of change feeds, and the ages of the backups and of the last rehearsal.
+    public void bindBackups(Supplier<Backups> source) {
+        backups = new BackupMetrics(registry, source);
     }
 
     /// Registers the metrics that indicate that the time of the whole cluster is or was wrong.
@@ -554,6 +543,10 @@ public final class NodeMetrics implements AutoCloseable {
         RefusalMetrics refusalMetrics = refusals;
         if (refusalMetrics != null) {
             refusalMetrics.refresh();
+        }
+        BackupMetrics backupMetrics = backups;
+        if (backupMetrics != null) {
+            backupMetrics.refresh();
         }
         return registry.scrape() + operations.histogramText() + latencies.histogramText();
     }

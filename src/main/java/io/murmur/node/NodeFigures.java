@@ -2,6 +2,7 @@ package io.murmur.node;
 
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.load.LoadExchange;
+import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.leaderless.version.HybridTime;
@@ -18,6 +19,7 @@ import io.murmur.report.LoadHost;
 import io.murmur.report.MembersReport;
 import io.murmur.report.NodeReport;
 import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.Sizes;
 import io.murmur.server.redis.RedisServer;
 import io.murmur.server.redis.admin.LiveSettings;
@@ -65,7 +67,7 @@ final class NodeFigures {
         this.known = members.known();
         this.replicas = replicas;
         this.live = live;
-        this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), metrics, known::wallMillis);
+        this.lastBackup = new LastBackup(context.dataDirectory().file(LastBackup.FILE), known::wallMillis);
         this.load = new LoadHost(
                 settings.place().name(),
                 known.clock(),
@@ -92,6 +94,8 @@ final class NodeFigures {
         metrics.bindAccess(context.users().users().audit().counts());
         metrics.bindServer(redisServer::connections, redisServer.statistics());
         metrics.bindGossip(() -> known.gossip().oldestAgeSeconds(context.self()));
+        report.setBackupsSource(this::backups);
+        metrics.bindBackups(this::backups);
         metrics.bindLinks(links::status);
         metrics.bindTuning(live::tuned, live::perSecond);
         report.singlePort(redisServer.singlePort());
@@ -176,8 +180,14 @@ final class NodeFigures {
         known.namesOfOtherMembers().forEach((node, name) -> levels.put(name, features.supportedBy(node)));
         levels.values().removeIf(level -> level == 0);
         levels.put(settings.place().name(), Feature.ownLevel());
-        return new NodeView.ClusterFigures(
-                load.snapshot(wantsSamples), levels, lastBackup.ageSeconds(), lastBackup.restorable());
+        return new NodeView.ClusterFigures(load.snapshot(wantsSamples), levels);
+    }
+
+    private Backups backups() {
+        return lastBackup.describe(known.current().all().stream()
+                .filter(namespace -> namespace.changes().isOn())
+                .map(Namespace::name)
+                .toList());
     }
 
     private SizeSummary sizeSummary() {

@@ -7,6 +7,7 @@ import io.murmur.cluster.load.LoadExchange;
 import io.murmur.cluster.load.LoadMessage;
 import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.load.RestoreTimes;
 import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.load.TunedSetting;
 import io.murmur.cluster.namespace.RefusedCommand;
@@ -66,6 +67,7 @@ public final class LoadHost {
             exchange.record(now, others.size() + 1, counters);
         }
         exchange.tick(now, others).forEach(due -> send(due.to(), due.request()));
+        lastBackup.storeIfDue();
     }
 
     /// Handles a message on a thread of its own. The calling thread may be the shard, which must not wait.
@@ -76,6 +78,7 @@ public final class LoadHost {
                 case LoadMessage.Reply reply -> onReply(from, reply);
                 case LoadMessage.Refusals refusals -> onRefusals(from, refusals);
                 case LoadMessage.Tuning tuning -> onTuning(from, tuning);
+                case LoadMessage.Restores restores -> lastBackup.learn(restores.times());
             }
         });
     }
@@ -90,6 +93,10 @@ public final class LoadHost {
         if (!settings.isEmpty()) {
             outbox.send(
                     from, new LoadMessage.Tuning(request.sentMillis(), settings), LoadExchange.ROUND_TRIP_MILLIS_MAX);
+        }
+        RestoreTimes times = lastBackup.times();
+        if (!times.equals(RestoreTimes.NONE)) {
+            outbox.send(from, new LoadMessage.Restores(times), LoadExchange.ROUND_TRIP_MILLIS_MAX);
         }
         send(from, exchange.answer(from, request, clock.now(), summary(), samples));
     }

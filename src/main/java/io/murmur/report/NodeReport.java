@@ -36,6 +36,7 @@ import io.murmur.replication.linked.LinkHost;
 import io.murmur.server.http.KeyListing;
 import io.murmur.server.http.NodeView;
 import io.murmur.server.http.TransactionService;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
@@ -158,6 +159,7 @@ public final class NodeReport implements NodeView {
     private volatile @Nullable Membership membership;
     private volatile Supplier<Activity> activity = () -> Activity.NONE;
     private volatile @Nullable Function<Boolean, ClusterFigures> figures;
+    private volatile @Nullable Supplier<Backups> backups;
     private volatile int httpPort;
     private volatile int singlePort;
 
@@ -409,6 +411,17 @@ public final class NodeReport implements NodeView {
     public @Nullable ClusterFigures clusterFigures(boolean wantsSamples) {
         Function<Boolean, ClusterFigures> source = figures;
         return source == null ? null : source.apply(wantsSamples);
+    }
+
+    /// Sets the source of [#backups], once the Redis server is bound.
+    public void setBackupsSource(Supplier<Backups> source) {
+        backups = source;
+    }
+
+    @Override
+    public @Nullable Backups backups() {
+        Supplier<Backups> source = backups;
+        return source == null ? null : source.get();
     }
 
     @Override

@@ -39,14 +39,26 @@ function keysTile({ sizes, keys, node }) {
   return tile("Keys", count(sizes.namespaces.reduce((sum, size) => sum + size.keys, 0)), "in the cluster");
 }
 
-function backupTile(cluster) {
-  if (cluster?.restorable) {
-    const { oldestAgeSeconds, newestAgeSeconds } = cluster.restorable;
-    return tile("Restorable", `${age(oldestAgeSeconds)} back`, `until ${age(newestAgeSeconds)} ago`);
-  }
-  const seconds = cluster?.lastBackupAgeSeconds;
-  if (seconds === undefined) return tile("Last backup", cluster ? "none" : "?", cluster ? "on record" : "not known");
-  return tile("Last backup", age(seconds), `ago, at ${time(Date.now() - 1000 * seconds).slice(0, -3)}`);
+function ageTile(label, seconds) {
+  if (seconds === undefined) return tile(label, "none", "on record");
+  return tile(label, age(seconds), `ago, at ${time(Date.now() - 1000 * seconds).slice(0, -3)}`);
+}
+
+function followerTile({ feeds, restorable }) {
+  if (!restorable) return tile("Restorable", "no follower", `for ${plural(feeds.length, "change feed")}`);
+  const { oldestAgeSeconds, newestAgeSeconds } = restorable;
+  return tile("Restorable", `${age(oldestAgeSeconds)} back`, `until ${age(newestAgeSeconds)} ago`);
+}
+
+/** A follower needs a change feed, and a rehearsal needs a backup. Without those, they are not shown as missing. */
+function backupTiles(backups) {
+  if (!backups) return [tile("Last backup", "?", "not known")];
+  const { feeds, lastBackupAgeSeconds, lastRehearsalAgeSeconds } = backups;
+  return [
+    ageTile("Last backup", lastBackupAgeSeconds),
+    ...(feeds.length > 0 ? [followerTile(backups)] : []),
+    ...(lastBackupAgeSeconds === undefined ? [] : [ageTile("Last rehearsal", lastRehearsalAgeSeconds)]),
+  ];
 }
 
 function tiles(overview, nodes) {
@@ -62,7 +74,7 @@ function tiles(overview, nodes) {
     ),
     requestsTile(nodes),
     keysTile(overview.status),
-    backupTile(overview.cluster),
+    ...backupTiles(overview.status.backups),
   ];
 }
 

@@ -18,6 +18,8 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.server.http.status.Backups;
+import io.murmur.server.http.status.ClusterDocument;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.session.ServerStatistics;
 import io.murmur.shard.hosting.CommitCounts;
@@ -56,8 +58,7 @@ final class BoundMetrics {
                 "west", "redis://west:7378", "id", LinkStatus.DOWN, "cut", 111, 112, 113, 114, 115, 116, 117.0)));
         metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
-        metrics.bindBackup(() -> 86);
-        metrics.bindRestorable(() -> 87, () -> 88);
+        metrics.bindBackups(() -> new Backups(List.of("orders"), 86.0, new ClusterDocument.Restorable(87, 88), 89.0));
         metrics.bindSelfRepair(
                 () -> new SelfRepairStatus(
                         SelfRepairStatus.State.NEEDS_OPERATOR,

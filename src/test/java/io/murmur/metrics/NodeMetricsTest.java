@@ -351,7 +351,9 @@ final class NodeMetricsTest {
         assertSample("murmur_backup_age_seconds", 86);
         assertSample("murmur_backup_oldest_moment_age_seconds", 87);
         assertSample("murmur_backup_newest_moment_age_seconds", 88);
-        assertEquals(3, seriesOf(name -> name.startsWith("murmur_backup_")));
+        assertSample("murmur_backup_rehearsal_age_seconds", 89);
+        assertSample("murmur_change_feeds", 1);
+        assertEquals(4, seriesOf(name -> name.startsWith("murmur_backup_")));
     }
 
     @Test

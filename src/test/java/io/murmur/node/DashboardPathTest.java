@@ -107,10 +107,12 @@ final class DashboardPathTest {
         });
         nodes.stop(2);
         assertEquals("OK", nodes.ask(1, "KV.BACKUP", "DONE"));
+        assertEquals("OK", nodes.ask(1, "KV.BACKUP", "REHEARSED", "1700000000000"));
         nodes.start(2);
-        await("n2 knows the backup, all releases, and the history", () -> {
+        await("n2 knows the backup, the rehearsal, all releases, and the history", () -> {
             JsonNode cluster = get(nodes, 2, "/overview?history=true").path("cluster");
             return cluster.has("lastBackupAgeSeconds")
+                    && get(nodes, 2, "/status").path("backups").has("lastRehearsalAgeSeconds")
                     && cluster.findValues("version").size() == 3
                     && cluster.findValues("featureLevel").size() == 3
                     && hasRequests(cluster, "n1");

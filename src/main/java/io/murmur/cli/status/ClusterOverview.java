@@ -1,6 +1,7 @@
 package io.murmur.cli.status;
 
 import io.murmur.cluster.selfrepair.SelfRepairStatus.State;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.NodeStatus.Member;
 import io.murmur.server.http.status.SelfRepair;
@@ -69,6 +70,16 @@ record ClusterOverview(List<Row> rows) {
                 .filter(status -> status.sizes() != null)
                 .max(Comparator.comparingLong(ClusterOverview::reachableCount))
                 .map(NodeStatus::sizes)
+                .orElse(null);
+    }
+
+    /// Returns the state of the backups as the node that reaches the most members knows it, or null if none reports it.
+    @Nullable
+    Backups backups() {
+        return statuses().stream()
+                .filter(status -> status.backups() != null)
+                .max(Comparator.comparingLong(ClusterOverview::reachableCount))
+                .map(NodeStatus::backups)
                 .orElse(null);
     }
 

@@ -2,6 +2,8 @@ package io.murmur.cli.status;
 
 import io.murmur.cluster.bootstrap.durable.RepairRecord;
 import io.murmur.cluster.selfrepair.SelfRepairStatus;
+import io.murmur.server.http.status.Backups;
+import io.murmur.server.http.status.ClusterDocument;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
@@ -59,6 +61,7 @@ final class StatusText {
                 return text.append('\n')
                         .append(leaders(overview))
                         .append(selfRepair(overview.selfRepair()))
+                        .append(backups(overview.backups()))
                         .append('\n')
                         .toString();
             }
@@ -80,6 +83,28 @@ final class StatusText {
                 + (last == null
                         ? ""
                         : "Last repair, " + Texts.duration(last.ageSeconds()) + " ago: " + last.message() + "\n");
+    }
+
+    /// Returns a line about the last backup and the last rehearsal, and one about the change feeds if there are any.
+    private static String backups(@Nullable Backups backups) {
+        if (backups == null) {
+            return "";
+        }
+        String text = "Last backup: " + ago(backups.lastBackupAgeSeconds()) + ". Last rehearsal: "
+                + ago(backups.lastRehearsalAgeSeconds()) + ".\n";
+        if (backups.feeds().isEmpty()) {
+            return text;
+        }
+        ClusterDocument.Restorable period = backups.restorable();
+        return text + "Change feeds: " + String.join(", ", backups.feeds()) + ". "
+                + (period == null
+                        ? "No follower backs them up.\n"
+                        : "Restorable from " + ago(period.oldestAgeSeconds()) + " until "
+                                + ago(period.newestAgeSeconds()) + ".\n");
+    }
+
+    private static String ago(@Nullable Double ageSeconds) {
+        return ageSeconds == null ? "none" : Texts.duration(ageSeconds) + " ago";
     }
 
     /// Returns a line for each namespace that has a leader. No leader is elected until the first command needs one.

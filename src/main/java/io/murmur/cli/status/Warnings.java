@@ -39,6 +39,7 @@ final class Warnings {
             SizeWarning.ofLimits(sizes).forEach(warning -> all.add(warning.text()));
         }
         all.addAll(NodeWarnings.ofLastRepair(overview.selfRepair()));
+        all.addAll(NodeWarnings.ofBackups(overview.backups()));
         all.addAll(NodeWarnings.ofSetAside(overview.statuses()));
         all.addAll(RefusalWarnings.of(overview.statuses().stream()
                 .map(NodeStatus::refusedCommands)
@@ -53,8 +54,8 @@ final class Warnings {
         return all;
     }
 
-    /// Returns all warnings except those about size limits, the last repair, old data, refused commands and tuned
-    /// settings. They do not mean that a node is unwell.
+    /// Returns all warnings except those about size limits, the last repair, backups, old data, refused commands and
+    /// tuned settings. They do not mean that a node is unwell.
     static List<String> ofNodes(ClusterOverview overview) {
         Warnings warnings = new Warnings(overview);
         warnings.collect();

@@ -122,6 +122,18 @@ public sealed interface LoadMessage extends Message {
         }
     }
 
+    /// Accompanies a [Reply] if its sender knows of a continuous backup or of a rehearsal.
+    record Restores(RestoreTimes times) implements LoadMessage {
+
+        public void writeTo(BytesWriter out) {
+            times.writeTo(out);
+        }
+
+        public static Restores readFrom(BytesReader in) {
+            return new Restores(RestoreTimes.readFrom(in));
+        }
+    }
+
     /// The intervals of one node, oldest first.
     record Series(String node, List<Interval> intervals) {
 

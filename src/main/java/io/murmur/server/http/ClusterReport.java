@@ -7,6 +7,7 @@ import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.Rates;
 import io.murmur.cluster.load.Samples;
 import io.murmur.machine.trace.Activity;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.ClusterDocument;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -36,9 +37,10 @@ final class ClusterReport {
                 .sorted(Comparator.comparing(NodeView.Member::name))
                 .toList();
         List<String> names = members.stream().map(NodeView.Member::name).toList();
+        Backups backups = view.backups();
         return new ClusterDocument(
-                figures.lastBackupAgeSeconds(),
-                figures.restorable(),
+                backups == null ? null : backups.lastBackupAgeSeconds(),
+                backups == null ? null : backups.restorable(),
                 members.stream().map(member -> describe(member, figures)).toList(),
                 withNamespaces ? namespaces(load) : null,
                 withHistory ? HistoryReport.of(load.timeline(), names) : null);

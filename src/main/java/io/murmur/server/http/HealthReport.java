@@ -218,6 +218,7 @@ final class HealthReport {
         }
         warnings.addAll(NodeWarnings.of(List.of(status)));
         warnings.addAll(NodeWarnings.ofLastRepair(status.selfRepair()));
+        warnings.addAll(NodeWarnings.ofBackups(status.backups()));
         warnings.addAll(NodeWarnings.ofSetAside(List.of(status)));
         if (status.sizes() != null) {
             SizeWarning.ofLimits(status.sizes()).forEach(warning -> warnings.add(warning.text()));

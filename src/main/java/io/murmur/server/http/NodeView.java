@@ -18,7 +18,7 @@ import io.murmur.leaderless.outage.OutageHistory;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.trace.Activity;
-import io.murmur.server.http.status.ClusterDocument;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
@@ -255,12 +255,11 @@ public interface NodeView {
     /// What this node knows of all nodes, for the dashboard.
     ///
     /// @param featureLevels the highest level that each member's release supports, by name, as far as known
-    /// @param lastBackupAgeSeconds the time since the last complete backup; null if none is known
-    record ClusterFigures(
-            ClusterLoad load,
-            Map<String, Integer> featureLevels,
-            @Nullable Double lastBackupAgeSeconds,
-            ClusterDocument.@Nullable Restorable restorable) {}
+    record ClusterFigures(ClusterLoad load, Map<String, Integer> featureLevels) {}
+
+    /// Returns what this node knows of the backups, or null while it is not in a cluster.
+    @Nullable
+    Backups backups();
 
     /// Returns the figures of all nodes, or null while this node is not in a cluster.
     ///

@@ -70,7 +70,8 @@ final class StatusReport {
                 view.failureDetection(),
                 view.refusedCommands().stream().map(NodeStatus.Refused::of).toList(),
                 view.tuned(),
-                view.links());
+                view.links(),
+                view.backups());
     }
 
     private @Nullable List<NodeStatus.BlockedTransactions> blockedTransactions() {

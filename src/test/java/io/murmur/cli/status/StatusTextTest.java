@@ -13,6 +13,8 @@ import io.murmur.cluster.selfrepair.SelfRepairStatus;
 import io.murmur.consensus.commit.Resolution;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.NodeView;
+import io.murmur.server.http.status.Backups;
+import io.murmur.server.http.status.ClusterDocument.Restorable;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
@@ -61,6 +63,32 @@ final class StatusTextTest {
         ClusterOverview picture = picture(told(a), told(b), told(c));
         String text = StatusText.text(picture);
         assertTrue(text.contains("Self-repair (idle): all is well\nLast repair, 7 s ago: replaced c\n"), text);
+        assertTrue(picture.isHealthy());
+    }
+
+    private ClusterOverview pictureWith(Backups backups) {
+        List.of(a, b, c).forEach(node -> node.have(backups));
+        return picture(told(a), told(b), told(c));
+    }
+
+    @Test
+    void showsFeedsWithoutAFollowerButDoesNotWarn() {
+        ClusterOverview picture = pictureWith(new Backups(List.of("default", "orders"), 7.0, null, null));
+        String text = StatusText.text(picture);
+        assertTrue(
+                text.contains("Last backup: 7 s ago. Last rehearsal: none.\n"
+                        + "Change feeds: default, orders. No follower backs them up.\n"),
+                text);
+        assertEquals(List.of(), Warnings.of(picture));
+    }
+
+    @Test
+    void warnsOfAFollowerThatHasStopped() {
+        ClusterOverview picture = pictureWith(new Backups(List.of("orders"), 7.0, new Restorable(7_500, 330), 9.0));
+        String text = StatusText.text(picture);
+        assertTrue(text.startsWith("! the changes of the last 5 min 30 s are not backed up;"), text);
+        assertTrue(text.contains("Restorable from 2 h 5 min ago until 5 min 30 s ago.\n"), text);
+        assertTrue(StatusDocument.text(picture).contains("lastRehearsalAgeSeconds"));
         assertTrue(picture.isHealthy());
     }
 

@@ -162,6 +162,7 @@ public final class LoadCluster {
                 case LoadMessage.Reply reply -> running.onReply(from.id, reply, now());
                 case LoadMessage.Refusals refusals -> running.onRefusals(from.id, refusals);
                 case LoadMessage.Tuning tuning -> running.onTuning(from.id, tuning);
+                case LoadMessage.Restores _ -> throw new AssertionError("these nodes have no backups");
             }
         }
     }
@@ -205,6 +206,7 @@ public final class LoadCluster {
             case LoadMessage.Reply reply -> reply.writeTo(out);
             case LoadMessage.Refusals refusals -> refusals.writeTo(out);
             case LoadMessage.Tuning tuning -> tuning.writeTo(out);
+            case LoadMessage.Restores restores -> restores.writeTo(out);
         }
         sentBytes += out.size();
         BytesReader in = new BytesReader(out.toByteArray());
@@ -213,6 +215,7 @@ public final class LoadCluster {
             case LoadMessage.Reply _ -> LoadMessage.Reply.readFrom(in);
             case LoadMessage.Refusals _ -> LoadMessage.Refusals.readFrom(in);
             case LoadMessage.Tuning _ -> LoadMessage.Tuning.readFrom(in);
+            case LoadMessage.Restores _ -> LoadMessage.Restores.readFrom(in);
         };
     }
 }

@@ -20,7 +20,7 @@ final class ClusterReportTest {
     private ClusterDocument overview() {
         cluster.node("a").watch();
         cluster.run(5);
-        view.have(new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "c", 9), null, null));
+        view.have(new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "c", 9)));
         return Objects.requireNonNull(ClusterReport.of(view, true, true));
     }
 

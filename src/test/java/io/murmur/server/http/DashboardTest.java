@@ -21,6 +21,7 @@ import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
 import io.murmur.machine.trace.Span;
 import io.murmur.machine.trace.Stage;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.server.http.status.PlanDocument;
@@ -126,12 +127,13 @@ final class DashboardTest {
         cluster.run(55);
         cluster.node("a").watch();
         cluster.run(5);
-        return new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "b", 15, "c", 15), 7_500.0, null);
+        return new NodeView.ClusterFigures(cluster.node("a").load(), Map.of("a", 15, "b", 15, "c", 15));
     }
 
     @Test
     void showsTheLoadOfAllNodesAndANodeThatIsDownAsUnknown() throws Exception {
         view.have(figuresWithoutC(MARKUP));
+        view.have(new Backups(List.of("orders"), 7_500.0, null, null));
         view.see(2, false, 60_000, "up", "");
         view.selfRepair(new SelfRepair(
                 "needs-operator", "c", MARKUP, new SelfRepair.Last("replace", "b", "replaced b", 90, null)));
@@ -141,6 +143,8 @@ final class DashboardTest {
                 .awaitText(
                         "300\nat only 2 of 3 nodes",
                         "2 h 5 min\nago",
+                        "no follower\nfor 1 change feed",
+                        "Last rehearsal\nnone",
                         "0.1.0\n" + MARKUP + ", level 15\n\t200\t",
                         "1234567, level 15\n\t?\t?\t?",
                         "reads 300\nwrites 0\nerrors 0\nonly 2 of 3 nodes",

@@ -23,6 +23,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import io.murmur.machine.trace.Activity;
+import io.murmur.server.http.status.Backups;
 import io.murmur.server.http.status.FailureDetection;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.NodeStatus;
@@ -90,6 +91,7 @@ public final class FakeNodeView implements NodeView {
     private volatile int fetching;
     private volatile Activity activity = Activity.NONE;
     private volatile @Nullable ClusterFigures figures;
+    private volatile @Nullable Backups backups;
     private volatile Geography geography = Geography.UNKNOWN;
 
     @Override
@@ -439,6 +441,15 @@ public final class FakeNodeView implements NodeView {
     /// Sets the figures of all nodes. By default the node reports none, like a node of an older release.
     public void have(ClusterFigures changed) {
         figures = changed;
+    }
+
+    @Override
+    public @Nullable Backups backups() {
+        return backups;
+    }
+
+    public void have(Backups changed) {
+        backups = changed;
     }
 
     @Override

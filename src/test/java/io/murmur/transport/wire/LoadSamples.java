@@ -4,6 +4,7 @@ import io.murmur.cluster.load.Interval;
 import io.murmur.cluster.load.LoadMessage;
 import io.murmur.cluster.load.NodeSummary;
 import io.murmur.cluster.load.RequestCounts;
+import io.murmur.cluster.load.RestoreTimes;
 import io.murmur.cluster.load.Samples;
 import io.murmur.cluster.load.Tally;
 import io.murmur.cluster.load.TunedSetting;
@@ -36,6 +37,9 @@ final class LoadSamples {
                 new LoadMessage.Reply(-5, summary, samples, List.of(series)),
                 "load-tuning",
                 new LoadMessage.Tuning(-5, List.of(new TunedSetting(TunedSetting.LOG_LEVEL, "debug", "info"))),
+                "load-restores",
+                new LoadMessage.Restores(
+                        new RestoreTimes(1_700_000_009_000L, 1_600_000_000_000L, 1_700_000_000_000L, 7)),
                 "load-refusals",
                 new LoadMessage.Refusals(
                         -5,

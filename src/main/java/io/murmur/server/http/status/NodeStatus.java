@@ -35,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 ///     there are none
 /// @param tuned the settings that were changed since the node started; null if there are none
 /// @param links the links to other regions; null if there are none
+/// @param backups null while the node is not in a cluster, or if it runs an older release
 public record NodeStatus(
         int format,
         Self node,
@@ -58,7 +59,8 @@ public record NodeStatus(
         @Nullable FailureDetection failureDetection,
         @Nullable List<Refused> refusedCommands,
         @Nullable List<TunedSetting> tuned,
-        @Nullable List<LinkStatus> links) {
+        @Nullable List<LinkStatus> links,
+        @Nullable Backups backups) {
 
     /// The format version that this release writes.
     public static final int FORMAT = 1;

@@ -56,6 +56,11 @@ public final class NodeWarnings {
         return Stream.ofNullable(last == null ? null : last.warning()).toList();
     }
 
+    /// Returns a warning if the continuous backup has stopped or fallen behind.
+    public static List<String> ofBackups(@Nullable Backups backups) {
+        return backups == null ? List.of() : backups.warnings();
+    }
+
     /// Returns a reminder for each directory that these nodes have set aside.
     public static List<String> ofSetAside(List<NodeStatus> nodes) {
         List<String> reminders = new ArrayList<>();

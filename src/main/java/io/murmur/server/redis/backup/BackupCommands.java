@@ -81,6 +81,15 @@ public final class BackupCommands {
                             call.request().number(2), call.request().number(3));
                     call.answer(Replies.OK);
                 }))
+                .serve("KV.BACKUP UNFOLLOW", requireAllKeys(call -> {
+                    accessLog.recordAction(call.session(), "continuous backup is retired");
+                    listener.onFollowerRetired();
+                    call.answer(Replies.OK);
+                }))
+                .serve("KV.BACKUP REHEARSED", requireAllKeys(call -> {
+                    listener.onRehearsed(call.request().number(2));
+                    call.answer(Replies.OK);
+                }))
                 .serve("KV.BACKUP DONE", requireAllKeys(call -> {
                     accessLog.recordAction(call.session(), "backup is complete");
                     listener.onBackupComplete();

@@ -223,7 +223,9 @@ public enum MessageKind {
     LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom),
     LOAD_REFUSALS(
             131, MEMBER, LoadMessage.Refusals.class, LoadMessage.Refusals::writeTo, LoadMessage.Refusals::readFrom),
-    LOAD_TUNING(132, MEMBER, LoadMessage.Tuning.class, LoadMessage.Tuning::writeTo, LoadMessage.Tuning::readFrom);
+    LOAD_TUNING(132, MEMBER, LoadMessage.Tuning.class, LoadMessage.Tuning::writeTo, LoadMessage.Tuning::readFrom),
+    LOAD_RESTORES(
+            140, MEMBER, LoadMessage.Restores.class, LoadMessage.Restores::writeTo, LoadMessage.Restores::readFrom);
 
     private static final int TAG_MAX = 255;
     private static final Map<Class<?>, MessageKind> BY_TYPE = indexByType();
@@ -286,6 +288,7 @@ public enum MessageKind {
                     LOAD_REPLY,
                     LOAD_REFUSALS,
                     LOAD_TUNING,
+                    LOAD_RESTORES,
                     USERS_COMPARED,
                     USERS_TOLD,
                     LINK_OFFERED,
