@@ -73,6 +73,13 @@ backup:
   suspend: false
   follow: false
   keep: 14
+  keepFor: ""
+  rehearsal:
+    enabled: false
+    schedule: "47 5 * * *"
+  temporary:
+    size: 10Gi
+    storageClass: ""
   deadlineSeconds: 72000
   memory: 1Gi
   volume:

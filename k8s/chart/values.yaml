@@ -149,20 +149,30 @@ monitoring:
   dashboard: true
 
 backup:
-  # Creates a CronJob that backs up the running cluster, and a job template that restores the newest backup.
+  # Creates a CronJob that backs up the running cluster, and job templates for restores and rehearsals.
   enabled: false
   # Minute, hour, day of the month, month and day of the week, as in cron.
   schedule: "17 2 * * *"
   # Such as Europe/Berlin. Empty means the time zone of the Kubernetes controller manager.
   timeZone: ""
-  # Stops the schedule. Jobs can still be started by hand.
+  # Stops the schedules of backups and rehearsals. Jobs can still be started by hand.
   suspend: false
-  # Runs "backup follow", so that namespaces with a change feed can be restored to any moment. With a volume, all
-  # pods that use it must run on one node, unless the claim is ReadWriteMany.
+  # Runs "backup follow", so that namespaces with a change feed can be restored to any moment.
   follow: false
   # The number of backups to keep.
   keep: 14
-  # A backup that hangs or stays pending is ended after this time, because it would prevent all later backups.
+  # Also keeps what is needed to restore this far back, such as 14d or 36h.
+  keepFor: ""
+  rehearsal:
+    # Runs "backup verify --rehearse" on this schedule. The alert MurmurRehearsalOld expects it at least once a week.
+    enabled: false
+    schedule: "47 5 * * *"
+  # The directory /tmp of restores and rehearsals. It must hold the keys that have changed since the last backup.
+  temporary:
+    size: 10Gi
+    # Gives each such pod a volume of this class. Empty means the disk of the pod's machine.
+    storageClass: ""
+  # A backup or rehearsal that hangs or stays pending is ended after this time, because it would prevent later ones.
   deadlineSeconds: 72000
   memory: 1Gi
   # The target, unless s3.url is set.
@@ -187,7 +197,7 @@ backup:
     # An account of yours. Empty means <name>-backup, which the chart creates with these annotations.
     existingName: ""
     annotations: {}
-  # Further options for "backup create", "backup prune" and "restore", such as --s3-sse=aws:kms.
+  # Further options for all backup commands and "restore", such as --s3-sse=aws:kms.
   targetArgs: []
   # Further options for "backup create" and "backup follow" only, such as --require-existing or --skip-namespace=cache.
   createArgs: []

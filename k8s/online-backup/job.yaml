@@ -13,7 +13,18 @@ spec:
       # A retry skips the data that an earlier attempt has already uploaded.
       backoffLimit: 3
       template:
+        metadata:
+          labels:
+            murmur/backup-claim: murmur-online-backup
         spec:
+          # Only one machine can mount the claim. Kubernetes waives this rule if no pod with the label runs.
+          affinity:
+            podAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: kubernetes.io/hostname
+                  labelSelector:
+                    matchLabels:
+                      murmur/backup-claim: murmur-online-backup
           restartPolicy: Never
           automountServiceAccountToken: false
           enableServiceLinks: false

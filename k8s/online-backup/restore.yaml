@@ -12,7 +12,18 @@ spec:
     spec:
       backoffLimit: 0
       template:
+        metadata:
+          labels:
+            murmur/backup-claim: murmur-online-backup
         spec:
+          # Only one machine can mount the claim. Kubernetes waives this rule if no pod with the label runs.
+          affinity:
+            podAffinity:
+              requiredDuringSchedulingIgnoredDuringExecution:
+                - topologyKey: kubernetes.io/hostname
+                  labelSelector:
+                    matchLabels:
+                      murmur/backup-claim: murmur-online-backup
           restartPolicy: Never
           automountServiceAccountToken: false
           enableServiceLinks: false
@@ -76,4 +87,4 @@ spec:
                     path: ca.crt
             - name: tmp
               emptyDir:
-                sizeLimit: 256Mi
+                sizeLimit: 10Gi

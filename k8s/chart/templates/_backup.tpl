@@ -11,6 +11,32 @@
 {{- end -}}
 {{- end }}
 
+{{/*
+Only one machine can mount a ReadWriteOnce volume, so the pods that use the backups' claim must run together. Each has
+this label, and requires a machine with a pod that has it. Kubernetes waives that if no such pod runs. The result is
+empty for S3, and for a claim that Helm sees to be ReadWriteMany.
+*/}}
+{{- define "murmur.claimLabel" -}}
+{{- with $claim := include "murmur.backupClaim" . -}}
+  {{- $existing := lookup "v1" "PersistentVolumeClaim" $.Release.Namespace $claim -}}
+  {{- if not (has "ReadWriteMany" (dig "spec" "accessModes" list $existing)) -}}
+    murmur/backup-claim: {{ trunc 63 $claim | trimAll "-." | quote }}
+  {{- end -}}
+{{- end -}}
+{{- end }}
+
+{{- define "murmur.claimAffinity" -}}
+{{- with include "murmur.claimLabel" . -}}
+affinity:
+  podAffinity:
+    requiredDuringSchedulingIgnoredDuringExecution:
+      - topologyKey: kubernetes.io/hostname
+        labelSelector:
+          matchLabels:
+            {{ . }}
+{{- end -}}
+{{- end }}
+
 {{/* A pod template, up to its containers. Takes a list of the root and the component. */}}
 {{- define "murmur.backupPod" -}}
 {{- $root := first . -}}
@@ -18,7 +44,8 @@
 {{- $account := $backup.serviceAccount.existingName | default (printf "%s-backup" (include "murmur.name" $root)) -}}
 metadata:
   labels:
-    {{- include "murmur.jobLabels" (append . $backup.podLabels) | nindent 4 }}
+    {{- $labels := merge (include "murmur.claimLabel" $root | fromYaml) $backup.podLabels }}
+    {{- include "murmur.jobLabels" (append . $labels) | nindent 4 }}
   {{- with $backup.podAnnotations }}
   annotations:
     {{- toYaml . | nindent 4 }}
@@ -28,8 +55,12 @@ spec:
   serviceAccountName: {{ quote $account }}
   automountServiceAccountToken: false
   {{- include "murmur.podSettings" $root | nindent 2 }}
+  {{- with include "murmur.claimAffinity" $root }}
+  {{- . | nindent 2 }}
+  {{- end }}
   volumes:
-    {{- include "murmur.volumes" (dict "root" $root "config" "-config") | trim | nindent 4 }}
+    {{- $temporary := has (index . 1) (list "restore" "rehearsal") | ternary $backup.temporary dict }}
+    {{- include "murmur.volumes" (dict "root" $root "config" "-config" "temporary" $temporary) | trim | nindent 4 }}
     {{- with include "murmur.backupClaim" $root }}
     - name: backup
       persistentVolumeClaim:

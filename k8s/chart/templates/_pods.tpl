@@ -134,7 +134,7 @@ the node leaves less than that unused, and the kernel could kill the whole conta
 
 {{/*
 The volumes for "murmur.mounts". Takes a dict with "root", with "config" as the suffix of the ConfigMap's name, and with
-"isNode". Only a node gets the private key.
+"isNode". Only a node gets the private key. The optional "temporary" has the size and the storage class of /tmp.
 */}}
 {{- define "murmur.volumes" }}
 - name: config
@@ -179,7 +179,19 @@ The volumes for "murmur.mounts". Takes a dict with "root", with "config" as the 
     defaultMode: 288 # 0440
 {{- end }}
 {{- /* RocksDB unpacks its native library into this directory. */}}
+{{- $temporary := .temporary | default (dict "size" "256Mi") }}
 - name: tmp
+  {{- if $temporary.storageClass }}
+  ephemeral:
+    volumeClaimTemplate:
+      spec:
+        accessModes: ["ReadWriteOnce"]
+        storageClassName: {{ quote $temporary.storageClass }}
+        resources:
+          requests:
+            storage: {{ $temporary.size }}
+  {{- else }}
   emptyDir:
-    sizeLimit: 256Mi
+    sizeLimit: {{ $temporary.size }}
+  {{- end }}
 {{- end }}

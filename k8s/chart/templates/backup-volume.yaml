@@ -20,6 +20,7 @@ spec:
       storage: {{ .Values.backup.volume.size }}
 {{- if ne (dig "status" "phase" "" (lookup "v1" "PersistentVolumeClaim" .Release.Namespace $claim)) "Bound" }}
 {{- $settings := include "murmur.podSettings" . }}
+{{- $settings = printf "%s\n%s" $settings (include "murmur.claimAffinity" .) | trim }}
 {{- $container := include "murmur.containerSettings" . }}
 {{- $resources := include "murmur.jobResources" (list . "256Mi" "256Mi") }}
 ---
@@ -34,7 +35,7 @@ spec:
   template:
     metadata:
       labels:
-        {{- include "murmur.jobLabels" (list . "backup" dict) | nindent 8 }}
+        {{- include "murmur.jobLabels" (list . "backup" (include "murmur.claimLabel" . | fromYaml)) | nindent 8 }}
     spec:
       restartPolicy: Never
       automountServiceAccountToken: false

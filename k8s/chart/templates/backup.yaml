@@ -3,6 +3,7 @@
 {{- $target := include "murmur.backupTarget" . -}}
 {{- $create := concat (list "backup" "create" $target) $backup.createArgs -}}
 {{- $prune := list "backup" "prune" $target (printf "--keep=%d" (int $backup.keep)) -}}
+{{- with $backup.keepFor }}{{ $prune = append $prune (printf "--keep-for=%s" .) }}{{ end -}}
 {{- $restore := list "restore" (printf "--from=%s" $target) -}}
 # Backs up the running cluster, and then deletes the oldest backups. It stops no pod.
 apiVersion: batch/v1
@@ -28,12 +29,14 @@ spec:
             {{- include "murmur.backupContainer" $container | nindent 12 }}
           containers:
             {{- include "murmur.backupContainer" (dict "root" . "name" "prune" "args" $prune) | nindent 12 }}
+{{- range $suffix, $args := dict "-restore" $restore "-restore-last" (append $restore "--at=latest") }}
 ---
-# Restores the newest backup into the running cluster, and overwrites no key. Only "kubectl create job" starts it.
+# Restores the newest backup, or the latest moment, into the running cluster, and overwrites no key. Only
+# "kubectl create job" starts it.
 apiVersion: batch/v1
 kind: CronJob
 metadata:
-  {{- include "murmur.metadata" (list . "-restore") | nindent 2 }}
+  {{- include "murmur.metadata" (list $ $suffix) | nindent 2 }}
 spec:
   suspend: true
   # February 31 never comes, so resuming all CronJobs does not start a restore.
@@ -42,9 +45,32 @@ spec:
     spec:
       backoffLimit: 0
       template:
-        {{- include "murmur.backupPod" (list . "restore") | nindent 8 }}
+        {{- include "murmur.backupPod" (list $ "restore") | nindent 8 }}
           containers:
-            {{- $container = dict "root" . "name" "restore" "args" $restore "connects" true }}
+            {{- $container = dict "root" $ "name" "restore" "args" $args "connects" true }}
+            {{- include "murmur.backupContainer" $container | nindent 12 }}
+{{- end }}
+---
+# Replays the latest moment that can be restored, without the cluster, and records the success in the target.
+apiVersion: batch/v1
+kind: CronJob
+metadata:
+  {{- include "murmur.metadata" (list . "-rehearsal") | nindent 2 }}
+spec:
+  schedule: {{ quote $backup.rehearsal.schedule }}
+  {{- with $backup.timeZone }}
+  timeZone: {{ quote . }}
+  {{- end }}
+  suspend: {{ or $backup.suspend (not $backup.rehearsal.enabled) }}
+  concurrencyPolicy: Forbid
+  jobTemplate:
+    spec:
+      activeDeadlineSeconds: {{ int $backup.deadlineSeconds }}
+      backoffLimit: 1
+      template:
+        {{- include "murmur.backupPod" (list . "rehearsal") | nindent 8 }}
+          containers:
+            {{- $container = dict "root" . "name" "rehearsal" "args" (list "backup" "verify" $target "--rehearse") }}
             {{- include "murmur.backupContainer" $container | nindent 12 }}
 {{- if $backup.follow }}
 ---

@@ -11,7 +11,7 @@
     (printf "The StatefulSet %s was not created by this chart. To adopt its cluster, read k8s/README.md." $name)
     "Then delete only the StatefulSet, which keeps the pods running, and use --take-ownership:" $orphan) -}}
 {{- end -}}
-{{- range ternary (list "online-backup" "restore") list .Values.backup.enabled -}}
+{{- range ternary (list "online-backup" "restore" "rehearsal") list .Values.backup.enabled -}}
   {{- $job := lookup "batch/v1" "CronJob" $.Release.Namespace (printf "%s-%s" $name .) -}}
   {{- if and $job (not (dig "metadata" "labels" "helm.sh/chart" "" $job)) -}}
     {{- include "murmur.refuse" (list

@@ -38,6 +38,25 @@ spec:
 ---
 {{ set (.Files.Get "monitoring/alerts.yaml" | fromYaml) "metadata" $metadata | toYaml }}
 {{- end }}
+{{- if .Values.backup.enabled }}
+---
+# Tells the alerts what this release runs. The nodes cannot know of a follower or a rehearsal that never reported.
+apiVersion: monitoring.coreos.com/v1
+kind: PrometheusRule
+metadata:
+  {{- merge (dict "name" (printf "%s-backup" $metadata.name)) $metadata | toYaml | nindent 2 }}
+spec:
+  groups:
+    - name: murmur-backup-expected
+      rules:
+        {{- range $task, $isOn := dict "follow" .Values.backup.follow "rehearsal" .Values.backup.rehearsal.enabled }}
+        - record: murmur:backup_expected
+          expr: vector({{ ternary 1 0 $isOn }})
+          labels:
+            namespace: {{ quote $.Release.Namespace }}
+            task: {{ $task }}
+        {{- end }}
+{{- end }}
 {{- if .Values.monitoring.dashboard }}
 ---
 apiVersion: v1

@@ -2,8 +2,9 @@
 Creates no object. Refuses a schedule or time zone of the backups that Kubernetes would refuse in the middle of an
 upgrade, and a schedule that it would accept but never start, or start more often than it says.
 */ -}}
-{{- $schedule := .Values.backup.schedule -}}
-{{- $problem := printf "backup.schedule is %q, but" $schedule -}}
+{{- $backup := .Values.backup -}}
+{{- range $key, $schedule := dict "schedule" $backup.schedule "rehearsal.schedule" $backup.rehearsal.schedule -}}
+{{- $problem := printf "backup.%s is %q, but" $key $schedule -}}
 {{- $texts := regexFindAll "\\S+" (lower $schedule) -1 -}}
 {{- $shorthands := "^@(hourly|daily|midnight|weekly|monthly|yearly|annually|every ([0-9.]+[hms])+)$" -}}
 {{- $fields := list
@@ -61,12 +62,13 @@ upgrade, and a schedule that it would accept but never start, or start more ofte
   {{- /* If both kinds of day are given, a job starts on either of them. */ -}}
   {{- if and (gt $firstDay $lastDay) (has (last $texts) (list "*" "?")) -}}
     {{- include "murmur.refuse" (list
-      (printf "%s that day never comes. To stop the backups, set backup.suspend." $problem)) -}}
+      (printf "%s that day never comes. To stop the jobs, set backup.suspend." $problem)) -}}
   {{- end -}}
 {{- else if not (regexMatch $shorthands $schedule) -}}
   {{- include "murmur.refuse" (list
     (printf "%s needs five fields: minute, hour, day of the month, month and day of the week." $problem)
     "For example, \"17 2 * * *\" is every night at 02:17. @hourly, @daily and \"@every 6h\" also work.") -}}
+{{- end -}}
 {{- end -}}
 
 {{- /* Helm treats an unknown zone as UTC. On a machine without the database of time zones, it knows none at all. */ -}}

@@ -98,6 +98,7 @@
   (list "memory" .Values.memory "512Mi")
   (list "storage.size" .Values.storage.size "2Gi")
   (list "backup.memory" .Values.backup.memory "256Mi")
+  (list "backup.temporary.size" .Values.backup.temporary.size "256Mi")
   (list "backup.volume.size" .Values.backup.volume.size "1Mi") -}}
   {{- $size := index . 1 | toString -}}
   {{- if not (regexMatch "^[1-9][0-9]*(Mi|Gi|Ti)$" $size) -}}

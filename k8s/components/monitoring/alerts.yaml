@@ -289,7 +289,7 @@ spec:
             severity: warning
           annotations:
             summary: "the newest moment that can be restored is {{ $value | humanizeDuration }} old"
-            runbook: src/docs/operate/point-in-time.md#watch-it
+            runbook: src/docs/operate/runbooks.md#the-continuous-backup-stops
         - alert: MurmurBackupMissing
           expr: count by (namespace) (murmur_ready) unless count by (namespace) (murmur_backup_age_seconds)
           for: 1d
@@ -298,3 +298,40 @@ spec:
           annotations:
             summary: "the cluster has no online backup"
             runbook: src/docs/operate/backup.md#watch-the-age-of-the-last-backup
+        # A change feed may serve only readers, so this alert needs the recording rule murmur:backup_expected with
+        # task="follow" and the value 1. The chart has it. A follower that has reported once needs no rule, because
+        # the nodes remember it, and MurmurContinuousBackupBehind fires.
+        - alert: MurmurContinuousBackupMissing
+          expr: >-
+            max by (namespace) (murmur_change_feeds) > 0
+            and on (namespace) murmur:backup_expected{task="follow"} == 1
+            unless on (namespace) murmur_backup_newest_moment_age_seconds
+          for: 1h
+          labels:
+            severity: warning
+          annotations:
+            summary: "no follower has backed up the change feeds"
+            runbook: src/docs/operate/runbooks.md#the-continuous-backup-stops
+        # The value 0 with task="rehearsal" switches the next two alerts off. Without a follower, the nodes learn of a
+        # rehearsal only with the next backup, so both allow an extra day.
+        - alert: MurmurRehearsalMissing
+          expr: >-
+            count by (namespace) (murmur_backup_age_seconds)
+            unless on (namespace) murmur_backup_rehearsal_age_seconds
+            unless on (namespace) murmur:backup_expected{task="rehearsal"} == 0
+          for: 3d
+          labels:
+            severity: warning
+          annotations:
+            summary: "the cluster has backups, but no restore was rehearsed"
+            runbook: src/docs/operate/runbooks.md#no-rehearsal-succeeds
+        - alert: MurmurRehearsalOld
+          expr: >-
+            min by (namespace) (murmur_backup_rehearsal_age_seconds) > 9 * 86400
+            unless on (namespace) murmur:backup_expected{task="rehearsal"} == 0
+          for: 10m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the last successful rehearsal of a restore is {{ $value | humanizeDuration }} old"
+            runbook: src/docs/operate/runbooks.md#no-rehearsal-succeeds

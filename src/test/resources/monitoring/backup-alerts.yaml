@@ -44,3 +44,34 @@ tests:
         eval_time: 25h
         exp_samples:
           - { labels: '{alertname="MurmurBackupMissing"}', value: 1 }
+  - name: a follower is missing only where one is expected and a feed is on
+    interval: 1m
+    input_series:
+      - series: 'murmur_change_feeds{namespace="missing"}'
+        values: '1x90'
+      - series: 'murmur:backup_expected{namespace="missing", task="follow"}'
+        values: '1x90'
+      - series: 'murmur_change_feeds{namespace="followed"}'
+        values: '1x90'
+      - series: 'murmur:backup_expected{namespace="followed", task="follow"}'
+        values: '1x90'
+      - series: 'murmur_backup_newest_moment_age_seconds{namespace="followed"}'
+        values: '4x90'
+      - series: 'murmur_change_feeds{namespace="readers"}'
+        values: '1x90'
+      - series: 'murmur_change_feeds{namespace="readers-in-chart"}'
+        values: '1x90'
+      - series: 'murmur:backup_expected{namespace="readers-in-chart", task="follow"}'
+        values: '0x90'
+      - series: 'murmur_change_feeds{namespace="switched-off"}'
+        values: '1x20 0x70'
+      - series: 'murmur:backup_expected{namespace="switched-off", task="follow"}'
+        values: '1x90'
+    promql_expr_test:
+      - expr: 'count by (alertname, namespace) (ALERTS{alertstate="firing"})'
+        eval_time: 50m
+        exp_samples: []
+      - expr: 'count by (alertname, namespace) (ALERTS{alertstate="firing"})'
+        eval_time: 70m
+        exp_samples:
+          - { labels: '{alertname="MurmurContinuousBackupMissing", namespace="missing"}', value: 1 }

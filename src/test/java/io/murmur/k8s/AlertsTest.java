@@ -19,7 +19,7 @@ final class AlertsTest {
     private static final String RULES_FROM = "\nspec:\n";
 
     @ParameterizedTest
-    @ValueSource(strings = {"node", "raft", "size", "self-repair", "backup"})
+    @ValueSource(strings = {"node", "raft", "size", "self-repair", "backup", "rehearsal"})
     void firesAlertsOnlyForRealProblems(String topic, @TempDir Path folder) throws IOException {
         InstalledTool promtool = InstalledTool.find("promtool");
         String framed = Files.readString(ALERTS);

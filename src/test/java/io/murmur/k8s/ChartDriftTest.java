@@ -57,7 +57,8 @@ final class ChartDriftTest {
             ".*/metadata/labels/.*",
             ".*/(args|env)/.*",
             ".*/(volumes|volumeMounts)/(config|users)/.*",
-            ".*/prune/volumeMounts/tls/.*",
+            ".*/(prune|rehearsal)/volumeMounts/tls/.*",
+            "CronJob/murmur-rehearsal/.*/volumes/tls/.*",
             ".*/(defaultMode|serviceAccountName)",
             "CronJob/murmur-online-backup/spec/suspend");
 

@@ -58,6 +58,9 @@ final class ChartTest {
         backup:
           enabled: true
           timeZone: Europe/Berlin
+          keepFor: 14d
+          rehearsal: {enabled: true}
+          temporary: {storageClass: fast}
           createArgs: [--require-existing]
           podLabels: {app.kubernetes.io/name: murmur}
           podAnnotations: {a: b}
@@ -329,6 +332,9 @@ final class ChartTest {
         namespaces: {cache: {sizeMax: 1 GiB}}              | sizeMax
         namespaces: {"a:b": {}}                            | a:b
         cores: 500                                         | Did you mean 500m?
+        backup: {rehearsal: {schedule: "0 25 * * *"}}      | backup.rehearsal.schedule is
+        backup: {keepFor: 2 weeks}                         | keepFor
+        backup: {temporary: {size: 1Mi}}                   | backup.temporary.size is 1Mi
         backup: {schedule: nightly}                        | needs five fields
         backup: {schedule: "2 30 * * *"}                   | hour must be from 0 to 23
         backup: {schedule: "*/0 * * * *"}                  | minute must be from 0 to 59

@@ -3,6 +3,7 @@ package io.murmur.k8s;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.google.gson.Gson;
@@ -236,6 +237,15 @@ final class ChartUpgradeTest {
             {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: murmur-online-backup}, status: {phase: Bound}}
             """);
         assertEquals(0, bindJobs(helm.render(values)));
+    }
+
+    @Test
+    void podsOfASharedBackupClaimRunAnywhere() throws IOException {
+        kubernetes.add("""
+            {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: nfs}, spec: {accessModes: [ReadWriteMany]}}
+            """);
+        Release release = helm.render("backup: {enabled: true, volume: {existingClaim: nfs}}");
+        assertNull(release.pod("CronJob/murmur-restore").getSpec().getAffinity());
     }
 
     @Test

@@ -108,7 +108,9 @@ final class OverlayTest {
         var template = backup.backupJob().getSpec().getJobTemplate().getSpec().getTemplate();
         V1PodSpec pod = template.getSpec();
         assertEquals(Set.of(backup.volumes().getFirst().getMetadata().getName()), claims(pod));
-        assertTrue(template.getMetadata() == null || template.getMetadata().getLabels() == null);
+        assertEquals(
+                Set.of("murmur/backup-claim"),
+                template.getMetadata().getLabels().keySet());
         for (var container :
                 List.of(pod.getInitContainers().getFirst(), pod.getContainers().getFirst())) {
             assertEquals(manifests("raft").pod().getContainers().getFirst().getImage(), container.getImage());
@@ -159,9 +161,9 @@ final class OverlayTest {
                 .map(found -> found.group(1))
                 .toList();
         assertEquals(
-                Collections.nCopies(5, "registry.example.com/murmur:mine"),
+                Collections.nCopies(6, "registry.example.com/murmur:mine"),
                 images,
-                "node, copy, backup, prune, restore");
+                "node, copy, backup, prune, rehearsal, restore");
     }
 
     private static Set<String> claims(V1PodSpec pod) {
