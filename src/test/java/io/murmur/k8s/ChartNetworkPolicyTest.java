@@ -57,10 +57,9 @@ final class ChartNetworkPolicyTest {
             Map<String, String> labels = release.pod(id).getMetadata().getLabels();
             boolean isNode = id.startsWith("StatefulSet/");
             assertEquals(isNode, selects(policy(release).getPodSelector(), labels), id);
-            assertEquals(
-                    isNode ? Set.of(7355, 7356, 7378, 7379, 7380) : Set.of(7378, 7379, 7380),
-                    openPorts(release, labels),
-                    id);
+            // A rehearsal must not touch the cluster.
+            Set<Integer> jobPorts = id.endsWith("-rehearsal") ? Set.of() : Set.of(7378, 7379, 7380);
+            assertEquals(isNode ? Set.of(7355, 7356, 7378, 7379, 7380) : jobPorts, openPorts(release, labels), id);
         }
     }
 

@@ -141,7 +141,7 @@ final class ChartTest {
         List<String> jobs = release.workloads().stream()
                 .filter(id -> !id.equals(NODES) && !id.equals(SECRETS) && !id.startsWith("Job/murmur-bind-"))
                 .toList();
-        assertEquals(7, jobs.size(), jobs::toString);
+        assertEquals(9, jobs.size(), jobs::toString);
         for (String id : jobs) {
             ContainerFiles job = ContainerFiles.of(release, id, "job", folder);
             NodeSettings settings = job.settings(id.startsWith("Job/") ? CONFIG : "node.conf");

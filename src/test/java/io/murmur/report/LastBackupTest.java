@@ -91,11 +91,11 @@ final class LastBackupTest {
         RestoreTimes first = backup.times();
         awaitStored(first);
 
-        nowMillis += 5_000;
+        nowMillis = 100 * HOUR + 5_000;
         backup.onRestorable(90 * HOUR, nowMillis);
         assertEquals(first, open().times());
 
-        nowMillis += LastBackup.STORE_PERIOD_MILLIS;
+        nowMillis = 100 * HOUR + 5_000 + LastBackup.STORE_PERIOD_MILLIS;
         backup.storeIfDue();
         awaitStored(backup.times());
         assertEquals(new Restorable(36_065, 60), open().describe(FEEDS).restorable());
@@ -118,7 +118,7 @@ final class LastBackupTest {
     void periodThatEndsInTheFutureStillAges() throws Exception {
         LastBackup backup = open();
         backup.onRestorable(90 * HOUR, 200 * HOUR);
-        nowMillis += HOUR;
+        nowMillis = 101 * HOUR;
 
         assertEquals(new Restorable(39_600, 3_600), backup.describe(FEEDS).restorable());
         awaitStored(backup.times());

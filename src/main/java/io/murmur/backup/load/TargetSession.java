@@ -313,19 +313,22 @@ public final class TargetSession implements AutoCloseable {
     }
 
     private static Reply throwIfFatal(Reply reply) throws CommandFailed {
-        if (reply instanceof Reply.Failure failure && failure.code().equals("DISKFULL")) {
-            throw new CommandFailed(ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
-        } else if (reply instanceof Reply.Failure failure && failure.code().equals("OOM")) {
-            throw new CommandFailed(
-                    ExitCode.FAILURE,
-                    "a size limit has no room for more keys; raise size-max with murmur plan, and run the command"
-                            + " again. The cluster has replied: " + failure.text());
-        } else if (reply instanceof Reply.Failure failure && failure.code().equals("NOAUTH")) {
-            throw CommandFailed.loginRefused(describeRefusal(failure.text()));
-        } else if (reply instanceof Reply.Failure failure && failure.code().equals("NOPERM")) {
-            throw new CommandFailed(ExitCode.FAILURE, describeRefusal(failure.text()));
+        if (!(reply instanceof Reply.Failure failure)) {
+            return reply;
         }
-        return reply;
+        return switch (failure.code()) {
+            case "DISKFULL" ->
+                throw new CommandFailed(
+                        ExitCode.FAILURE, "the cluster has no disk space for more keys: " + failure.text());
+            case "OOM" ->
+                throw new CommandFailed(
+                        ExitCode.FAILURE,
+                        "a size limit has no room for more keys; raise size-max with murmur plan, and run the command"
+                                + " again. The cluster has replied: " + failure.text());
+            case "NOAUTH" -> throw CommandFailed.loginRefused(describeRefusal(failure.text()));
+            case "NOPERM" -> throw new CommandFailed(ExitCode.FAILURE, describeRefusal(failure.text()));
+            default -> reply;
+        };
     }
 
     private static String describeRefusal(String error) {

@@ -75,10 +75,8 @@ final class StatusTextTest {
     void showsFeedsWithoutAFollowerButDoesNotWarn() {
         ClusterOverview picture = pictureWith(new Backups(List.of("default", "orders"), 7.0, null, null));
         String text = StatusText.text(picture);
-        assertTrue(
-                text.contains("Last backup: 7 s ago. Last rehearsal: none.\n"
-                        + "Change feeds: default, orders. No follower backs them up.\n"),
-                text);
+        assertTrue(text.contains("Last backup: 7 s ago. Last rehearsal: none.\n"), text);
+        assertTrue(text.contains("Change feeds: default, orders. No follower backs them up.\n"), text);
         assertEquals(List.of(), Warnings.of(picture));
     }
 
