@@ -61,6 +61,9 @@ final class SimCluster implements FeedSource {
     /// @param deleted the keys of those namespaces
     record Mistake(Period period, Map<String, SortedMap<String, List<String>>> deleted) {}
 
+    /// A transaction that one group has committed and another has only prepared. It locks that group's key 0.
+    private record Prepared(String transaction, Change change) {}
+
     /// One Raft group.
     private final class Group {
         private final String namespace;
@@ -69,6 +72,7 @@ final class SimCluster implements FeedSource {
         private final SortedMap<String, List<String>> keys = new TreeMap<>();
         private final NavigableMap<EntryPosition, FeedEntry> feed = new TreeMap<>();
         private @Nullable EntryPosition first;
+        private @Nullable Prepared prepared;
         private long millis;
 
         private Group(String namespace, int number) {
@@ -89,26 +93,50 @@ final class SimCluster implements FeedSource {
             return feed.isEmpty() ? Objects.requireNonNull(first) : feed.lastKey();
         }
 
-        private void append(String key, Cause cause, String transaction, Object... words) {
+        private void append(long timeMillis, String key, Cause cause, String transaction, Object... words) {
             if (first != null) {
                 var effect = new Effect(Key.of(key), cause, Request.ofWords(words), null);
                 feed.put(
                         new EntryPosition(now(), last().sequence() + 1),
-                        new FeedEntry(effect, now(), transaction, !transaction.isEmpty()));
+                        new FeedEntry(effect, timeMillis, transaction, !transaction.isEmpty()));
                 first = feed.size() > FEED_ENTRIES ? feed.pollFirstEntry().getKey() : first;
             }
         }
 
+        private String key(int index) {
+            return FeedNames.prefixOf(namespace) + number + "-" + index;
+        }
+
         private void push(String transaction) {
-            String key = FeedNames.prefixOf(namespace) + number + "-" + random.nextInt(KEYS_PER_GROUP);
-            change(new Change(namespace, now(), key, "e" + changes.size()));
-            append(key, Cause.WRITE, transaction, "RPUSH", key, Objects.requireNonNull(changes.getLast().element));
+            int index = random.nextInt(prepared == null ? 0 : 1, KEYS_PER_GROUP);
+            var change = new Change(namespace, now(), key(index), "e" + changes.size());
+            change(change);
+            appendPush(change, transaction);
+        }
+
+        private void appendPush(Change change, String transaction) {
+            String element = Objects.requireNonNull(change.element);
+            append(change.millis, change.key, Cause.WRITE, transaction, "RPUSH", change.key, element);
+        }
+
+        /// The change counts at once, because the transaction is decided. Only its entry comes later.
+        private void prepare(String transaction) {
+            prepared = new Prepared(transaction, new Change(namespace, now(), key(0), "e" + changes.size()));
+            change(prepared.change);
+        }
+
+        private void commit() {
+            if (prepared != null) {
+                appendPush(prepared.change, prepared.transaction);
+                prepared = null;
+            }
         }
 
         private void deleteAll(Cause cause) {
+            commit();
             for (String key : List.copyOf(keys.keySet())) {
                 change(new Change(namespace, now(), key, null));
-                append(key, cause, "", "DEL", key);
+                append(now(), key, cause, "", "DEL", key);
             }
         }
 
@@ -194,6 +222,7 @@ final class SimCluster implements FeedSource {
     }
 
     void switchFeed(String namespace) {
+        commitAll();
         planCount++;
         for (Group group : groupsOf(namespace)) {
             group.first = group.first == null ? new EntryPosition(group.now() + 1, 0) : null;
@@ -210,11 +239,20 @@ final class SimCluster implements FeedSource {
             String transaction = "n1-1-" + changes.size();
             for (Group group : groups) {
                 group.millis = millis;
-                group.push(transaction);
+                if (group.number > 0 && group.prepared == null && random.nextInt(3) == 0) {
+                    group.prepare(transaction);
+                } else {
+                    group.push(transaction);
+                }
             }
         } else if (!groups.isEmpty()) {
             groups.get(random.nextInt(groups.size())).push("");
         }
+    }
+
+    /// Commits the prepared transactions.
+    void commitAll() {
+        namespaces.values().stream().flatMap(List::stream).forEach(Group::commit);
     }
 
     /// Deletes all keys with one command, or with one for each master, as a Redis Cluster client does.
@@ -223,6 +261,7 @@ final class SimCluster implements FeedSource {
     void flush(boolean isByMaster, Runnable pause) {
         Map<String, SortedMap<String, List<String>>> deleted = new TreeMap<>();
         List<Long> times = new ArrayList<>();
+        commitAll();
         for (int master = 0; master < MASTERS; master++) {
             if (isByMaster && master > 0) {
                 pause.run();
@@ -236,7 +275,13 @@ final class SimCluster implements FeedSource {
                             .putAll(group.keys);
                     times.add(group.now());
                 }
-                group.append("", Cause.FLUSHED, "", "ECHO", "flush-" + flushCount + (isByMaster ? "-" + master : ""));
+                group.append(
+                        group.now(),
+                        "",
+                        Cause.FLUSHED,
+                        "",
+                        "ECHO",
+                        "flush-" + flushCount + (isByMaster ? "-" + master : ""));
                 group.deleteAll(Cause.FLUSHED);
             }
         }
@@ -265,8 +310,9 @@ final class SimCluster implements FeedSource {
             }
             part.finish();
             if (group.first != null) {
+                List<String> included = group.prepared == null ? List.of() : List.of(group.prepared.transaction);
                 positions.add(new FeedPosition(
-                        group.namespace, group.stream(), group.last().toString(), group.now(), List.of()));
+                        group.namespace, group.stream(), group.last().toString(), group.now(), included));
             }
         }
         return positions;
@@ -280,7 +326,7 @@ final class SimCluster implements FeedSource {
                         group.stream(),
                         String.valueOf(group.first),
                         group.last().toString(),
-                        group.now() - 1,
+                        (group.prepared == null ? group.now() : group.prepared.change.millis) - 1,
                         group.now()))
                 .toList();
     }

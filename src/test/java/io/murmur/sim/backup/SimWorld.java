@@ -86,6 +86,9 @@ final class SimWorld implements AutoCloseable {
             if (hasWrites && random.nextInt(WRITE_INTERVAL_MILLIS) < step) {
                 IntStream.range(0, 4).forEach(_ -> cluster().write());
             }
+            if (random.nextInt(8) == 0) {
+                cluster().commitAll();
+            }
             for (Job job : List.copyOf(jobs)) {
                 if (job.dueMillis <= millis) {
                     jobs.remove(job);
