@@ -39,6 +39,12 @@ public record FeedSegment(
         CHAIN
     }
 
+    /// Two busy weeks have a quarter of a million files, whose names share these parts.
+    public FeedSegment {
+        clusterId = clusterId.intern();
+        series = series.intern();
+    }
+
     static final Comparator<FeedSegment> ORDER = Comparator.comparingLong(FeedSegment::sinceMillis)
             .thenComparingLong(FeedSegment::readMillis)
             .thenComparingLong(FeedSegment::completeMillis)

@@ -37,6 +37,7 @@ public final class Timeline {
     private final List<FeedSegment> segments;
     private final Map<String, List<Integer>> indexesByFrom = new HashMap<>();
     private @Nullable List<Route> routes;
+    private @Nullable List<Period> periods;
 
     Timeline(String namespace, List<Manifest> backups, Collection<FeedSegment> segments, Safeguards safeguards) {
         this.namespace = namespace;
@@ -79,7 +80,11 @@ public final class Timeline {
 
     /// Returns the periods that can be restored, oldest first.
     public List<Period> periods() {
-        return Period.union(routes().stream().map(Route::period).toList());
+        if (periods == null) {
+            periods = List.copyOf(
+                    Period.union(routes().stream().map(Route::period).toList()));
+        }
+        return periods;
     }
 
     /// Returns the longest routes, oldest first. A backup within the period of an earlier one begins none of them.

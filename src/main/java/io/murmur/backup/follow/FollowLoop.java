@@ -14,7 +14,7 @@ public record FollowLoop(FeedFollower follower, FollowedCluster cluster, Consume
     /// The interval of rounds that copy at least [#BUSY_BYTES_PER_SECOND]. Their files are large enough anyway.
     private static final long BUSY_ROUND_MILLIS = 1_000;
 
-    private static final long BUSY_BYTES_PER_SECOND = 256 << 10;
+    private static final long BUSY_BYTES_PER_SECOND = 2 << 20;
     private static final long POLL_MILLIS = 10;
 
     /// How long the first moment may fail to become restorable, while no backup or survey is running.

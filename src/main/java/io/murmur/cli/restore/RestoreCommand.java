@@ -19,6 +19,7 @@ import io.murmur.tool.NodeClient;
 import java.io.IOException;
 import java.io.PrintWriter;
 import java.io.UncheckedIOException;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -129,10 +130,15 @@ public final class RestoreCommand implements Callable<Integer> {
             SelectedKeys keys = moment == null
                     ? source.selectBackup(into, clusterId)
                     : source.selectMoment(into, clusterId, moment, Objects.requireNonNull(scratch));
-            new Restore(keys, into, settings, out, progress)
-                    .run(
-                            clusterId.equals(keys.point().backup().clusterId()),
-                            scratch != null && options.isExact() ? new SurplusKeys(keys, into, scratch) : null);
+            try {
+                new Restore(keys, into, settings, out, progress)
+                        .run(
+                                clusterId.equals(keys.point().backup().clusterId()),
+                                scratch != null && options.isExact() ? new SurplusKeys(keys, into, scratch) : null);
+            } catch (DamagedFile damaged) {
+                archive.notes().noteDamage(List.of(damaged.name()), false);
+                throw damaged;
+            }
             return ExitCode.OK;
         } catch (UncheckedIOException failure) {
             throw scratchOptions.explain(failure.getCause());
