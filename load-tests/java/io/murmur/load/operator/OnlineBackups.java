@@ -2,10 +2,12 @@ package io.murmur.load.operator;
 
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Folders;
+import io.murmur.load.scene.Commands;
 import io.murmur.load.target.Caller;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Site;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -132,7 +134,8 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
     }
 
     /// Switches change feeds on, kills a node and the follower of a continuous backup, and restores a later moment.
-    /// The feeds stay on for the following steps.
+    /// Before the restore, it deletes a file of changes, lets the follower repair that, prunes, and rehearses. The
+    /// feeds stay on for the following steps.
     void followAndRestoreMoment(RandomGenerator random) throws IOException {
         for (Kind kind : WITH_FEED) {
             if (cluster.questions()
@@ -163,14 +166,41 @@ record OnlineBackups(Cluster cluster, Ledgers ledgers, Writers writers, Inspecti
         Ledgers.Moment followed = ledgers.now();
         writers.use(List.of());
         long millis = awaitCompleteMoment(nodes.getFirst());
+        deleteNewestChanges();
         cluster.retryUntilSuccess(nodes.getFirst(), withTarget("backup", "follow", "--once"));
+        runWithoutCluster("backup", "prune", "--keep=1");
+        runWithoutCluster("backup", "verify", "--rehearse");
+        String moment = random.nextBoolean() ? "latest" : Long.toString(millis);
         inNewCluster(
                 1,
                 "",
                 began,
                 followed,
-                questions -> restore(questions, withTarget("restore", "--at=" + millis, "--from")));
+                questions -> restore(questions, withTarget("restore", "--at=" + moment, "--from")));
         writers.use(Kind.all());
+    }
+
+    /// Does nothing if the target is not the drill's own directory.
+    private void deleteNewestChanges() throws IOException {
+        if (target.isEmpty()) {
+            try (Stream<Path> files = Files.walk(directory("online-backups").resolve("changes"))) {
+                Path newest = files.filter(Files::isRegularFile)
+                        .max(Comparator.comparingLong(file -> file.toFile().lastModified()))
+                        .orElseThrow();
+                cluster.say("rm " + newest.getFileName());
+                Files.delete(newest);
+            }
+        }
+    }
+
+    private void runWithoutCluster(String... words) throws IOException {
+        Commands.Ended ended = Commands.run(
+                Stream.concat(Stream.of(cluster.questions().program().toString()), Stream.of(withTarget(words)))
+                        .toList());
+        if (ended.exit() != 0) {
+            throw new IOException(String.join(" ", words) + " ended with " + ended.exit() + ": " + ended.output());
+        }
+        cluster.say(ended.output());
     }
 
     /// Returns the present time of the feeds, once all of them are complete up to it.
