@@ -22,7 +22,7 @@ import java.util.TreeMap;
 final class RouteReader {
 
     interface Visitor {
-        /// @param cut where the backup has cut the entry's stream
+        /// Receives an entry, with the place at which the backup has cut its stream.
         void visit(FeedPosition cut, EntryPosition id, FeedEntry entry) throws CommandFailed;
     }
 

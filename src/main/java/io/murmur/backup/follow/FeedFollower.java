@@ -38,6 +38,8 @@ import org.jspecify.annotations.Nullable;
 /// - A *backup* is made if they do not, or if the cluster has other namespaces than the newest backup.
 public final class FeedFollower {
 
+    /// How a follower writes its target.
+    ///
     /// @param mode what to do if the target has been emptied
     /// @param segmentBytes the size of entries above which a file ends
     public record Settings(Archive.Mode mode, long segmentBytes) {

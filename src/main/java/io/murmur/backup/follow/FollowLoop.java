@@ -71,11 +71,10 @@ public record FollowLoop(FeedFollower follower, FollowedCluster cluster, Consume
                 intervalMillis = isBusy ? BUSY_ROUND_MILLIS : ROUND_MILLIS;
                 refusedSinceMillis = Long.MAX_VALUE;
             } catch (IOException | CommandFailed failure) {
-                if (failure instanceof CommandFailed refusal && refusal.isLoginRefused()) {
-                    refusedSinceMillis = Math.min(refusedSinceMillis, startMillis);
-                    if (startMillis - refusedSinceMillis >= LOGIN_REFUSED_MILLIS_MAX) {
-                        throw refusal;
-                    }
+                boolean isRefused = failure instanceof CommandFailed refusal && refusal.isLoginRefused();
+                refusedSinceMillis = isRefused ? Math.min(refusedSinceMillis, startMillis) : refusedSinceMillis;
+                if (isRefused && startMillis - refusedSinceMillis >= LOGIN_REFUSED_MILLIS_MAX) {
+                    throw (CommandFailed) failure;
                 }
                 out.accept("The backup is falling behind, and tries again: " + failure.getMessage());
                 cluster.disconnect();

@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.Locale;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
@@ -145,7 +146,7 @@ record BackupActions(CommandLine command) {
         } catch (MissingArchive | DamagedFile unusable) {
             throw new CommandFailed(ExitCode.REFUSED, String.valueOf(unusable.getMessage()));
         } catch (UncheckedIOException failure) {
-            throw scratchOptions.explain(failure.getCause());
+            throw scratchOptions.explain(Objects.requireNonNull(failure.getCause()));
         } catch (IOException failure) {
             throw scratchOptions.explain(failure);
         }

@@ -141,7 +141,7 @@ public final class RestoreCommand implements Callable<Integer> {
             }
             return ExitCode.OK;
         } catch (UncheckedIOException failure) {
-            throw scratchOptions.explain(failure.getCause());
+            throw scratchOptions.explain(Objects.requireNonNull(failure.getCause()));
         } catch (DamagedFile damaged) {
             throw new CommandFailed(ExitCode.REFUSED, damaged.getMessage() + "; choose another backup with --backup");
         } catch (IOException failure) {
