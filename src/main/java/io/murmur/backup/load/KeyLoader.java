@@ -69,9 +69,12 @@ public final class KeyLoader implements AutoCloseable {
     /// once.
     private final Batch raftBatch = new Batch(64, 512, 8);
 
-    /// The pending batch for all other namespaces. Their protocols execute only one `RESTORE` at a time per
-    /// connection, so they need small batches and many connections.
-    private final Batch nonRaftBatch = new Batch(32, 32, 128);
+    /// The pending batch for leaderless namespaces. The commands of a pipeline share their messages and disk writes.
+    private final Batch leaderlessBatch = new Batch(Integer.getInteger("kmin", 128), Integer.getInteger("kmax", 256), Integer.getInteger("kc", 8));
+
+    /// The pending batch for `paxos` namespaces, and for the leaderless ones of earlier releases. They execute only one
+    /// `RESTORE` at a time per connection, so they need small batches and many connections.
+    private final Batch serialBatch = new Batch(32, 32, 128);
 
     private final TargetCluster cluster;
     private final BatchWriter writer;
@@ -120,7 +123,7 @@ public final class KeyLoader implements AutoCloseable {
     /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public void add(DumpedKey key) throws CommandFailed, InterruptedException {
         if (key.key().database() < cluster.databases()) {
-            Batch batch = cluster.namespaceOf(key.key()).isRaft() ? raftBatch : nonRaftBatch;
+            Batch batch = batchFor(cluster.namespaceOf(key.key()));
             evictableCount += cluster.mayEvict(key) && !Payloads.hasExpired(key) ? 1 : 0;
             if (batch.add(key)) {
                 dispatch(batch);
@@ -130,6 +133,12 @@ public final class KeyLoader implements AutoCloseable {
         } else {
             counter.refused(key, "its database is switched off; run murmur databases --on");
         }
+    }
+
+    private Batch batchFor(TargetNamespace namespace) {
+        return namespace.isRaft()
+                ? raftBatch
+                : namespace.isLeaderless() && cluster.hasPipelinedRestore() ? leaderlessBatch : serialBatch;
     }
 
     private void dispatch(Batch batch) throws CommandFailed, InterruptedException {
@@ -208,7 +217,8 @@ public final class KeyLoader implements AutoCloseable {
     /// @throws CommandFailed if loading cannot continue. See [TargetSession] for the causes.
     public LoadResult finish() throws CommandFailed, InterruptedException {
         dispatch(raftBatch);
-        dispatch(nonRaftBatch);
+        dispatch(leaderlessBatch);
+        dispatch(serialBatch);
         // All permits are available only when no batch is in flight, so this waits for every batch.
         availableBytes.acquire(BYTES_IN_FLIGHT_MAX);
         availableBytes.release(BYTES_IN_FLIGHT_MAX);

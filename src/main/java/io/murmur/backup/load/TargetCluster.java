@@ -45,6 +45,7 @@ public final class TargetCluster {
     private final int valueBytesMax;
     private final boolean hasStaleReads;
     private final boolean hasLeaderlessCommands;
+    private final boolean hasPipelinedRestore;
 
     private TargetCluster(
             Address firstAddress,
@@ -65,6 +66,7 @@ public final class TargetCluster {
         this.hasLeaderlessCommands = Resp.elements(Resp.field(topology, "features")).stream()
                 .map(Resp::text)
                 .anyMatch("leaderless-commands"::equals);
+        this.hasPipelinedRestore = Resp.number(Resp.field(topology, "pipelined-restore"), 0) == 1;
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
@@ -248,6 +250,12 @@ public final class TargetCluster {
     /// Returns the size of the largest command argument that the cluster accepts.
     public int valueBytesMax() {
         return valueBytesMax;
+    }
+
+    /// Returns whether the first node overlaps the leaderless `RESTORE` commands of one connection. Nodes before 0.8
+    /// execute one at a time.
+    boolean hasPipelinedRestore() {
+        return hasPipelinedRestore;
     }
 
     /// Returns whether all members run a version that has leaderless lists and expiring fields.

@@ -56,7 +56,8 @@ final class TopologyCommand {
                 Reply.bulk("nodes"), listOf(members, TopologyCommand::member),
                 Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
                 Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace),
-                Reply.bulk("round-trip-micros"), roundTripsFrom(members.get(selfIndex)));
+                Reply.bulk("round-trip-micros"), roundTripsFrom(members.get(selfIndex)),
+                Reply.bulk("pipelined-restore"), flag(true));
     }
 
     /// Returns the round trip time from this node to each member. The times of all pairs would make the reply grow

@@ -51,6 +51,10 @@ public interface Call {
     /// @param onDone receives the outcome on the event loop, never before this method returns
     void submit(ClientOperation operation, Consumer<Outcome> onDone);
 
+    /// Like [#submit], for a step that a further step on the same key may follow. The operation runs alone on its key,
+    /// even if it is a read. An operation on that key that `onDone` submits precedes those of later commands.
+    void submitStep(ClientOperation.OfKey operation, Consumer<Outcome> onDone);
+
     /// Continues the command when work on another thread completes, without blocking. If the work fails, its
     /// exception becomes the error reply, just like an exception from the handler.
     ///

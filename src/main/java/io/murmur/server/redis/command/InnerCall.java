@@ -47,6 +47,11 @@ public record InnerCall(
     }
 
     @Override
+    public void submitStep(ClientOperation.OfKey operation, Consumer<Outcome> onDone) {
+        outer.submitStep(operation, onDone);
+    }
+
+    @Override
     public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
         outer.await(work, onDone);
     }

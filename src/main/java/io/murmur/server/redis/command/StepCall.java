@@ -60,6 +60,11 @@ public record StepCall(Call exec, Request request, long heldBytes, Consumer<Repl
     }
 
     @Override
+    public void submitStep(ClientOperation.OfKey operation, Consumer<Outcome> onDone) {
+        exec.submitStep(operation, outcome -> run(() -> onDone.accept(outcome)));
+    }
+
+    @Override
     public <T extends @Nullable Object> void await(CompletionStage<T> work, Consumer<T> onDone) {
         exec.await(work, result -> run(() -> onDone.accept(result)));
     }

@@ -30,6 +30,7 @@ import io.netty.channel.ChannelHandlerContext;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +96,9 @@ final class Connection implements Subscriber.Outlet {
     /// The operation that [#admit] is submitting at the moment. If it starts before that method returns, it did not
     /// have to wait.
     private @Nullable PendingOperation operationBeingAdmitted;
+    /// The step whose outcome is being delivered. It still holds its key.
+    private @Nullable PendingOperation endingStep;
+
     private Phase phase = Phase.OPEN;
     private boolean clientHasClosed;
 
@@ -245,7 +249,9 @@ final class Connection implements Subscriber.Outlet {
     /// within the connection's hard limit, except for one key that exceeds it alone. All commands together may
     /// exceed that limit only if the shared budget has capacity.
     private void deliver(PendingOperation operation, Outcome outcome) {
-        keyOrder.onFinished(operation);
+        if (!operation.isStep()) {
+            keyOrder.onFinished(operation);
+        }
         long weight = OutcomeWeight.of(outcome);
         // Rises at once to a larger outcome, and decays by a sixteenth with each smaller one.
         expectedOutcomeBytes = Math.max(weight, expectedOutcomeBytes - expectedOutcomeBytes / 16);
@@ -283,7 +289,12 @@ final class Connection implements Subscriber.Outlet {
         Outcome delivered = fitsInMemory ? outcome : new Outcome.Failed(Failure.OVERLOADED);
         recordDelivery(operation, System.nanoTime());
         boolean wasAnswered = operation.command().reply() != null;
+        endingStep = operation.isStep() ? operation : null;
         operation.command().run(() -> operation.deliver(delivered));
+        endingStep = null;
+        if (operation.isStep()) {
+            keyOrder.onFinished(operation);
+        }
         if (!wasAnswered) {
             recordLatency(operation.command());
         }
@@ -446,7 +457,7 @@ final class Connection implements Subscriber.Outlet {
     }
 
     /// Queues a leaderless operation of a command. [KeyOrder] decides when it starts.
-    void admit(PendingCommand command, ClientOperation operation, Consumer<Outcome> onDone) {
+    void admit(PendingCommand command, ClientOperation operation, boolean isStep, Consumer<Outcome> onDone) {
         Reader reader = session.reader();
         if (reader != null && operation instanceof ClientOperation.Put put) {
             reader.beginWrite(LeaderlessChanges.writerOf(put.operation()));
@@ -455,6 +466,13 @@ final class Connection implements Subscriber.Outlet {
         }
         PendingOperation pending = new PendingOperation(command, operation, onDone, completions);
         hasHadOperations = true;
+        if (isStep) {
+            pending.markAsStep();
+        }
+        if (endingStep != null && endingStep.command() == command && Objects.equals(endingStep.key(), pending.key())) {
+            keyOrder.waitingFor(endingStep).addFirst(pending);
+            return;
+        }
         operationBeingAdmitted = pending;
         keyOrder.admit(pending);
         operationBeingAdmitted = null;

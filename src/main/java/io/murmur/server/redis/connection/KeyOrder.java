@@ -137,7 +137,7 @@ final class KeyOrder<T extends KeyOrder.Operation> {
     }
 
     /// Returns the operations that wait for a write in flight, oldest first. The caller may remove the first ones to
-    /// execute them with that write, and may put them back until it calls [#onFinished].
+    /// execute them with that write, and may put operations in front until it calls [#onFinished].
     Deque<T> waitingFor(T write) {
         Key key = write.key();
         KeyQueue<T> queue = key == null ? null : queues.get(key);

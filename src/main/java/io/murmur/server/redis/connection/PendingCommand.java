@@ -341,12 +341,21 @@ final class PendingCommand implements Call {
 
     @Override
     public void submit(ClientOperation operation, Consumer<Outcome> onDone) {
+        admit(operation, false, onDone);
+    }
+
+    @Override
+    public void submitStep(ClientOperation.OfKey operation, Consumer<Outcome> onDone) {
+        admit(operation, true, onDone);
+    }
+
+    private void admit(ClientOperation operation, boolean isStep, Consumer<Outcome> onDone) {
         if (operation instanceof ClientOperation.OfKey write
                 && (write instanceof ClientOperation.Put || (write.isWrite() && isOneOf(COPY_COMMANDS)))) {
             firstWrittenKey = firstWrittenKey == null ? write.key() : firstWrittenKey;
             lastWrittenKey = write.key();
         }
-        connection.admit(this, operation, onDone);
+        connection.admit(this, operation, isStep, onDone);
     }
 
     @Override

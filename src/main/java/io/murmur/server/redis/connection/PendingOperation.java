@@ -30,6 +30,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
     private final @Nullable LatencyChain previousLatencies;
     private boolean wasQueued = true;
     private boolean mustGoAlone;
+    private boolean isStep;
     /// The writes that this operation replaces, or null if it belongs to its command alone.
     private @Nullable WriteRun run;
 
@@ -68,6 +69,16 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         return isWrite() && !mustGoAlone;
     }
 
+    /// Makes this operation keep its key until its outcome is delivered; see [PendingCommand#submitStep].
+    void markAsStep() {
+        isStep = true;
+        mustGoAlone = true;
+    }
+
+    boolean isStep() {
+        return isStep;
+    }
+
     void excludeFromRuns() {
         mustGoAlone = true;
     }
@@ -104,9 +115,10 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
         return operation instanceof ClientOperation.OfKey keyOperation ? keyOperation.key() : null;
     }
 
+    /// A step that reads counts as a write, because its command may write next.
     @Override
     public boolean isWrite() {
-        return operation.isWrite();
+        return isStep || operation.isWrite();
     }
 
     @Override
@@ -123,7 +135,7 @@ final class PendingOperation implements OutcomeReceiver, KeyOrder.Operation {
                     .forEach(write -> write.command.publishKeyEvents((ClientOperation.Put) write.operation, written));
         } else if (operation instanceof ClientOperation.Put put && result instanceof Outcome.Written written) {
             command.publishKeyEvents(put, written);
-        } else if (result instanceof Outcome.Executed executed && isWrite()) {
+        } else if (result instanceof Outcome.Executed executed && operation.isWrite()) {
             command.publishNotices(executed);
         }
         outcomeBytes = OutcomeWeight.of(result);

@@ -62,7 +62,8 @@ final class TopologyCommandTest {
                 {name: bank, protocol: raft, together: 0, commit: two-phase, conflict: siblings, \
                 leaders: [1, 2, -1], voters: [], stale-reads: 0}, \
                 {name: jobs, protocol: raft, together: 1, commit: off, conflict: siblings, \
-                leaders: [2], voters: [2, 1, 0], stale-reads: 0}], round-trip-micros: [-1, 0, 11000]}\
+                leaders: [2], voters: [2, 1, 0], stale-reads: 0}], round-trip-micros: [-1, 0, 11000], \
+                pipelined-restore: 1}\
                 """, new ReplyReader(new ByteArrayInputStream(encoded)).read().replace("\"", ""));
     }
 }

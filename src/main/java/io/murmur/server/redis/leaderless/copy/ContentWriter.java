@@ -77,7 +77,7 @@ final class ContentWriter {
             onAllowed.run();
             return;
         }
-        call.submit(new ClientOperation.Get(key, 0), outcome -> {
+        call.submitStep(new ClientOperation.Get(key, 0), outcome -> {
             if (outcome instanceof Outcome.Read(var object) && dependencies.typeOf(key, object) == null) {
                 past = object.past();
                 onAllowed.run();
@@ -91,7 +91,7 @@ final class ContentWriter {
     void writePage(@Nullable KeyContent page, boolean isLast, Runnable onDone) {
         boolean _ = call.renewTimeout();
         Value program = new ContentWrite(page, progress, isLast, past != null).toProgram();
-        call.submit(
+        call.submitStep(
                 new ClientOperation.Execute(
                         List.of(key), program, dependencies.operationIds().next()),
                 outcome -> {
@@ -172,7 +172,7 @@ final class ContentWriter {
         // Only a write that replaces the whole value takes a causal context. Writes of elements and of expiry times
         // determine their own context.
         boolean replacesValue = step instanceof Mutation.Set || step instanceof WriteContent;
-        call.submit(
+        call.submitStep(
                 dependencies.newWrite(key, step, replacesValue ? past : null),
                 outcome -> onStepFinished(step, outcome, onDone));
     }

@@ -37,8 +37,8 @@ public final class CopyCommands {
                 .serveExclusively("RENAME", this::rename)
                 .serveExclusively("MOVE", this::move)
                 .serve("DUMP", dumpCommands::dump)
-                .serveExclusively("RESTORE", dumpCommands::restore)
-                .serveExclusively("RESTORE-ASKING", dumpCommands::restore);
+                .serve("RESTORE", dumpCommands::restore, DumpCommands::isLarge)
+                .serve("RESTORE-ASKING", dumpCommands::restore, DumpCommands::isLarge);
     }
 
     private void copy(Call call) {

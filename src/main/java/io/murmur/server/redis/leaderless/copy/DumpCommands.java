@@ -1,9 +1,11 @@
 package io.murmur.server.redis.leaderless.copy;
 
+import io.murmur.bytes.MalformedBytes;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpLimits;
 import io.murmur.encoding.rdb.DumpReader;
 import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.encoding.rdb.StreamContent;
 import io.murmur.engine.keys.RestoreOptions;
 import io.murmur.leaderless.execution.ContentPage;
 import io.murmur.leaderless.execution.KeyContent;
@@ -17,6 +19,7 @@ import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.CommandError;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.resp.Request;
@@ -26,14 +29,23 @@ import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.ContextToken;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
+import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 
 /// Implements `DUMP` and `RESTORE` for leaderless (`active` and `passive`) keys. Both use the serialization format of
 /// Redis.
+///
+/// The `RESTORE` commands of a pipeline overlap, so that their reads and writes form runs. Each keeps its key from its
+/// first step to its last.
 final class DumpCommands {
 
     private static final int OPTION_INDEX = 4;
+    private static final int OVERLAPPING_BYTES_MAX = 64 << 10;
+
+    /// The memory of a decoded element without its bytes.
+    private static final int ELEMENT_BYTES = 128;
+
     private static final RestoreOptions MERGE_OPTIONS = new RestoreOptions(true, true, false);
 
     private static final Reply KEY_EXISTS = new Reply.Failure("BUSYKEY", "Target key name already exists.");
@@ -59,6 +71,11 @@ final class DumpCommands {
                 : whole == null ? Replies.NULL : Reply.bulk(DumpWriter.write(whole.content()));
     }
 
+    /// Returns whether a `RESTORE` must run alone, because its decoded value may take much memory.
+    static boolean isLarge(Request request) {
+        return request.weight() > OVERLAPPING_BYTES_MAX;
+    }
+
     void restore(Call call) {
         Key key = dependencies.arguments().key(call, 1);
         if (isMergeOfItems(call.request())) {
@@ -71,8 +88,48 @@ final class DumpCommands {
         RestoreOptions options =
                 isMerge(call.request(), "MERGE", 0) ? MERGE_OPTIONS : RestoreOptions.parse(call.request());
         var writer = new ContentWriter(call, dependencies, key, KEY_EXISTS);
-        // As in Redis, an existing key is reported before a wrong time or payload.
-        writer.checkTarget(options.replaces(), () -> restore(call, key, options, writer));
+        KeyContent restored;
+        try {
+            restored = decode(call.request(), options);
+        } catch (CommandError | MalformedBytes invalid) {
+            // As in Redis, an existing key is reported before a wrong time or payload.
+            writer.checkTarget(options.replaces(), () -> {
+                throw invalid;
+            });
+            return;
+        }
+        if (!isLarge(call.request())) {
+            // A value can be far larger than its payload. The connection must count it before it reads more commands.
+            call.setRetainedBytes(memoryBytesOf(restored.content()));
+        }
+        writer.checkTarget(options.replaces(), () -> restore(call, key, restored, options.replaces(), writer));
+    }
+
+    private KeyContent decode(Request request, RestoreOptions options) {
+        long expiry = options.expiryOf(request, dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
+        Content content = DumpReader.read(request.bytesAt(3), limits);
+        return new KeyContent(
+                content instanceof Content.ExpiringHash hash
+                        ? hash.withoutExpired(dependencies.expiryOptions().now())
+                        : content,
+                expiry);
+    }
+
+    private static long memoryBytesOf(Content content) {
+        return switch (content) {
+            case Content.Text(var value) -> value.length();
+            case Content.Items(var items) -> memoryBytesOf(items);
+            case Content.Elements(_, var entries) -> memoryBytesOf(entries.keySet()) + memoryBytesOf(entries.values());
+            case Content.ExpiringHash(var entries, _) ->
+                2 * memoryBytesOf(entries.keySet()) + memoryBytesOf(entries.values());
+            case StreamContent _, Content.Unsupported _ -> 0;
+        };
+    }
+
+    private static long memoryBytesOf(Collection<Value> values) {
+        return values.stream()
+                .mapToLong(value -> ELEMENT_BYTES + value.length())
+                .sum();
     }
 
     private boolean isMergeOfItems(Request request) {
@@ -114,13 +171,8 @@ final class DumpCommands {
                 && dependencies.expiryOptions().cluster().hasContentWrites();
     }
 
-    private void restore(Call call, Key key, RestoreOptions options, ContentWriter writer) {
-        long expiry =
-                options.expiryOf(call.request(), dependencies.expiryOptions().relativeBaseMillis(), Lifetime.PLAIN);
-        Content content = DumpReader.read(call.request().bytesAt(3), limits);
-        if (content instanceof Content.ExpiringHash hash) {
-            content = hash.withoutExpired(dependencies.expiryOptions().now());
-        }
+    private void restore(Call call, Key key, KeyContent restored, boolean replaces, ContentWriter writer) {
+        Content content = restored.content();
         // The payload is valid, but has a type that leaderless keys cannot hold.
         if (content instanceof Content.Unsupported(var description)) {
             call.answer(new Reply.Failure(
@@ -130,9 +182,9 @@ final class DumpCommands {
                             + " cannot store; see src/docs/reference/commands.md for the reason."
                             + " Nothing was written."));
         } else if (isMerge(call.request(), "MERGE", 0)) {
-            merge(call, key, content, expiry);
+            merge(call, key, content, restored.expiry());
         } else {
-            write(call, key, new KeyContent(content, expiry), options.replaces(), writer);
+            write(call, key, restored, replaces, writer);
         }
     }
 
