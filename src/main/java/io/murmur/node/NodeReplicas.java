@@ -143,11 +143,14 @@ final class NodeReplicas {
                 actors::stopOldCopy);
     }
 
+    static RepairLimit repairLimit(NodeSettings settings) {
+        return RepairLimit.forMessages(
+                settings.transfer().forHeap(Runtime.getRuntime().maxMemory()).oversizedBytesMax());
+    }
+
     private ReplicaDependencies replicaDependencies() {
         DataDirectory dataDirectory = context.dataDirectory();
-        var transfer = settings.transfer().forHeap(Runtime.getRuntime().maxMemory());
-        var repairLimit = RepairLimit.forMessages(transfer.oversizedBytesMax());
-        var decider = new LaneDecider(known, settings.replica().with(repairLimit), Safeguards.ALL);
+        var decider = new LaneDecider(known, settings.replica().with(repairLimit(settings)), Safeguards.ALL);
         var gate = new ReplicaGate(
                 dataDirectory::hasSpace,
                 () -> dataDirectory.freeSpace() != FreeSpace.NONE,

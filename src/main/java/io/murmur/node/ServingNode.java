@@ -24,11 +24,13 @@ import io.murmur.membership.view.SlotOrder;
 import io.murmur.messaging.hosting.BrokerHost;
 import io.murmur.metrics.MeasuredCommands;
 import io.murmur.protection.SharedUsers;
+import io.murmur.replication.ConsensusGroups;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.replication.ServiceCheck;
 import io.murmur.replication.linked.LinkHost;
 import io.murmur.report.MembersReport;
 import io.murmur.report.NodeTopology;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.RecoveryService;
 import io.murmur.server.redis.RedisServer;
@@ -242,6 +244,7 @@ final class ServingNode implements AutoCloseable {
         return RedisServer.bind(
                 settings.redis(),
                 new RedisServer.Services(
+                        writeLimits(),
                         replicas.operations(),
                         clients,
                         topology,
@@ -263,6 +266,14 @@ final class ServingNode implements AutoCloseable {
                         consensusServices(),
                         links),
                 new SecureRandom());
+    }
+
+    private WriteLimits writeLimits() {
+        return new WriteLimits(
+                settings.redis().requestBytesMax(),
+                settings.redis().arguments().consensusMax(),
+                ConsensusGroups.changeBytesMax(settings),
+                NodeReplicas.repairLimit(settings).bytesMax());
     }
 
     private RedisServer.RaftServices consensusServices() {

@@ -347,6 +347,11 @@ public final class ConsensusGroups implements AutoCloseable {
         return facts != null && (facts.flags().contains("write") || UNFLAGGED_WRITE_COMMANDS.contains(facts.name()));
     }
 
+    /// Returns the number of bytes that one command or transaction may change.
+    public static long changeBytesMax(NodeSettings settings) {
+        return Math.min(settings.transfer().messageBytesMax() - MESSAGE_OVERHEAD_BYTES, SEGMENT_BYTES / 2);
+    }
+
     private ShardSettings settingsOf(NodeSettings settings, DataDirectory data, ByteRate copyRate) {
         return new ShardSettings(
                 new RaftSettings(
@@ -364,7 +369,7 @@ public final class ConsensusGroups implements AutoCloseable {
                         PAUSE_MILLIS, TIMEOUT_MILLIS, settings.commands().millis(), Safeguards.ALL),
                 new LogSettings(SEGMENT_BYTES, 1, 1, data::hasSpaceFor, logFileExecutor, Safeguards.ALL),
                 settings.redis().valueBytesMax(),
-                Math.min(settings.transfer().messageBytesMax() - MESSAGE_OVERHEAD_BYTES, SEGMENT_BYTES / 2),
+                changeBytesMax(settings),
                 settings.commands().millis(),
                 CHECKPOINT_MILLIS,
                 Runtime.getRuntime().maxMemory() / DIRTY_HEAP_DIVISOR,

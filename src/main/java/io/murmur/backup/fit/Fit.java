@@ -1,7 +1,6 @@
 package io.murmur.backup.fit;
 
 import io.murmur.backup.load.Payloads;
-import io.murmur.backup.load.Pieces;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetCommand;
 import io.murmur.backup.load.TargetNamespace;
@@ -16,7 +15,6 @@ import io.murmur.resp.Reply;
 import io.murmur.server.http.status.Texts;
 import io.murmur.tool.CommandFailed;
 import java.util.ArrayList;
-import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -38,7 +36,7 @@ public final class Fit {
     /// The size of the largest reply of a `raft` namespace.
     private static final int REPLY_BYTES_MAX = 29 << 20;
 
-    private final PaxosSize paxosSize = new PaxosSize();
+    private final ValueLimits limits;
     private final TargetCluster cluster;
     private final TargetSession session;
     private final boolean allowsNamespaces;
@@ -47,6 +45,7 @@ public final class Fit {
 
     /// @param allowsNamespaces whether keys may go to namespaces other than the default namespace
     public Fit(TargetCluster cluster, TargetSession session, boolean allowsNamespaces) {
+        this.limits = new ValueLimits(cluster, session);
         this.cluster = cluster;
         this.session = session;
         this.allowsNamespaces = allowsNamespaces;
@@ -89,7 +88,9 @@ public final class Fit {
         } else if (namespace.isLeaderless()
                 && key.siblings().stream().anyMatch(sibling -> sibling.length() > cluster.valueBytesMax())) {
             return "a sibling that is larger than murmur.redis.value-bytes-max";
-        } else if (namespace.isRaft() && source.equals("raft") && key.payload().length() <= cluster.valueBytesMax()) {
+        } else if (namespace.isRaft()
+                && source.equals("raft")
+                && limits.isSmallPayload(key.payload().length())) {
             // Murmur does not compress payloads, so the payload length is enough to decide. The most common kind of
             // restore thus needs no decoding.
             return null;
@@ -151,8 +152,8 @@ public final class Fit {
         return stringsOf(content).mapToLong(Value::length).sum();
     }
 
-    private @Nullable String valueMisfitReason(
-            DumpedKey key, Content content, TargetNamespace namespace, String source) {
+    private @Nullable String valueMisfitReason(DumpedKey key, Content content, TargetNamespace namespace, String source)
+            throws CommandFailed, InterruptedException {
         if (namespace.isLeaderless()) {
             String unsupported = unsupportedIfLeaderless(content, source);
             if (unsupported != null) {
@@ -163,21 +164,7 @@ public final class Fit {
                         + describe(namespace) + " cannot hold until all members are upgraded";
             }
         }
-        if (content instanceof Content.Text && namespace.isRaft()) {
-            // The loader can write a large string to a `raft` namespace in several pieces.
-            return null;
-        }
-        IntSummaryStatistics sizes = stringsOf(content).mapToInt(Value::length).summaryStatistics();
-        if (sizes.getMax() > cluster.valueBytesMax()) {
-            return "a string or element that is larger than murmur.redis.value-bytes-max";
-        } else if (key.payload().length() > cluster.valueBytesMax()
-                && !Pieces.canBegin(content, namespace.isLeaderless(), cluster.valueBytesMax())) {
-            return "a value whose first part needs a larger murmur.redis.value-bytes-max";
-        }
-        // Only a `paxos` namespace also limits the size of the value as a whole.
-        return namespace.isLeaderless() || namespace.isRaft() || paxosSize.fits(key, sizes)
-                ? null
-                : "a value above 2 MiB with its overhead, which " + describe(namespace) + " cannot hold";
+        return limits.misfitReason(key, content);
     }
 
     private @Nullable String unsupportedIfLeaderless(Content content, String source) {
@@ -199,13 +186,19 @@ public final class Fit {
                 : null;
     }
 
-    private static Stream<Value> stringsOf(Content content) {
+    static Stream<Value> stringsOf(Content content) {
         return switch (content) {
             case Content.Text(var value) -> Stream.of(value);
             case Content.Items(var items) -> items.stream();
             case Content.Elements(_, var elements) -> stringsOf(elements);
             case Content.ExpiringHash(var elements, _) -> stringsOf(elements);
-            case StreamContent stream -> stream.entries().stream().flatMap(entry -> entry.fieldsAndValues().stream());
+            case StreamContent stream ->
+                Stream.concat(
+                        stream.entries().stream().flatMap(entry -> entry.fieldsAndValues().stream()),
+                        stream.groups().stream()
+                                .flatMap(group -> Stream.concat(
+                                        Stream.of(group.name()),
+                                        group.consumers().stream().map(StreamContent.Consumer::name))));
             case Content.Unsupported _ -> Stream.empty();
         };
     }
@@ -214,7 +207,7 @@ public final class Fit {
         return Stream.concat(elements.keySet().stream(), elements.values().stream());
     }
 
-    private static String describe(TargetNamespace namespace) {
+    static String describe(TargetNamespace namespace) {
         return "the " + namespace.protocol() + " namespace \"" + namespace.name() + "\"";
     }
 }

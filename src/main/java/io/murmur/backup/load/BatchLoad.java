@@ -257,22 +257,11 @@ final class BatchLoad {
         return reply instanceof Reply.Failure failure && failure.code().equals(code);
     }
 
-    /// Returns whether a rejected key may be accepted in several pieces. A node reports some size limits as a plain
-    /// `ERR`, so that code qualifies too. If the error had another cause, the first piece fails with it again.
+    /// Returns whether a rejected key may be accepted in several pieces. The limit of `paxos` applies to the whole key,
+    /// so pieces would only destroy the old value there.
     private boolean mayFitInPieces(DumpedKey key, Reply reply) {
-        return (hasCode(reply, "TOOLARGE") || hasCode(reply, "ERR"))
-                && (cluster.namespaceOf(key.key()).isRaft()
-                        || Payloads.isLargerThan(key.payload().bytes(), cluster.valueBytesMax())
-                        || hasTooManyElements(
-                                key, Payloads.decodeOrNull(key.payload().bytes())));
-    }
-
-    private boolean hasTooManyElements(DumpedKey key, @Nullable Content content) {
-        Content.Elements elements = Payloads.elementsOf(content);
-        int count = content instanceof Content.Items(var items)
-                ? items.size()
-                : elements == null ? 0 : elements.entries().size();
-        return isLeaderless(key) && count > TargetNamespace.LEADERLESS_ELEMENTS_MAX;
+        boolean isPaxos = !cluster.namespaceOf(key.key()).isRaft() && !isLeaderless(key);
+        return Pieces.mayBeTooLarge(reply) && !(isPaxos && hasCode(reply, "TOOLARGE"));
     }
 
     /// A `COPY` of more elements is not atomic, and would leave no [LoadingMark] if it were interrupted.
@@ -299,18 +288,24 @@ final class BatchLoad {
                 .raw(STAGING_SUFFIX.bytes())
                 .toByteArray();
         Key staging = Key.inDatabase(key.key().database(), name);
+        if (session.send(TargetCommand.forKey(staging, "EXISTS")) instanceof Reply.Failure) {
+            // The suffix makes the name too long.
+            return loadInPieces(key);
+        }
         TargetCommand discard = TargetCommand.forKey(staging, "DEL");
         Reply reply;
+        boolean isStaged;
         try {
             DumpedKey staged = new DumpedKey(staging, key.expiresAt(), key.payload());
             reply = loadInPieces(staged);
-            reply = reply instanceof Reply.Failure ? reply : copy(staged, key.key());
+            isStaged = !(reply instanceof Reply.Failure);
+            reply = isStaged ? copy(staged, key.key()) : reply;
         } catch (CommandFailed failed) {
             session.sendWithoutRetry(List.of(discard));
             throw failed;
         }
         session.send(discard);
-        return reply;
+        return isStaged && hasCode(reply, "TOOLARGE") ? loadInPieces(key) : reply;
     }
 
     /// Copies an assembled key. With small quorums, `COPY` may read a replica that lacks the last pieces.
@@ -390,35 +385,45 @@ final class BatchLoad {
         } catch (MalformedBytes malformed) {
             return Reply.error(String.valueOf(malformed.getMessage()));
         }
-        Pieces pieces = piecesOf(key, content);
-        Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(pieces.firstPiece())));
-        if (reply instanceof Reply.Failure) {
-            return reply;
+        var target = new ClusterKey(key);
+        Reply reply =
+                new Pieces(key.key(), content, cluster.namespaceOf(key.key()), cluster.valueBytesMax()).writeTo(target);
+        if (!(reply instanceof Reply.Failure)) {
+            return wasEvictedWhileLoading(key) ? discardEvicted(key) : setExpiry(key);
+        } else if (target.isCreated) {
+            // Delete the key, so that clients do not mistake the partial value for the complete one.
+            session.send(TargetCommand.forKey(key.key(), "DEL"));
         }
-        boolean isRaft = cluster.namespaceOf(key.key()).isRaft();
-        for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
-            reply = isRaft ? session.sendTransaction(piece) : sendEach(piece, isLeaderless(key));
-            // The piece has failed if any of its commands has failed.
-            reply = Resp.elements(reply).stream()
-                    .filter(Reply.Failure.class::isInstance)
-                    .findFirst()
-                    .orElse(reply);
-            if (reply instanceof Reply.Failure) {
-                // Delete the key, so that clients do not mistake the partial value for the complete one.
-                session.send(TargetCommand.forKey(key.key(), "DEL"));
-                return reply;
-            }
-        }
-        return wasEvictedWhileLoading(key) ? discardEvicted(key) : setExpiry(key);
+        return reply;
     }
 
-    private Pieces piecesOf(DumpedKey key, Content content) {
-        if (isLeaderless(key) && content instanceof Content.Items(var items)) {
-            return Pieces.ofLeaderlessList(key.key(), items);
+    /// Writes the pieces of a key to the cluster.
+    private final class ClusterKey implements PieceTarget {
+        private final DumpedKey key;
+        private boolean isCreated;
+
+        ClusterKey(DumpedKey key) {
+            this.key = key;
         }
-        return hasTooManyElements(key, content) || (isLeaderless(key) && content instanceof Content.ExpiringHash)
-                ? Pieces.ofMerged(key.key(), content, cluster.valueBytesMax())
-                : new Pieces(key.key(), content, cluster.valueBytesMax());
+
+        @Override
+        public Reply create(Content first) throws CommandFailed, InterruptedException {
+            Reply reply = restore(new DumpedKey(key.key(), loadingMarkOf(key), payloadOf(first)));
+            isCreated = !(reply instanceof Reply.Failure);
+            return reply;
+        }
+
+        /// A single command needs no transaction, which has a lower limit. The commands for leaderless keys are
+        /// idempotent, so they can simply be retried.
+        @Override
+        public Reply execute(List<TargetCommand> piece) throws CommandFailed, InterruptedException {
+            if (piece.size() > 1) {
+                return session.sendTransaction(piece);
+            }
+            Reply reply =
+                    isLeaderless(key) ? session.send(piece.getFirst()) : session.sendExactlyOnce(piece.getFirst());
+            return reply instanceof Reply.Failure ? reply : Reply.array(reply);
+        }
     }
 
     /// Returns whether a key was evicted between two of its pieces. The later pieces have then created it again, but
@@ -437,17 +442,6 @@ final class BatchLoad {
         return cluster.mayEvict(key)
                 ? Replies.OK
                 : new Reply.Failure("OOM", "the key was evicted while it was loaded in pieces; raise size-max");
-    }
-
-    /// Sends the commands of one piece in order. The commands for leaderless types are idempotent, so they can
-    /// simply be retried. All others use `KV.ONCE`.
-    private Reply sendEach(List<TargetCommand> commands, boolean isLeaderless)
-            throws CommandFailed, InterruptedException {
-        List<Reply> replies = new ArrayList<>();
-        for (TargetCommand command : commands) {
-            replies.add(isLeaderless ? session.send(command) : session.sendExactlyOnce(command));
-        }
-        return new Reply.Array(replies);
     }
 
     /// Counts a key as loaded or rejected. A key that already exists is set aside for [#compareExisting].

@@ -178,8 +178,10 @@ public record ExistingKeys(TargetCluster cluster, TargetSession session) {
             return false;
         }
         LargeValues stored = new LargeValues(session);
-        Content unfilled = Pieces.unfilled(content);
-        return stored.holdsOnlyPartsOf(key.key(), content)
-                || (unfilled != null && stored.holdsOnlyPartsOf(key.key(), unfilled));
+        if (stored.holdsOnlyPartsOf(key.key(), content)) {
+            return true;
+        }
+        Content withPlaceholders = Pieces.withPlaceholders(content);
+        return withPlaceholders != null && stored.holdsOnlyPartsOf(key.key(), withPlaceholders);
     }
 }

@@ -70,7 +70,7 @@ public final class KeyLoader implements AutoCloseable {
     private final Batch raftBatch = new Batch(64, 512, 8);
 
     /// The pending batch for leaderless namespaces. The commands of a pipeline share their messages and disk writes.
-    private final Batch leaderlessBatch = new Batch(Integer.getInteger("kmin", 128), Integer.getInteger("kmax", 256), Integer.getInteger("kc", 8));
+    private final Batch leaderlessBatch = new Batch(128, 256, 8);
 
     /// The pending batch for `paxos` namespaces, and for the leaderless ones of earlier releases. They execute only one
     /// `RESTORE` at a time per connection, so they need small batches and many connections.

@@ -84,7 +84,7 @@ public record LargeValues(TargetSession session) {
                         (_, page) -> TargetCommand.forKey(
                                 key,
                                 "XRANGE",
-                                Pieces.formatStreamId(page.getFirst().id()),
+                                StreamPieces.format(page.getFirst().id()),
                                 "+",
                                 "COUNT",
                                 page.size()),
@@ -126,9 +126,16 @@ public record LargeValues(TargetSession session) {
     /// Compares a string page by page, and returns the total length of the leading pages that match.
     private long countMatchingBytes(Key key, byte[] text) throws CommandFailed, InterruptedException {
         int offset = 0;
-        while (offset < text.length
-                && session.send(TargetCommand.forKey(key, "GETRANGE", offset, offset + PAGE_BYTES - 1))
-                        instanceof Reply.Bulk page) {
+        int pageBytes = PAGE_BYTES;
+        while (offset < text.length) {
+            Reply reply = session.send(TargetCommand.forKey(key, "GETRANGE", offset, offset + pageBytes - 1));
+            if (Pieces.mayBeTooLarge(reply) && pageBytes > 1) {
+                pageBytes /= 2;
+                continue;
+            }
+            if (!(reply instanceof Reply.Bulk page)) {
+                break;
+            }
             int length = page.bytes().length;
             if (length == 0
                     || !Arrays.equals(page.bytes(), 0, length, text, offset, Math.min(text.length, offset + length))) {
@@ -176,8 +183,13 @@ public record LargeValues(TargetSession session) {
             for (long bytes = 0; end < elements.size() && end - offset < PAGE_ELEMENTS && bytes < PAGE_BYTES; end++) {
                 bytes += sizeOf.applyAsInt(elements.get(end));
             }
+            Reply reply = session.send(query.apply(offset, elements.subList(offset, end)));
+            while (Pieces.mayBeTooLarge(reply) && end - offset > 1) {
+                end = offset + (end - offset) / 2;
+                reply = session.send(query.apply(offset, elements.subList(offset, end)));
+            }
             List<T> page = elements.subList(offset, end);
-            List<Reply> stored = Resp.elements(session.send(query.apply(offset, page)));
+            List<Reply> stored = Resp.elements(reply);
             matchCount += IntStream.range(0, stored.size())
                     .filter(i -> matches.test(page.get(i), stored.get(i)))
                     .count();
@@ -193,6 +205,6 @@ public record LargeValues(TargetSession session) {
         List<Reply> words = entry.fieldsAndValues().stream()
                 .<Reply>map(word -> Reply.bulk(word.bytes()))
                 .toList();
-        return stored.equals(Reply.array(Reply.bulk(Pieces.formatStreamId(entry.id())), new Reply.Array(words)));
+        return stored.equals(Reply.array(Reply.bulk(StreamPieces.format(entry.id())), new Reply.Array(words)));
     }
 }

@@ -11,7 +11,7 @@ import io.murmur.machine.Value;
 public final class LoadingMark {
 
     /// The *far* mark, which most keys get: a time in the year 8765.
-    private static final long FAR_MARK_MILLIS = 214_444_444_444_444L;
+    static final long FAR_MARK_MILLIS = 214_444_444_444_444L;
 
     /// The distance by which the *near* mark precedes the real expiry time. Only leaderless keys that expire get a
     /// near mark.
@@ -24,6 +24,7 @@ public final class LoadingMark {
     private static final long FAR_TOLERANCE_MILLIS = 86_400_000;
 
     /// The sibling that marks a key instead, if its values expire at different times. See [SiblingWriter].
+    /// It is also the element that creates a collection whose first element is too large. See [Pieces].
     static final Value PLACEHOLDER = Value.of("murmur restore is loading this key");
 
     static final Value PLACEHOLDER_PAYLOAD = Value.ofOwned(DumpWriter.write(new Content.Text(PLACEHOLDER)));

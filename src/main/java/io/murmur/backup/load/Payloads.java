@@ -68,11 +68,6 @@ public final class Payloads {
         }
     }
 
-    /// Returns whether the decompressed strings of a payload exceed the given size.
-    static boolean isLargerThan(byte[] payload, int bytes) {
-        return DumpReader.exceedsLimits(payload, new DumpLimits(bytes, LIMITS.elementsMax()));
-    }
-
     /// Returns false if the length of a payload shows that its strings do not exceed the given size.
     public static boolean mayUnpackBeyond(byte[] payload, int bytes) {
         return (long) payload.length * EXPANSION_MAX > bytes;

@@ -4,6 +4,7 @@ import io.murmur.capacity.Evictable;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.machine.Key;
 import io.murmur.resp.Reply;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.http.status.NodeStatus;
 import io.murmur.tool.Address;
 import io.murmur.tool.CommandFailed;
@@ -43,6 +44,7 @@ public final class TargetCluster {
     private final List<byte[]> prefixes;
     private final int databases;
     private final int valueBytesMax;
+    private final WriteLimits writeLimits;
     private final boolean hasStaleReads;
     private final boolean hasLeaderlessCommands;
     private final boolean hasPipelinedRestore;
@@ -67,6 +69,7 @@ public final class TargetCluster {
                 .map(Resp::text)
                 .anyMatch("leaderless-commands"::equals);
         this.hasPipelinedRestore = Resp.number(Resp.field(topology, "pipelined-restore"), 0) == 1;
+        this.writeLimits = parseLimits(Resp.field(topology, "write-limits"));
         this.prefixes = namespaces.stream()
                 .map(namespace -> (namespace.name() + ":").getBytes(StandardCharsets.UTF_8))
                 .toList();
@@ -124,6 +127,14 @@ public final class TargetCluster {
             }
         }
         return List.copyOf(addresses);
+    }
+
+    private static WriteLimits parseLimits(Reply fields) {
+        return new WriteLimits(
+                Resp.number(Resp.field(fields, "request-bytes"), WriteLimits.ASSUMED.requestBytes()),
+                Resp.number(Resp.field(fields, "arguments"), WriteLimits.ASSUMED.arguments()),
+                Resp.number(Resp.field(fields, "change-bytes"), WriteLimits.ASSUMED.changeBytes()),
+                Resp.number(Resp.field(fields, "passive-bytes"), WriteLimits.ASSUMED.passiveBytes()));
     }
 
     private static TargetNamespace parseNamespace(Reply fields) {
@@ -250,6 +261,10 @@ public final class TargetCluster {
     /// Returns the size of the largest command argument that the cluster accepts.
     public int valueBytesMax() {
         return valueBytesMax;
+    }
+
+    public WriteLimits writeLimits() {
+        return writeLimits;
     }
 
     /// Returns whether the first node overlaps the leaderless `RESTORE` commands of one connection. Nodes before 0.8

@@ -8,6 +8,7 @@ import io.murmur.machine.trace.Activity;
 import io.murmur.messaging.monitor.Monitors;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.admin.ScriptInfo;
 import io.murmur.server.redis.backup.BackupListener;
@@ -113,6 +114,7 @@ public final class RedisServer {
     /// @param raft null if the node cannot have `raft` or `paxos` namespaces
     /// @param links receives what linked clusters send
     public record Services(
+            WriteLimits writeLimits,
             ClientOperations operations,
             ClusterView cluster,
             TopologyView topology,

@@ -139,6 +139,7 @@ final class ServerCommands {
                 connectionDependencies.wallClock().millis(),
                 settings.connectionsMax(),
                 settings.valueBytesMax(),
+                services.writeLimits(),
                 settings.threads(),
                 services.live(),
                 cluster,

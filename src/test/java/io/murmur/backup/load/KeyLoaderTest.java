@@ -280,16 +280,14 @@ final class KeyLoaderTest {
             keys.add(key(0, prefix + "set", FAR, new Content.Elements(KeyType.SET, members)));
             keys.add(key(0, prefix + "fields", FAR, new Content.ExpiringHash(fields, Map.of(Value.of("f"), FAR + 1))));
         }
+        Content onlyLargest = new Content.Elements(KeyType.SET, new LinkedHashMap<>(Map.of(largest, Value.EMPTY)));
+        keys.add(key(0, "edge", FAR, onlyLargest));
+        keys.add(key(0, "active:edge", FAR, list));
         Fit fit = new Fit(cluster, session, true);
         assertEquals(List.of(), load(cluster, false, keys).refusals());
         for (DumpedKey key : keys) {
             assertNull(fit.misfitReason(key, "raft"));
             assertHolds(key);
-        }
-        Content onlyLargest = new Content.Elements(KeyType.SET, new LinkedHashMap<>(Map.of(largest, Value.EMPTY)));
-        for (DumpedKey key : List.of(key(0, "edge", FAR, onlyLargest), key(0, "active:edge", FAR, list))) {
-            String reason = fit.misfitReason(key, "raft");
-            assertTrue(String.valueOf(reason).contains("first part"), reason);
         }
     }
 
@@ -304,8 +302,10 @@ final class KeyLoaderTest {
         for (boolean replaces : List.of(false, true)) {
             assertEquals(2, load(cluster, replaces, keys).loaded());
         }
-        Pieces retried = Pieces.ofLeaderlessList(keys.getFirst().key(), ((Content.Items) longList()).items());
-        assertEquals(Replies.OK, session.send(retried.next().getFirst()));
+        Key retried = keys.getFirst().key();
+        List<TargetCommand> commands = PiecesTest.commandsOf(
+                new Pieces(retried, longList(), cluster.namespaceOf(retried), cluster.valueBytesMax()));
+        assertEquals(Replies.OK, session.send(commands.get(1)));
         for (DumpedKey key : keys) {
             assertHolds(key);
         }
@@ -404,26 +404,27 @@ final class KeyLoaderTest {
                         .size());
     }
 
-    /// The first element is too long for a payload, so the key is created with an empty value in its place.
+    /// The first element is too long for a payload, so the key is created with a placeholder.
     @ParameterizedTest
-    @CsvSource({"'', lset", "paxos:, lset", "'', hset", "active:, hset", "active:, hsetex"})
+    @CsvSource({"'', rpush", "paxos:, lrem", "active:, lrem", "'', hset", "'', hdel", "active:, hset", "active:, hsetex"
+    })
     @Full
-    void secondRunFillsAnEmptyFirstValue(String prefix, String fillCommand) throws Exception {
+    void secondRunReplacesThePlaceholder(String prefix, String fillCommand) throws Exception {
         Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
         SequencedMap<Value, Value> fields = new LinkedHashMap<>(Map.of(Value.of("f"), largest));
         Content content = switch (fillCommand) {
-            case "lset" -> new Content.Items(List.of(largest, Value.of("second")));
-            case "hset" -> new Content.Elements(KeyType.HASH, fields);
+            case "rpush", "lrem" -> new Content.Items(List.of(largest, Value.of("second")));
+            case "hset", "hdel" -> new Content.Elements(KeyType.HASH, fields);
             default -> new Content.ExpiringHash(fields, Map.of(Value.of("f"), FAR + 1));
         };
         assertCompleted(key(0, prefix + "empty-until-" + fillCommand, FAR, content), fillCommand);
     }
 
     @Test
-    void secondRunKeepsAClientsValueInPlaceOfTheEmptyOne() throws Exception {
+    void secondRunKeepsAClientsValueInPlaceOfThePlaceholder() throws Exception {
         Value largest = Value.of("x".repeat(cluster.valueBytesMax()));
         DumpedKey key = key(0, "empty-and-changed", FAR, new Content.Items(List.of(largest)));
-        interruptAt("lset", key);
+        interruptAt("rpush", key);
         session.sendOrThrow(0, "LSET", "empty-and-changed", 0, "new");
         assertEquals(1, load(cluster, false, List.of(key)).refused());
         assertEquals("new", Resp.text(session.send(0, "LINDEX", "empty-and-changed", 0)));

@@ -5,11 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.encoding.KeyType;
 import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
 import io.murmur.engine.MemoryKeys;
 import io.murmur.engine.keyspace.Client;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
+import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -21,21 +24,41 @@ import org.junit.jupiter.api.Test;
 /// Runs the commands that load a large value against the engine.
 final class PiecesTest {
     private static final int MEMBERS = 20_000;
+    private static final Key KEY = Key.of("key");
+
+    private static Pieces piecesOf(Content content, String protocol) {
+        return new Pieces(KEY, content, new TargetNamespace("default", protocol, true, false, List.of()), 1 << 20);
+    }
+
+    /// Returns the commands for a cluster that refuses nothing, beginning with the `RESTORE` of the first piece.
+    static List<TargetCommand> commandsOf(Pieces pieces) throws Exception {
+        List<TargetCommand> commands = new ArrayList<>();
+        Reply reply = pieces.writeTo(new PieceTarget() {
+            @Override
+            public Reply create(Content first) {
+                return execute(List.of(TargetCommand.forKey(KEY, "RESTORE", 0, DumpWriter.writeExactly(first))));
+            }
+
+            @Override
+            public Reply execute(List<TargetCommand> piece) {
+                commands.addAll(piece);
+                return Replies.OK;
+            }
+        });
+        assertEquals(Replies.OK, reply);
+        return commands;
+    }
 
     @Test
-    void loadsASetWithoutWritingAPageForEachMember() {
+    void loadsASetWithoutWritingAPageForEachMember() throws Exception {
         SequencedMap<Value, Value> members = new LinkedHashMap<>();
         IntStream.range(0, MEMBERS).forEach(i -> members.put(Value.of("member " + i), Value.EMPTY));
-        Pieces pieces = new Pieces(Key.of("key"), new Content.Elements(KeyType.SET, members), 1 << 20);
         MemoryKeys keys = new MemoryKeys();
-        keys.run("SADD", "key", "member 0");
 
         long rows = 0;
-        for (List<TargetCommand> piece = pieces.next(); !piece.isEmpty(); piece = pieces.next()) {
-            for (TargetCommand command : piece) {
-                keys.run(command.request(), Client.forDatabase(0));
-                rows += keys.last().changes().size();
-            }
+        for (TargetCommand command : commandsOf(piecesOf(new Content.Elements(KeyType.SET, members), "raft"))) {
+            keys.run(command.request(), Client.forDatabase(0));
+            rows += keys.last().changes().size();
         }
 
         assertEquals(Reply.number(MEMBERS), keys.run("SCARD", "key"));
@@ -43,17 +66,18 @@ final class PiecesTest {
     }
 
     @Test
-    void beginsALeaderlessHashWithTheFieldThatExpiresLast() {
+    void beginsALeaderlessHashWithTheFieldThatExpiresLast() throws Exception {
         SequencedMap<Value, Value> fields = new LinkedHashMap<>();
         Map<Value, Long> expiresAt = new TreeMap<>();
         for (long atMillis : List.of(1L, 3L, 2L)) {
             fields.put(Value.of("f" + atMillis), Value.EMPTY);
             expiresAt.put(Value.of("f" + atMillis), atMillis);
         }
-        Pieces pieces = Pieces.ofMerged(Key.of("key"), new Content.ExpiringHash(fields, expiresAt), 1 << 20);
-        assertEquals(Map.of(Value.of("f3"), 3L), ((Content.ExpiringHash) pieces.firstPiece()).expiresAt());
+        List<TargetCommand> commands = commandsOf(piecesOf(new Content.ExpiringHash(fields, expiresAt), "active"));
+        Content first = Payloads.content(commands.getFirst().request().bytesAt(3));
+        assertEquals(Map.of(Value.of("f3"), 3L), ((Content.ExpiringHash) first).expiresAt());
         assertEquals(
-                List.of("RESTORE"),
-                pieces.next().stream().map(command -> command.request().text(0)).toList());
+                List.of("RESTORE", "RESTORE"),
+                commands.stream().map(command -> command.request().text(0)).toList());
     }
 }

@@ -22,6 +22,7 @@ import io.murmur.messaging.monitor.LoneMonitors;
 import io.murmur.messaging.pubsub.BrokerSettings;
 import io.murmur.messaging.pubsub.MemoryHost;
 import io.murmur.messaging.tracking.LoneHost;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.admin.LiveSettings;
 import io.murmur.server.redis.fixture.ClosedPort;
 import io.murmur.server.redis.fixture.HeldOperations;
@@ -132,6 +133,7 @@ class LimitsTest {
         RedisServer server = RedisServer.bind(
                 tight(2, 60_000),
                 new RedisServer.Services(
+                        WriteLimits.ASSUMED,
                         ServerFixture.memory(),
                         view,
                         view,

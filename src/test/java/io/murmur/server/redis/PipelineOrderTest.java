@@ -4,10 +4,14 @@ import static io.murmur.testing.Await.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.encoding.rdb.Content;
+import io.murmur.encoding.rdb.DumpWriter;
+import io.murmur.machine.Value;
 import io.murmur.server.redis.fixture.HeldOperations;
 import io.murmur.server.redis.fixture.RawClient;
 import io.murmur.server.redis.fixture.ServerFixture;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -35,7 +39,7 @@ class PipelineOrderTest {
                 for (int i = 0; i < 400; i++) {
                     append(pipeline, random, model, expected, i);
                 }
-                client.send(pipeline.toString());
+                client.sendBytes(pipeline.toString().getBytes(StandardCharsets.ISO_8859_1));
                 for (int i = 0; i < expected.size(); i++) {
                     assertEquals(expected.get(i), client.read(), "seed " + seed + ", command " + i);
                 }
@@ -47,13 +51,13 @@ class PipelineOrderTest {
     private static void append(
             StringBuilder pipeline, Random random, Map<String, String> model, List<String> expected, int i) {
         String key = "k" + random.nextInt(5);
-        switch (random.nextInt(6)) {
+        switch (random.nextInt(8)) {
             case 0, 1 -> {
                 pipeline.append(RawClient.command(List.of("SET", key, "v" + i)));
                 model.put(key, "v" + i);
                 expected.add("OK");
             }
-            case 2 -> {
+            case 2, 6 -> {
                 pipeline.append(RawClient.command(List.of("DEL", key)));
                 expected.add(model.remove(key) == null ? "0" : "1");
             }
@@ -67,11 +71,40 @@ class PipelineOrderTest {
                 model.put(key, "b" + i);
                 expected.add("OK");
             }
+            case 5 -> {
+                pipeline.append(restore(key, "r" + i));
+                expected.add(
+                        model.putIfAbsent(key, "r" + i) == null ? "OK" : "-BUSYKEY Target key name already exists.");
+            }
             default -> {
                 pipeline.append(RawClient.command(List.of("MGET", key, "k0")));
                 expected.add(
                         List.of(shown(model.get(key)), shown(model.get("k0"))).toString());
             }
+        }
+    }
+
+    /// Returns a `RESTORE` of a string, with one character for each byte.
+    private static String restore(String key, String value) {
+        String payload = new String(DumpWriter.write(new Content.Text(Value.of(value))), StandardCharsets.ISO_8859_1);
+        return "*4\r\n$7\r\nRESTORE\r\n$%d\r\n%s\r\n$1\r\n0\r\n$%d\r\n%s\r\n"
+                .formatted(key.length(), key, payload.length(), payload);
+    }
+
+    @Test
+    void overlapsRestoresOfDifferentKeys() throws IOException {
+        HeldOperations held = new HeldOperations(ServerFixture.memory());
+        try (ServerFixture fixture = new ServerFixture(RedisServerSettings.loopback(), held);
+                RawClient client = fixture.connect()) {
+            String pipeline = restore("a", "1") + restore("a", "2") + restore("b", "3") + restore("c", "4");
+            client.sendBytes(pipeline.getBytes(StandardCharsets.ISO_8859_1));
+            await("one read of each key", () -> held.waiting() == 3);
+            try (Releaser _ = new Releaser(held, 1)) {
+                assertEquals("OK", client.read());
+                assertTrue(client.read().contains("BUSYKEY"));
+                assertEquals(List.of("OK", "OK"), List.of(client.read(), client.read()));
+            }
+            assertEquals(3, held.mostHeld());
         }
     }
 

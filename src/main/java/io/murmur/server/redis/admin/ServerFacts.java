@@ -5,6 +5,7 @@ import io.murmur.cluster.namespace.NamespaceSource;
 import io.murmur.cluster.namespace.SizeSummary;
 import io.murmur.messaging.pubsub.Broker;
 import io.murmur.messaging.tracking.Tracking;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.cluster.RoleView;
 import io.murmur.server.redis.cluster.ShownClusterCache;
 import io.murmur.server.redis.cluster.TopologyView;
@@ -27,6 +28,7 @@ public record ServerFacts(
         long startedMillis,
         int connectionsMax,
         int argumentBytesMax,
+        WriteLimits writeLimits,
         int dataThreads,
         LiveSettings live,
         ShownClusterCache cluster,

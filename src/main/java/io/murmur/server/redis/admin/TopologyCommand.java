@@ -7,6 +7,7 @@ import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.Reply;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.Topology;
 import java.util.ArrayList;
@@ -37,11 +38,11 @@ final class TopologyCommand {
     }
 
     /// @param settings has the size limits of the databases
-    static Reply buildReply(Topology topology, Namespaces settings) {
-        return new TopologyCommand(topology, settings).reply();
+    static Reply buildReply(Topology topology, Namespaces settings, WriteLimits limits) {
+        return new TopologyCommand(topology, settings).reply(limits);
     }
 
-    private Reply reply() {
+    private Reply reply(WriteLimits limits) {
         List<Topology.Member> members = topology.members();
         int selfIndex = IntStream.range(0, members.size())
                 .filter(index -> members.get(index).node().self())
@@ -57,6 +58,7 @@ final class TopologyCommand {
                 Reply.bulk("replicas"), listOf(topology.replicas(), this::replicas),
                 Reply.bulk("namespaces"), listOf(topology.namespaces(), this::namespace),
                 Reply.bulk("round-trip-micros"), roundTripsFrom(members.get(selfIndex)),
+                Reply.bulk("write-limits"), limits.toReply(),
                 Reply.bulk("pipelined-restore"), flag(true));
     }
 

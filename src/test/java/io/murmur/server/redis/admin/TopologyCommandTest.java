@@ -11,6 +11,7 @@ import io.murmur.cluster.ring.LinkTimes;
 import io.murmur.machine.NodeId;
 import io.murmur.resp.ReplyEncoder;
 import io.murmur.resp.RespVersion;
+import io.murmur.resp.WriteLimits;
 import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.Topology;
 import io.murmur.server.redis.fixture.ReplyReader;
@@ -47,7 +48,10 @@ final class TopologyCommandTest {
                 LinkTimes.builder().put(B, C, 11_000).put(A, C, 49_000).build());
 
         byte[] encoded = ReplyEncoder.encode(
-                TopologyCommand.buildReply(topology, new Namespaces(TestNamespace.active("default", 2, 2), List.of())),
+                TopologyCommand.buildReply(
+                        topology,
+                        new Namespaces(TestNamespace.active("default", 2, 2), List.of()),
+                        new WriteLimits(1, 2, 3, 4)),
                 RespVersion.RESP3);
 
         assertEquals(
@@ -63,7 +67,7 @@ final class TopologyCommandTest {
                 leaders: [1, 2, -1], voters: [], stale-reads: 0}, \
                 {name: jobs, protocol: raft, together: 1, commit: off, conflict: siblings, \
                 leaders: [2], voters: [2, 1, 0], stale-reads: 0}], round-trip-micros: [-1, 0, 11000], \
-                pipelined-restore: 1}\
+                write-limits: {request-bytes: 1, arguments: 2, change-bytes: 3, passive-bytes: 4}, pipelined-restore: 1}\
                 """, new ReplyReader(new ByteArrayInputStream(encoded)).read().replace("\"", ""));
     }
 }

@@ -119,7 +119,8 @@ final class DumpCommands {
         return switch (content) {
             case Content.Text(var value) -> value.length();
             case Content.Items(var items) -> memoryBytesOf(items);
-            case Content.Elements(_, var entries) -> memoryBytesOf(entries.keySet()) + memoryBytesOf(entries.values());
+            case Content.Elements(_, var entries) ->
+                memoryBytesOf(entries.keySet()) + memoryBytesOf(entries.values());
             case Content.ExpiringHash(var entries, _) ->
                 2 * memoryBytesOf(entries.keySet()) + memoryBytesOf(entries.values());
             case StreamContent _, Content.Unsupported _ -> 0;
