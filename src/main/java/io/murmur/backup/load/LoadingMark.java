@@ -11,7 +11,7 @@ import io.murmur.machine.Value;
 public final class LoadingMark {
 
     /// The *far* mark, which most keys get: a time in the year 8765.
-    static final long FAR_MARK_MILLIS = 214_444_444_444_444L;
+    private static final long FAR_MARK_MILLIS = 214_444_444_444_444L;
 
     /// The distance by which the *near* mark precedes the real expiry time. Only leaderless keys that expire get a
     /// near mark.

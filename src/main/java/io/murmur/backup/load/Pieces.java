@@ -35,8 +35,9 @@ import org.jspecify.annotations.Nullable;
 /// further piece is a list of commands that add to the value.
 ///
 /// What a command may change depends on the node's memory, on a change feed, and on the neighbours of each element.
-/// This class computes none of that. If a piece is refused, it sends the [Halves] instead, down to one command with one
-/// element. If the first piece is refused, it creates the key with a placeholder, and builds that piece by commands.
+/// This class computes none of that. If a piece is refused, it sends the [Halves] instead, down to one command with
+/// one element. If the first piece is refused, it creates the key with a placeholder, and builds that piece by
+/// commands.
 final class Pieces {
 
     private static final int PIECE_BYTES_MAX = 1 << 20;
@@ -45,6 +46,9 @@ final class Pieces {
 
     /// Covers the lengths in a payload, and keeps a piece below the number of elements that `RESTORE` accepts.
     private static final long ELEMENT_OVERHEAD_BYTES = 32;
+
+    /// A time in the year 3998, near the latest one that a hash field can have.
+    private static final long FAR_FIELD_MILLIS = 64_000_000_000_000L;
 
     private static final List<String> SIZE_ERRORS = List.of("TOOLARGE", "ERR", "EXECABORT");
     private static final Reply PAYLOAD_TOO_LARGE = Reply.error("the payload is too large for an argument");
@@ -64,8 +68,8 @@ final class Pieces {
         this.pieceBytes = Math.min(PIECE_BYTES_MAX, valueBytesMax / 2);
     }
 
-    /// Returns whether smaller commands may succeed after this reply. A node reports some size limits as a plain `ERR`,
-    /// or as `EXECABORT` in a transaction. If the error had another cause, the smallest command fails with it again.
+    /// Returns whether smaller commands may succeed after this reply. A node reports some size limits as `ERR`, or
+    /// as `EXECABORT` in a transaction. If the error had another cause, the smallest command fails with it again.
     static boolean mayBeTooLarge(Reply reply) {
         return reply instanceof Reply.Failure failure && SIZE_ERRORS.contains(failure.code());
     }
@@ -75,11 +79,12 @@ final class Pieces {
         Content first = firstPiece();
         // A payload is some bytes longer than its elements, so an element of a legal size may not fit.
         Reply reply = DumpWriter.writeExactly(first).length <= valueBytesMax ? target.create(first) : PAYLOAD_TOO_LARGE;
-        if (mayBeTooLarge(reply) && !(first instanceof Content.Text)) {
+        boolean needsPlaceholder = mayBeTooLarge(reply) && !(first instanceof Content.Text);
+        if (needsPlaceholder) {
             reply = target.create(placeholderFor(first));
             reply = reply instanceof Reply.Failure ? reply : send(commandsThatBuild(first), target);
         }
-        return reply instanceof Reply.Failure ? reply : send(commandsAfter(first), target);
+        return reply instanceof Reply.Failure ? reply : send(commandsAfter(first, needsPlaceholder), target);
     }
 
     private Reply send(Stream<TargetCommand> commands, PieceTarget target) throws CommandFailed, InterruptedException {
@@ -143,8 +148,8 @@ final class Pieces {
                                 && entries.size() > TargetNamespace.LEADERLESS_ELEMENTS_MAX));
     }
 
-    /// Returns the value that creates the key: an empty string, one element of a collection, or a stream with only its
-    /// consumer groups.
+    /// Returns the value that creates the key: an empty string, one element of a collection, or a stream with only
+    /// its consumer groups.
     private Content firstPiece() {
         return switch (content) {
             case Content.Text _, Content.Unsupported _ -> new Content.Text(Value.EMPTY);
@@ -211,10 +216,10 @@ final class Pieces {
                 TargetCommand.forKey(key, removal, LoadingMark.PLACEHOLDER));
     }
 
-    private Stream<TargetCommand> commandsAfter(Content first) {
+    private Stream<TargetCommand> commandsAfter(Content first, boolean hadPlaceholder) {
         return switch (content) {
             case Content.Text(var text) -> commandsOf(text);
-            case Content.Items(var items) -> commandsOf(items.subList(1, items.size()));
+            case Content.Items(var items) -> commandsOf(items.subList(1, items.size()), hadPlaceholder ? 2 : 1);
             case StreamContent stream -> new StreamPieces(key, stream).entryCommands();
             case Content.Elements _, Content.ExpiringHash _ ->
                 commandsWithout(elementsOf(first).entries().firstEntry().getKey());
@@ -237,9 +242,9 @@ final class Pieces {
                         Arrays.copyOfRange(text.bytes(), offset, Math.min(text.length(), offset + pieceBytes))));
     }
 
-    private Stream<TargetCommand> commandsOf(List<Value> items) {
-        // The indexes 0 and 1 are kept for a placeholder and the first item.
-        AtomicInteger index = new AtomicInteger(2);
+    /// @param firstIndex the first unused index of a leaderless list
+    private Stream<TargetCommand> commandsOf(List<Value> items, int firstIndex) {
+        AtomicInteger index = new AtomicInteger(firstIndex);
         // Each command rewrites a whole leaderless list, so it gets as many items as possible.
         int itemsMax = namespace.isLeaderless() ? Integer.MAX_VALUE : COMMAND_ELEMENTS_MAX;
         return items.stream()
@@ -249,7 +254,8 @@ final class Pieces {
                         : addCommand("RPUSH", group, List::of));
     }
 
-    /// Returns a command that continues a leaderless list. It names the index of its first item, so it can be retried.
+    /// Returns a command that continues a leaderless list. It names the index of its first item, so it can be
+    /// retried.
     private TargetCommand mergeItems(int index, List<Value> items) {
         return TargetCommand.forKey(
                 key,
@@ -272,27 +278,28 @@ final class Pieces {
                 .gather(groups(COMMAND_ELEMENTS_MAX, Pieces::sizeOf));
         if (isMerged()) {
             // An element that is larger than a piece may be too long for a payload.
-            return groups.map(group ->
-                    sizeOf(group.getFirst()) > pieceBytes ? addElements(group) : mergeCommand(key, 0, contentOf(group)));
+            return groups.map(group -> sizeOf(group.getFirst()) > pieceBytes
+                    ? addElements(group)
+                    : mergeCommand(key, 0, contentOf(group)));
         }
         return Stream.concat(
                 groups.map(this::addElements),
                 expiryTimes().entrySet().stream()
-                        .map(field ->
-                                TargetCommand.forKey(key, "HPEXPIREAT", field.getValue(), "FIELDS", 1, field.getKey())));
+                        .map(field -> TargetCommand.forKey(
+                                key, "HPEXPIREAT", field.getValue(), "FIELDS", 1, field.getKey())));
     }
 
     /// Returns the expiry time with which a field is added, or null for none.
     ///
-    /// Unless the hash is merged, its fields get their times last, so that the key cannot end during the load. A large
-    /// field has a far time until then. It is then stored as a client's `HSETEX` has stored it, apart from its
-    /// neighbours, and the next field need not rewrite it.
+    /// Unless the hash is merged, its fields get their times last, so that the key cannot end during the load. A
+    /// large field has a far time until then. It is then stored as a client's `HSETEX` has stored it, apart from
+    /// its neighbours, and the next field need not rewrite it.
     private @Nullable Long initialExpiryOf(Map.Entry<Value, Value> field) {
         Long expiresAt = expiryTimes().get(field.getKey());
         if (expiresAt == null || isMerged()) {
             return expiresAt;
         }
-        return sizeOf(field) > pieceBytes ? LoadingMark.FAR_MARK_MILLIS : null;
+        return sizeOf(field) > pieceBytes ? FAR_FIELD_MILLIS : null;
     }
 
     /// @param group a single element if it has an [initial expiry time][#initialExpiryOf]
@@ -300,7 +307,8 @@ final class Pieces {
         Map.Entry<Value, Value> first = group.getFirst();
         Long expiresAt = initialExpiryOf(first);
         if (expiresAt != null) {
-            return TargetCommand.forKey(key, "HSETEX", "PXAT", expiresAt, "FIELDS", 1, first.getKey(), first.getValue());
+            return TargetCommand.forKey(
+                    key, "HSETEX", "PXAT", expiresAt, "FIELDS", 1, first.getKey(), first.getValue());
         }
         return switch (elementsOf(content).type()) {
             case SET -> addCommand("SADD", group, member -> List.of(member.getKey()));
@@ -312,7 +320,9 @@ final class Pieces {
 
     private <T> TargetCommand addCommand(String name, List<T> elements, Function<T, List<Value>> toArguments) {
         return TargetCommand.forKey(
-                key, name, elements.stream().map(toArguments).flatMap(List::stream).toArray());
+                key,
+                name,
+                elements.stream().map(toArguments).flatMap(List::stream).toArray());
     }
 
     /// Returns the command that adds elements or a sibling to a leaderless key, regardless of its limits.
