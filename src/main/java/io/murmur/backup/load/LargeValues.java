@@ -104,6 +104,11 @@ public record LargeValues(TargetSession session) {
             return false;
         } else if (content instanceof StreamContent stream) {
             Reply stored = session.send(key.database(), "XINFO", "STREAM", key.name());
+            if (Pieces.mayBeTooLarge(stored)) {
+                // That reply includes the first and the last entry, and no other command has the stream's counters.
+                Reply groups = session.send(key.database(), "XINFO", "GROUPS", key.name());
+                return Resp.elements(groups).size() == stream.groups().size();
+            }
             return Resp.number(Resp.field(stored, "entries-added"), -1) == stream.entriesAdded()
                     && Resp.number(Resp.field(stored, "groups"), -1)
                             == stream.groups().size();

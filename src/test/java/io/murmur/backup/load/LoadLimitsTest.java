@@ -202,23 +202,30 @@ final class LoadLimitsTest {
         List<String> misfits = new ArrayList<>();
         for (Shape shape : Shape.values()) {
             for (int count : List.of(1, 2, 5)) {
-                int largest = largestWritable(namespace, shape, count);
-                int held = largest == VALUE_BYTES ? largest : largest - MARGIN_BYTES;
-                Set<Integer> sizes = new TreeSet<>(List.of(held, largest, largest + 1, held * 9 / 10, held / 2));
-                sizes.addAll(List.of(VALUE_BYTES / 5, VALUE_BYTES - 30, VALUE_BYTES, VALUE_BYTES + 1));
-                for (int bytes : sizes.stream().filter(size -> size > 1).toList()) {
-                    DumpedKey key = dump(namespace, shape, count, bytes);
-                    String reason = misfitReason(key);
-                    if (reason == null) {
-                        keys.add(key);
-                    } else if (bytes <= held) {
-                        misfits.add(key.key() + " of " + largest + ": " + reason);
-                    }
-                }
+                addSizesAroundTheLimits(namespace, shape, count, keys, misfits);
             }
         }
         assertLoaded(keys);
         assertEquals(List.of(), misfits);
+    }
+
+    /// @param keys receives the keys that fit
+    /// @param misfits receives the keys that do not fit, although a client can write them
+    private void addSizesAroundTheLimits(
+            String namespace, Shape shape, int count, List<DumpedKey> keys, List<String> misfits) throws Exception {
+        int largest = largestWritable(namespace, shape, count);
+        int held = largest == VALUE_BYTES ? largest : largest - MARGIN_BYTES;
+        Set<Integer> sizes = new TreeSet<>(List.of(held, largest, largest + 1, held * 9 / 10, held / 2));
+        sizes.addAll(List.of(VALUE_BYTES / 5, VALUE_BYTES - 30, VALUE_BYTES, VALUE_BYTES + 1));
+        for (int bytes : sizes.stream().filter(size -> size > 1).toList()) {
+            DumpedKey key = dump(namespace, shape, count, bytes);
+            String reason = misfitReason(key);
+            if (reason == null) {
+                keys.add(key);
+            } else if (bytes <= held) {
+                misfits.add(key.key() + " of " + largest + ": " + reason);
+            }
+        }
     }
 
     @ParameterizedTest
