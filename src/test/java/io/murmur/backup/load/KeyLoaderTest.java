@@ -283,6 +283,8 @@ final class KeyLoaderTest {
         Content onlyLargest = new Content.Elements(KeyType.SET, new LinkedHashMap<>(Map.of(largest, Value.EMPTY)));
         keys.add(key(0, "edge", FAR, onlyLargest));
         keys.add(key(0, "active:edge", FAR, list));
+        // The gaps of a bitmap take no space, so it is within the limit of 2 MiB.
+        keys.add(key(0, "paxos:edge-bitmap", FAR, text("\0".repeat(3_000_000) + "x")));
         Fit fit = new Fit(cluster, session, true);
         assertEquals(List.of(), load(cluster, false, keys).refusals());
         for (DumpedKey key : keys) {

@@ -357,13 +357,20 @@ final class ImportCommandTest {
     @Test
     void reportsIncompatibleDataBeforeWriting() throws IOException {
         load(redis, "mine", "f", ONLY_IN_REDIS);
-        send(redis, "SET active:text 1\nXADD active:stream * f a\nSETRANGE paxos:large 3000000 x");
+        send(redis, "SET active:text 1\nXADD active:stream * f a\nSET paxos:large " + "x".repeat(3_000_000));
         send(redis, "SET " + "k".repeat(5_000) + " v\nRPUSH wide " + "v".repeat(1_100_000));
         Path file = saved();
         murmurImport().run(file).assertEnds(1, "2 x a prefix that selects the active namespace", "active:stream");
         murmurImport()
                 .run(file, "--use-namespaces")
-                .assertEnds(1, "functions", "mine", "a stream, which the active", "key-bytes-max", "2 x a string or");
+                .assertEnds(
+                        1,
+                        "functions",
+                        "mine",
+                        "a stream, which the active",
+                        "key-bytes-max",
+                        "1 x a string or",
+                        "1 x a value above 2 MiB");
         murmurImport().run(url, "--scan").assertEnds(1, "functions", "mine");
         murmurImport().run(file, "--json").assertEnds(1, " " + "k".repeat(80) + "...", '"' + "k".repeat(5_000) + '"');
         assertNothingWasWritten();
