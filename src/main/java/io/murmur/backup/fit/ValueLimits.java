@@ -1,9 +1,9 @@
 package io.murmur.backup.fit;
 
-import io.murmur.backup.load.Rehearsal;
 import io.murmur.backup.load.TargetCluster;
 import io.murmur.backup.load.TargetNamespace;
 import io.murmur.backup.load.TargetSession;
+import io.murmur.backup.load.TrialLoad;
 import io.murmur.encoding.rdb.Content;
 import io.murmur.encoding.rdb.DumpedKey;
 import io.murmur.encoding.rdb.StreamContent;
@@ -17,7 +17,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /// Checks a value against the limits on the size of a write. Cheap bounds show that nearly all values are far below
-/// them, and a [Rehearsal] decides the rest. Not thread-safe.
+/// them, and a [TrialLoad] decides the rest. Not thread-safe.
 final class ValueLimits {
 
     /// An upper bound on the number of times that any data type stores a string.
@@ -37,7 +37,7 @@ final class ValueLimits {
     private final TargetSession session;
     private final Map<String, Boolean> hasFeedByNamespace = new HashMap<>();
 
-    /// The size up to which an element needs no rehearsal.
+    /// The size up to which an element needs no trial load.
     private final long smallBytes;
 
     ValueLimits(TargetCluster cluster, TargetSession session) {
@@ -69,11 +69,11 @@ final class ValueLimits {
             return "a string or list that " + Fit.describe(namespace) + " can hold only if the nodes have more memory";
         }
         boolean isPaxos = !namespace.isRaft() && !namespace.isLeaderless();
-        Rehearsal.Limit exceeded = null;
-        if (isPaxos && sizes.getSum() > (long) COPIES_MAX * Rehearsal.PAXOS_BYTES_MAX) {
-            exceeded = Rehearsal.Limit.PAXOS_BYTES;
+        TrialLoad.Limit exceeded = null;
+        if (isPaxos && sizes.getSum() > (long) COPIES_MAX * TrialLoad.PAXOS_BYTES_MAX) {
+            exceeded = TrialLoad.Limit.PAXOS_BYTES;
         } else if ((isPaxos && mayExceedPaxosLimit(key, sizes)) || hasLargeElement(content, sizes)) {
-            exceeded = new Rehearsal(cluster, key, hasFeed(namespace)).exceededLimit(content);
+            exceeded = new TrialLoad(cluster, key, hasFeed(namespace)).exceededLimit(content);
         }
         return switch (exceeded) {
             case null -> null;
@@ -99,7 +99,7 @@ final class ValueLimits {
     /// The limit applies to the stored rows. A sorted set, for example, stores each member twice.
     private static boolean mayExceedPaxosLimit(DumpedKey key, IntSummaryStatistics sizes) {
         long bytes = sizes.getSum() + key.payload().length() + key.key().length();
-        return COPIES_MAX * bytes + STRING_OVERHEAD_MAX * sizes.getCount() > Rehearsal.PAXOS_BYTES_MAX;
+        return COPIES_MAX * bytes + STRING_OVERHEAD_MAX * sizes.getCount() > TrialLoad.PAXOS_BYTES_MAX;
     }
 
     private boolean hasLargeElement(Content content, IntSummaryStatistics sizes) {

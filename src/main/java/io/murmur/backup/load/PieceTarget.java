@@ -5,7 +5,7 @@ import io.murmur.resp.Reply;
 import io.murmur.tool.CommandFailed;
 import java.util.List;
 
-/// The key that receives [Pieces]. It is in the cluster for a load, and in memory for a [Rehearsal].
+/// The key that receives [Pieces]. It is in the cluster for a load, and in memory for a [TrialLoad].
 interface PieceTarget {
 
     /// Creates the key with its first piece.

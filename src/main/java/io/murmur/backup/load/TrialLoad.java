@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /// Loads one key in memory, to learn whether the cluster would accept it. It sends the same [Pieces] as a load, to the
 /// same engine as a node has, under the limits that the cluster reports. For a leaderless key, it checks only the sizes
 /// of the requests.
-public final class Rehearsal {
+public final class TrialLoad {
 
     /// The size of all rows of a key in a `paxos` namespace.
     public static final int PAXOS_BYTES_MAX = 2 << 20;
@@ -80,7 +80,7 @@ public final class Rehearsal {
     private Limit lastExceeded = Limit.CHANGE_BYTES;
 
     /// @param hasFeed whether the key's namespace has a change feed, whose entries count as changed bytes
-    public Rehearsal(TargetCluster cluster, DumpedKey key, boolean hasFeed) {
+    public TrialLoad(TargetCluster cluster, DumpedKey key, boolean hasFeed) {
         this.cluster = cluster;
         this.key = key;
         this.namespace = cluster.namespaceOf(key.key());
