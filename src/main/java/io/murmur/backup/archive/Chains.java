@@ -137,12 +137,14 @@ final class Chains {
     }
 
     private static Chain readEnd(String name, List<FeedSegment> segments) throws IOException {
-        for (FeedSegment segment : segments.reversed()) {
+        for (FeedSegment segment : List.copyOf(segments).reversed()) {
             try {
                 List<FeedPage> ends = segment.read().stream().map(FeedPage::end).toList();
                 if (!ends.isEmpty()) {
                     return new Chain(name, segments, segment, ends);
                 }
+                // A running follower has replaced this file since the listing.
+                segments.remove(segment);
             } catch (DamagedFile _) {
                 // The command that needs this file reports the damage.
             }

@@ -85,8 +85,12 @@ public final class FeedFiles {
         try {
             return FeedPage.decode(files.unseal(segment.file(), stored), isOfChain);
         } catch (MalformedBytes | IllegalArgumentException malformed) {
-            throw files.damaged(segment.file(), "is not a part of a change feed: " + malformed.getMessage());
+            throw damaged(segment, "is not a part of a change feed: " + malformed.getMessage());
         }
+    }
+
+    DamagedFile damaged(FeedSegment segment, String problem) {
+        return files.damaged(segment.file(), problem);
     }
 
     public void delete(FeedSegment segment) throws IOException {

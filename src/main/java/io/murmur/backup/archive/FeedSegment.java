@@ -63,6 +63,11 @@ public record FeedSegment(
         return from.equals(to);
     }
 
+    /// Returns the failure for this file, if the changes just before it are missing although the names join.
+    public DamagedFile lacksPredecessor() {
+        return home.damaged(this, "does not continue the files before it");
+    }
+
     FeedSegment between(String newFrom, long newSinceMillis, String newTo) {
         return new FeedSegment(
                 home, file, bytes, clusterId, series, kind, newFrom, newTo, newSinceMillis, readMillis, completeMillis);

@@ -84,7 +84,7 @@ public final class Pruning {
                     requireIntact(backup);
                 }
             }
-            if (losesBackups) {
+            if (losesBackups || !choice.namespacesByOldBackup().isEmpty()) {
                 horizons.put(cluster.id(), choice.horizonMillis());
             }
         }
@@ -182,7 +182,7 @@ public final class Pruning {
                 .collect(Collectors.toCollection(HashSet::new));
         for (String namespace : cluster.namespacesWithFeeds()) {
             long firstCutMillis = cluster.backups().stream()
-                    .filter(backup -> choice.kept().contains(backup.name()))
+                    .filter(backup -> choice.keepsChangesAfter(backup, namespace))
                     .flatMap(backup -> backup.state().cutOf(namespace).stream())
                     .mapToLong(FeedPosition::millis)
                     .min()

@@ -28,7 +28,16 @@ public record Retention(int count, long sinceMillis) {
             long horizonMillis,
             Set<String> kept,
             List<Manifest> essential,
-            Map<String, List<String>> namespacesByOldBackup) {}
+            Map<String, List<String>> namespacesByOldBackup) {
+
+        /// Returns whether the changes of a namespace after a backup stay too.
+        boolean keepsChangesAfter(Manifest backup, String namespace) {
+            return kept.contains(backup.name())
+                    && namespacesByOldBackup
+                            .getOrDefault(backup.name(), List.of(namespace))
+                            .contains(namespace);
+        }
+    }
 
     public static Retention ofCount(int count) {
         return new Retention(count, Long.MAX_VALUE);
@@ -81,12 +90,14 @@ public record Retention(int count, long sinceMillis) {
         boolean hasKeys = false;
         for (Manifest backup : backups.reversed()) {
             List<String> lastOf = lacking.stream()
-                    .filter(namespace -> backup.parts().stream().anyMatch(part -> part.belongsTo(namespace)))
+                    .filter(namespace -> !backup.state().cutOf(namespace).isEmpty()
+                            || backup.parts().stream().anyMatch(part -> part.belongsTo(namespace)))
                     .toList();
             lastOf.forEach(lacking::remove);
-            if (!lastOf.isEmpty() || (!hasKeys && backup.keys() > 0)) {
+            boolean isNewestWithKeys = !hasKeys && backup.keys() > 0;
+            if (!lastOf.isEmpty() || isNewestWithKeys) {
                 choice.essential.add(backup);
-                if (choice.kept.add(backup.name()) && !lastOf.isEmpty()) {
+                if (choice.kept.add(backup.name()) && !isNewestWithKeys) {
                     choice.namespacesByOldBackup.put(backup.name(), lastOf);
                 }
             }

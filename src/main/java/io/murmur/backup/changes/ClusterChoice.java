@@ -38,13 +38,17 @@ public final class ClusterChoice {
     public static ClusterHistory forMoment(
             Inventory inventory, Moment moment, String runningId, ZoneId zone, Safeguards safeguards)
             throws CommandFailed {
-        List<ClusterHistory> all = withBackups(inventory);
+        // A cluster whose manifests are all lost may still be the one that the user means.
+        List<ClusterHistory> all = inventory.clusters().stream()
+                .filter(cluster -> !cluster.backups().isEmpty()
+                        || !cluster.namespacesWithFeeds().isEmpty())
+                .toList();
         List<ClusterHistory> possible = all.stream()
                 .filter(cluster -> mayHave(cluster, moment, cluster.id().equals(runningId)))
                 .toList();
         if (all.size() == 1 || !safeguards.has(Safeguard.RESTORE_NEEDS_ONE_CLUSTER)) {
             return all.getLast();
-        } else if (possible.size() == 1) {
+        } else if (possible.size() == 1 && !possible.getFirst().backups().isEmpty()) {
             return possible.getFirst();
         }
         throw possible.isEmpty()
@@ -75,6 +79,10 @@ public final class ClusterChoice {
         StringBuilder text = new StringBuilder(
                 reason + "; nothing was restored. Choose a cluster, or one of its backups with --backup:");
         for (ClusterHistory cluster : clusters) {
+            if (cluster.backups().isEmpty()) {
+                text.append("\n  (cluster " + cluster.id() + " has changes, but no backup that can be read)");
+                continue;
+            }
             long fromMillis = cluster.backups().getFirst().state().startedAt().toEpochMilli();
             text.append("\n  --cluster " + cluster.id() + "  (from " + Moments.describe(fromMillis, zone) + " to "
                     + Moments.describe(Math.max(fromMillis, cluster.lastMillis()), zone) + "; its last backup has "

@@ -2,6 +2,7 @@ package io.murmur.backup.changes;
 
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterHistory;
+import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.Period;
 import io.murmur.backup.archive.Route;
 import io.murmur.tool.CommandFailed;
@@ -85,8 +86,14 @@ record GapReport(Timelines timelines, ZoneId zone) {
                 ? "Choose a time with --at"
                 : "The last flush that is known was at " + describe(fromMillis) + ". To restore the state before it,"
                         + " give --at " + (fromMillis - 1);
+        // A flush shows in every feed, so one that has ended does not matter while another goes on.
+        ClusterState newest = timelines.backups().getLast().state();
+        List<String> current = namespaces.stream()
+                .filter(namespace -> !newest.cutOf(namespace).isEmpty())
+                .toList();
         for (String namespace : namespaces) {
-            long gapMillis = firstGapAfter(namespace, fromMillis);
+            boolean needsEnd = current.isEmpty() || current.contains(namespace);
+            long gapMillis = firstGapAfter(namespace, fromMillis, needsEnd);
             if (gapMillis != Long.MAX_VALUE) {
                 boolean isDamaged = isLost(namespace, gapMillis + 1);
                 throw new CommandFailed(
@@ -110,8 +117,8 @@ record GapReport(Timelines timelines, ZoneId zone) {
     }
 
     /// Returns the time after which changes of a namespace are missing, or [Long#MAX_VALUE]. The end of its last route
-    /// counts only if the namespace is known to have had later changes.
-    private long firstGapAfter(String namespace, long millis) {
+    /// counts only if `needsEnd` is true, and the cluster is known to have run beyond it.
+    private long firstGapAfter(String namespace, long millis, boolean needsEnd) {
         List<Route> routes = timelines.of(namespace).routes();
         for (int i = 0; i < routes.size() - 1; i++) {
             if (routes.get(i + 1).period().fromMillis() > millis) {
@@ -119,11 +126,10 @@ record GapReport(Timelines timelines, ZoneId zone) {
             }
         }
         long endMillis = endOf(routes.getLast());
-        boolean hasFeed =
-                !timelines.backups().getLast().state().cutOf(namespace).isEmpty();
         boolean goesOn = timelines.liveGapOf(namespace) != null
+                || timelines.backups().getLast().state().startedAt().toEpochMilli() > endMillis
                 || lostPeriods(namespace).stream().anyMatch(period -> period.untilMillis() > endMillis);
-        return hasFeed && goesOn ? endMillis : Long.MAX_VALUE;
+        return needsEnd && goesOn ? endMillis : Long.MAX_VALUE;
     }
 
     private static long endOf(Route route) {

@@ -1,6 +1,7 @@
 package io.murmur.backup.changes;
 
 import io.murmur.backup.archive.Archive;
+import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.FeedEnd;
 import io.murmur.backup.archive.FeedSegment;
@@ -168,7 +169,7 @@ public final class MomentSearch {
         for (String namespace : selectFeedsOfAllTimes()) {
             timelines.extend(namespace, newestRoute(namespace, Long.MAX_VALUE), feeds);
             if (timelines.liveGapOf(namespace) != null
-                    && hasFeed(timelines.backups().getLast(), namespace)) {
+                    && replayStartOf(timelines.backups().getLast(), namespace) != Long.MAX_VALUE) {
                 return at(millis);
             }
         }
@@ -280,16 +281,20 @@ public final class MomentSearch {
         for (String namespace : selected) {
             List<Period> periods = timelines.of(namespace).periods();
             long untilMillis = periods.isEmpty() ? 0 : periods.getLast().untilMillis();
-            boolean isSkipped = main.state().skippedNamespaces().contains(namespace);
-            if (isSkipped
-                    || (hasFeed(main, namespace)
-                            && untilMillis
-                                    >= FeedEnd.ofCut(main.state().cutOf(namespace))
-                                            .readMillis())) {
-                usableRoutes(namespace, untilMillis)
-                        .filter(route -> route.period().contains(untilMillis))
-                        .findFirst()
-                        .ifPresent(route -> routes.put(namespace, route));
+            if (untilMillis < replayStartOf(main, namespace)) {
+                continue;
+            }
+            Route route = usableRoutes(namespace, untilMillis)
+                    .filter(candidate -> candidate.period().contains(untilMillis))
+                    .findFirst()
+                    .orElse(null);
+            if (route != null) {
+                routes.put(namespace, route);
+            } else if (!wanted.acceptsLoss) {
+                throw new CommandFailed(
+                        ExitCode.REFUSED,
+                        "nothing was restored: the changes of " + namespace + " do not continue its backups. To restore"
+                                + " the last backup, add --accept-loss");
             }
         }
         long millis = routes.values().stream()
@@ -305,6 +310,16 @@ public final class MomentSearch {
             new GapReport(timelines, wanted.zone).requireNoLossAfter(point, wanted.selector.select(known));
         }
         return point;
+    }
+
+    /// Returns the time that a period must reach to be later than a backup. If the backup has skipped the namespace, a
+    /// follower may still have copied it.
+    private static long replayStartOf(Manifest backup, String namespace) {
+        ClusterState state = backup.state();
+        if (hasFeed(backup, namespace)) {
+            return FeedEnd.ofCut(state.cutOf(namespace)).readMillis();
+        }
+        return state.skippedNamespaces().contains(namespace) ? state.startedAt().toEpochMilli() : Long.MAX_VALUE;
     }
 
     private RestorePoint beforeLastFlush() throws Replay.Incomplete, IOException, CommandFailed, InterruptedException {

@@ -97,8 +97,8 @@ final class Replay {
     }
 
     private static void requireComplete(Route route, RouteReader reader, long millis) throws Incomplete {
-        if (reader.completeMillis() < millis || !reader.damage().isEmpty()) {
-            throw new Incomplete(route, reader.damage());
+        if (reader.completeMillis() < millis || !reader.damage(false).isEmpty()) {
+            throw new Incomplete(route, reader.damage(false));
         }
     }
 }

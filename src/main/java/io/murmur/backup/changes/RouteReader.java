@@ -15,7 +15,9 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /// Reads the changes of a [Route] from the target, each of them once and in the order of its stream. It checks by their
 /// positions that none is missing, and so does not rely on the names of the files. Not thread-safe.
@@ -32,6 +34,9 @@ final class RouteReader {
         private final EntryPosition start;
         private EntryPosition position;
         private long completeMillis;
+
+        /// The first file since the last connected one that begins beyond `position`.
+        private @Nullable FeedSegment afterHole;
 
         private Progress(FeedPosition cut) {
             this.cut = cut;
@@ -61,10 +66,10 @@ final class RouteReader {
             try {
                 List<FeedPage> pages = files.readNext();
                 for (FeedPage page : pages) {
-                    add(page, visitor);
+                    add(segment, page, visitor);
                 }
                 claimedMillis = Math.max(claimedMillis, segment.completeMillis());
-                if (pages.isEmpty() && segment.from().equals(place().digest())) {
+                if (pages.isEmpty() && segment.to().equals(place().digest())) {
                     // A running follower has replaced this file. Its name tells all that it had.
                     streams.values().forEach(stream -> complete(stream, segment.completeMillis()));
                 }
@@ -83,7 +88,7 @@ final class RouteReader {
                 0);
     }
 
-    private void add(FeedPage page, Visitor visitor) throws CommandFailed {
+    private void add(FeedSegment segment, FeedPage page, Visitor visitor) throws CommandFailed {
         Progress stream = streams.get(page.stream());
         if (stream == null || stream.start.isAfter(page.to())) {
             return;
@@ -101,6 +106,9 @@ final class RouteReader {
         }
         if (!page.to().isAfter(stream.position)) {
             complete(stream, page.completeMillis());
+            stream.afterHole = null;
+        } else if (stream.afterHole == null) {
+            stream.afterHole = segment;
         }
     }
 
@@ -115,8 +123,19 @@ final class RouteReader {
                 .reduce(claimedMillis, Math::min);
     }
 
-    /// Returns the files that could not be read.
-    List<DamagedFile> damage() {
-        return damage;
+    /// Returns the files that could not be read. If there are none, it returns those that follow a hole.
+    ///
+    /// @param blamesFirst whether that includes a file right after the backup. Its backup may be the one at fault,
+    ///     because a wrong clock has put it among files that it does not belong to
+    List<DamagedFile> damage(boolean blamesFirst) {
+        return !damage.isEmpty()
+                ? damage
+                : streams.values().stream()
+                        .filter(stream -> stream.completeMillis < claimedMillis)
+                        .filter(stream -> blamesFirst || stream.completeMillis > 0)
+                        .map(stream -> stream.afterHole)
+                        .filter(Objects::nonNull)
+                        .map(FeedSegment::lacksPredecessor)
+                        .toList();
     }
 }

@@ -7,10 +7,12 @@ import io.murmur.backup.archive.Inventory;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.Period;
 import io.murmur.backup.archive.Route;
+import io.murmur.backup.archive.Timeline;
 import io.murmur.tool.CommandFailed;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -62,7 +64,7 @@ public final class TargetCheck {
             for (Route route : inventory.cluster(clusterId).timeline(namespace).routes()) {
                 RouteReader reader = new RouteReader(route).read(Long.MAX_VALUE, (_, _, _) -> changeCount++);
                 periods.add(new Period(route.period().fromMillis(), reader.completeMillis()));
-                damage.addAll(reader.damage());
+                damage.addAll(reader.damage(true));
             }
             if (damage.isEmpty()) {
                 return Period.union(periods);
@@ -81,16 +83,24 @@ public final class TargetCheck {
                 var _ = readBackup(cluster.intactBackups().getLast());
             }
             for (String namespace : cluster.namespacesWithFeeds()) {
-                for (Route route : cluster.timeline(namespace)
-                        .routesUpTo(Long.MAX_VALUE)
-                        .limit(1)
-                        .toList()) {
-                    var _ = readBackup(route.backup());
-                    RouteReader reader = new RouteReader(route).read(Long.MAX_VALUE, (_, _, _) -> {});
-                    inventory = inventory.without(reader.damage());
-                }
+                readNewestRoute(cluster.timeline(namespace));
             }
         } while (inventory.damage().size() > known);
+    }
+
+    /// Like a restore, it passes over a backup that its files do not continue, if an older one remains.
+    private void readNewestRoute(Timeline timeline) throws IOException, CommandFailed {
+        List<DamagedFile> damage = List.of();
+        for (Iterator<Route> routes = timeline.routesUpTo(Long.MAX_VALUE).iterator(); routes.hasNext(); ) {
+            Route route = routes.next();
+            var _ = readBackup(route.backup());
+            RouteReader reader = new RouteReader(route).read(Long.MAX_VALUE, (_, _, _) -> {});
+            damage = reader.damage(true);
+            if (damage.size() == reader.damage(false).size()) {
+                break;
+            }
+        }
+        inventory = inventory.without(damage);
     }
 
     /// Notes the damaged files in the target, for the commands that do not read them.

@@ -87,6 +87,7 @@ public final class FeedFollower {
 
     private FollowedCluster.@Nullable Namespaces backedUpNamespaces;
     private @Nullable Period restorable;
+    private boolean isSound;
     private long clusterMillis;
     private int backupCount;
 
@@ -110,6 +111,11 @@ public final class FeedFollower {
     /// Returns the number of backups that this follower has completed.
     int backupCount() {
         return backupCount;
+    }
+
+    /// Returns whether the last round has found no need for a backup, or for reading the target back.
+    boolean isSound() {
+        return isSound;
     }
 
     /// Returns whether a survey or a backup is running.
@@ -153,7 +159,8 @@ public final class FeedFollower {
                 ? 0
                 : copy(source, streams);
         String reason = reasonForBackup(namespaces);
-        report(reason == null && isReadBack);
+        isSound = reason == null && isReadBack;
+        report();
         if (task == null) {
             startTask(namespaces, reason);
         }
@@ -225,7 +232,7 @@ public final class FeedFollower {
                                         != namespaces.withFeeds().contains(name));
     }
 
-    private void report(boolean isSound) {
+    private void report() {
         Period common = feeds.values().stream()
                 .map(FollowedFeed::period)
                 .reduce((one, other) -> new Period(

@@ -17,7 +17,7 @@ public record FollowLoop(FeedFollower follower, FollowedCluster cluster, Consume
     private static final long BUSY_BYTES_PER_SECOND = 2 << 20;
     private static final long POLL_MILLIS = 10;
 
-    /// How long the first moment may fail to become restorable, while no backup or survey is running.
+    /// How long the first moment may fail to become restorable, although the files are in order.
     private static final long STALL_MILLIS_MAX = 60_000;
 
     private static final int FIRST_BACKUPS_MAX = 3;
@@ -26,27 +26,27 @@ public record FollowLoop(FeedFollower follower, FollowedCluster cluster, Consume
     private static final long LOGIN_REFUSED_MILLIS_MAX = 60_000;
 
     /// Returns when the moment of this call, or a later one, can be restored. Any failure ends it.
-    public void runUntilRestorable() throws IOException, CommandFailed, InterruptedException {
+    ///
+    /// @param hasTimeout whether to fail if only the cluster's complete time is behind, and stays so
+    public void runUntilRestorable(boolean hasTimeout) throws IOException, CommandFailed, InterruptedException {
         follower.runRound();
         long presentMillis = follower.clusterMillis();
-        long idleSinceMillis = cluster.monotonicMillis();
+        long soundSinceMillis = cluster.monotonicMillis();
         while (!isRestorable(presentMillis)) {
+            soundSinceMillis = follower.isSound() ? soundSinceMillis : cluster.monotonicMillis();
+            long stalledMillis = cluster.monotonicMillis() - soundSinceMillis;
             if (follower.backupCount() >= FIRST_BACKUPS_MAX && follower.isMakingBackup()) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "the changes after " + FIRST_BACKUPS_MAX + " new backups could not be copied. If the feed was"
                                 + " trimmed each time, raise changes-max");
-            } else if (follower.isBusy()) {
-                await(BUSY_ROUND_MILLIS);
-                idleSinceMillis = cluster.monotonicMillis();
-            } else if (cluster.monotonicMillis() - idleSinceMillis > STALL_MILLIS_MAX) {
+            } else if (hasTimeout && stalledMillis > STALL_MILLIS_MAX) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
                         "the present cannot be restored yet. A transaction is blocked, or the clocks of the nodes and"
                                 + " of this machine differ");
-            } else {
-                await(Math.clamp(cluster.monotonicMillis() - idleSinceMillis, POLL_MILLIS, BUSY_ROUND_MILLIS));
             }
+            await(follower.isSound() ? Math.clamp(stalledMillis, POLL_MILLIS, BUSY_ROUND_MILLIS) : BUSY_ROUND_MILLIS);
             follower.runRound();
         }
     }

@@ -29,7 +29,7 @@ final class FollowedFeed {
     private final String namespace;
     private final long segmentBytes;
 
-    /// The digests of places that the feed no longer continues.
+    /// The digests of places that the feed no longer continues, and the last files of such routes.
     private final Set<String> deadEnds = new HashSet<>();
 
     private @Nullable FeedCopier copier;
@@ -119,11 +119,18 @@ final class FollowedFeed {
     }
 
     private @Nullable FeedEnd continuableEndOf(Route route, List<FeedStatus> streams) throws IOException {
+        String lastFile = route.segments().isEmpty()
+                ? route.backup().name()
+                : route.segments().getLast().file();
+        if (deadEnds.contains(lastFile)) {
+            return null;
+        }
         try {
             FeedEnd end = route.readEnd();
             FeedCopier.requireContinuation(end, streams);
             return deadEnds.contains(end.digest()) ? null : end;
         } catch (FeedGap gap) {
+            deadEnds.add(lastFile);
             whyUnlinked = String.valueOf(gap.getMessage());
             return null;
         } catch (DamagedFile damaged) {

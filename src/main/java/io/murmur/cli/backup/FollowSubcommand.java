@@ -67,7 +67,7 @@ final class FollowSubcommand implements Callable<Integer> {
                 var follower = new FeedFollower(cluster, archive, new FeedFollower.Settings(mode), progress::printLine);
                 FollowLoop loop = new FollowLoop(follower, cluster, progress::printLine);
                 // A mistake in the options or the cluster ends the command, but no later outage does.
-                loop.runUntilRestorable();
+                loop.runUntilRestorable(runsOnce);
                 if (!runsOnce) {
                     loop.runForever();
                 }

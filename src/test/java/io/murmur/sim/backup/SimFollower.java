@@ -36,7 +36,7 @@ final class SimFollower implements FollowedCluster, AutoCloseable {
     }
 
     void runOnce() throws IOException, CommandFailed, InterruptedException {
-        new FollowLoop(follower, this, _ -> {}).runUntilRestorable();
+        new FollowLoop(follower, this, _ -> {}).runUntilRestorable(true);
     }
 
     void runRound() throws IOException, CommandFailed, InterruptedException {

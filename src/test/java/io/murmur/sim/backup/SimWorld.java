@@ -47,6 +47,7 @@ final class SimWorld implements AutoCloseable {
     final MemoryStore store = new MemoryStore();
     final SequencedMap<String, SimCluster> clusters = new LinkedHashMap<>();
     final Map<String, Made> backups = new TreeMap<>();
+    boolean blocksCommits;
     private final List<Job> jobs = new ArrayList<>();
     private long millis = START_MILLIS;
 
@@ -86,7 +87,7 @@ final class SimWorld implements AutoCloseable {
             if (hasWrites && random.nextInt(WRITE_INTERVAL_MILLIS) < step) {
                 IntStream.range(0, 4).forEach(_ -> cluster().write());
             }
-            if (random.nextInt(8) == 0) {
+            if (random.nextInt(8) == 0 && !blocksCommits) {
                 cluster().commitAll();
             }
             for (Job job : List.copyOf(jobs)) {
