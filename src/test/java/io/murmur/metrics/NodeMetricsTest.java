@@ -206,6 +206,7 @@ final class NodeMetricsTest {
         int series = seriesOf(name ->
                 !name.matches("murmur_(raft_|paxos_|link_|local_|transactions|tracking_|backup_|size_|tombstones).*")
                         && !name.startsWith("murmur_membership_")
+                        && !name.startsWith("murmur_change_")
                         && !name.startsWith("murmur_redis_refusals")
                         && !name.matches(OF_SELF_REPAIR)
                         && !name.matches(OF_TUNING)
@@ -281,6 +282,11 @@ final class NodeMetricsTest {
     @Test
     void limitsTheNumberOfSeriesOfMembership() {
         assertEquals(1, seriesOf(name -> name.startsWith("murmur_membership_")));
+    }
+
+    @Test
+    void limitsTheNumberOfSeriesOfFeeds() {
+        assertEquals(1, seriesOf(name -> name.startsWith("murmur_change_")));
     }
 
     @Test
