@@ -109,10 +109,11 @@ public record Verification(Archive archive, PrintWriter out) {
         Set<String> known =
                 check.inventory().damage().stream().map(DamagedFile::name).collect(Collectors.toSet());
         List<Period> restorable = check.readPeriods(clusterId, namespace);
+        List<Period> lost = check.inventory().cluster(clusterId).lostPeriods(namespace, restorable);
+        String effect = lost.isEmpty() ? ". No restore needs that file, so you can delete it." : "";
         check.inventory().damage().stream()
                 .filter(damaged -> !known.contains(damaged.name()))
-                .forEach(damaged -> out.println(namespace + ": " + damaged.getMessage()));
-        List<Period> lost = check.inventory().cluster(clusterId).lostPeriods(namespace, restorable);
+                .forEach(damaged -> out.println(namespace + ": " + damaged.getMessage() + effect));
         for (Period period : lost) {
             if (acceptsLoss) {
                 archive.notes().release(clusterId, namespace, period);

@@ -395,7 +395,9 @@ final class ChangeFeedPathTest {
         ask("SET undo:renamed newer");
 
         String report = restore(0, "undo", "--before-flush --dry-run --skip-namespace paxos");
-        assertTrue(report.matches("(?s).*\n  default: restored as of [^\n]*, for lack of a change feed.\n.*"), report);
+        assertTrue(
+                report.matches("(?s).*\n  default: to be restored as of [^\n]*, for lack of a change feed.\n.*"),
+                report);
         assertSays("  paxos: not restored, because it is not selected.", report);
         assertSays("before the flush at", restore(0, "undo", "--before-flush --namespace undo"));
 

@@ -121,7 +121,7 @@ public final class Archive implements AutoCloseable {
         if (!repairs || findNewest(_ -> true) == null) {
             throw files.damaged(
                     Descriptor.FILE_NAME,
-                    "is missing. To replace it, make a backup to a new target with the same key, if any,"
+                    "is missing. backup follow replaces it. Or make a backup to a new target with the same key, if any,"
                             + " and copy the file of the same name from there");
         }
     }

@@ -122,6 +122,14 @@ public final class ClusterHistory {
             expected.addAll(new Timeline(namespace, backups, segmentsOf(namespace), safeguards).periods());
         }
         chains().forEach(chain -> expected.add(periodOf(chain, namespace)));
+        if (segments().isEmpty() && followed().isEmpty()) {
+            // A follower writes changes before and after its backup, so this target was copied or deleted in part.
+            backups.stream()
+                    .map(Manifest::state)
+                    .filter(state -> state.origin().isByFollower()
+                            && !state.cutOf(namespace).isEmpty())
+                    .forEach(state -> expected.add(new Period(state.endMillis(), state.endMillis() + 1)));
+        }
         String series = listing.feeds().seriesOf(namespace);
         List<Period> excused = new ArrayList<>(restorable);
         listing.released().stream()

@@ -3,6 +3,7 @@ package io.murmur.backup.changes;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterHistory;
 import io.murmur.backup.archive.ClusterState;
+import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.Period;
 import io.murmur.backup.archive.Route;
 import io.murmur.tool.CommandFailed;
@@ -62,7 +63,24 @@ record GapReport(Timelines timelines, ZoneId zone) {
         } else if (millis > System.currentTimeMillis()) {
             return "it is in the future" + known;
         }
-        return missingText(namespace) + known + next;
+        return missingText(namespace)
+                + endingText(namespace, millis)
+                + known
+                + (before != null && after == null ? ", which --at " + before.untilMillis() + " restores" : next);
+    }
+
+    /// Tells whether the next backup shows that the namespace or its feed was removed.
+    private String endingText(String namespace, long millis) {
+        return timelines.backups().stream()
+                .map(Manifest::state)
+                .filter(state -> state.endMillis() > millis)
+                .findFirst()
+                .filter(state -> state.cutOf(namespace).isEmpty()
+                        && !state.skippedNamespaces().contains(namespace))
+                .map(state -> state.namespaceNames().contains(namespace)
+                        ? ". Its feed was switched off around then"
+                        : ". It was removed around then")
+                .orElse("");
     }
 
     private String damageText() {

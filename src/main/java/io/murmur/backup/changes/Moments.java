@@ -71,7 +71,7 @@ public final class Moments {
             throw new DateTimeException(
                     text.matches(".*[0-9]/[0-9]{1,2}/[0-9]{2,4}.*")
                             ? "the order of its day and month is not clear"
-                            : "it is no time of day, and no duration");
+                            : "it is no time of day, and no duration with 'ago'");
         } catch (DateTimeException invalid) {
             throw new CommandFailed(
                     ExitCode.USAGE,

@@ -138,7 +138,8 @@ public final class FeedFollower {
         if (namespaces.withFeeds().isEmpty()) {
             throw new CommandFailed(
                     ExitCode.FAILURE,
-                    "no namespace has a change feed. Switch one on with: murmur plan namespace NAME changes=24h");
+                    "no namespace has a change feed" + (namespaces.skipped().isEmpty() ? "" : ", unless it is skipped")
+                            + ". Switch one on with: murmur plan namespace NAME changes=24h");
         }
         if (archive.ensureDescriptor(settings.mode)
                 || history == null

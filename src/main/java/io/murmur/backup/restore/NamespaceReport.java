@@ -41,7 +41,7 @@ public final class NamespaceReport {
             String reason = source.isReplayed() || point.replay() == null
                     ? ""
                     : state.cutOf(namespace).isEmpty() ? ", for lack of a change feed" : ", for lack of later changes";
-            return (selection.hasWholeNamespaces() ? "restored " : "the selected keys are restored ")
+            return (selection.hasWholeNamespaces() ? "to be restored " : "the selected keys are to be restored ")
                     + source.describe(zone)
                     + reason;
         } else if (selection.receives(namespace, destination)) {
@@ -50,7 +50,7 @@ public final class NamespaceReport {
             return "not restored, because no backup of that cluster has it";
         } else if (!state.namespaceNames().contains(namespace)) {
             return "not restored, because it did not exist when the backup "
-                    + point.backup().name() + " was made";
+                    + point.backup().name() + " was made. Other backups have it";
         }
         return selection.namespaces().contains(namespace)
                 ? "not restored, because this backup was made without the namespace " + namespace

@@ -171,7 +171,7 @@ public record Restore(
             throw new CommandFailed(
                     ExitCode.FAILURE,
                     "the backup has no key that matches. Names and prefixes are literal, without wildcards. An older"
-                            + " backup may have the key (--backup)"
+                            + " backup may have the key (--backup), or another moment (--at)"
                             + (surplus == null
                                     ? ""
                                     : ". Without a match, --exact deletes only under the same name and namespace"));

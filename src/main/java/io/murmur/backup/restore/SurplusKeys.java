@@ -57,7 +57,11 @@ public final class SurplusKeys {
             return "needs a backup that has the namespace " + namespace;
         }
         boolean lacksFeed = keys.point().replay() != null && !source.isReplayed();
-        return lacksFeed ? "at a moment needs the changes of " + namespace + ", which the target does not have" : null;
+        return lacksFeed
+                ? "at a moment needs the changes of " + namespace
+                        + ", which the target does not have. Leave out --at and --before-flush to restore a backup"
+                        + " exactly"
+                : null;
     }
 
     /// Returns whether a selection without keys means that all keys under its name must go. With a new name, or in a

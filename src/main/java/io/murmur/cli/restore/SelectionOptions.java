@@ -107,7 +107,9 @@ final class SelectionOptions {
             if (!allNamespaces.contains(namespace)) {
                 throw new CommandFailed(
                         ExitCode.FAILURE,
-                        "the backup has no namespace " + namespace + ", only " + String.join(", ", allNamespaces));
+                        "the backup has no namespace " + namespace + ", only " + String.join(", ", allNamespaces)
+                                + ". If it was removed, bin/murmur backup list shows the backups and moments that have"
+                                + " it");
             }
             String newNamespace = Objects.requireNonNullElse(newName, namespace);
             return new Selection(

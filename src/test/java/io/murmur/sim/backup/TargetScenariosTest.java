@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.backup.Verification;
 import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.BackupWriter;
 import io.murmur.backup.archive.ClusterState;
@@ -17,7 +18,10 @@ import io.murmur.backup.changes.Scratch;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.tool.CommandFailed;
+import io.murmur.tool.ExitCode;
 import java.io.IOException;
+import java.io.PrintWriter;
+import java.io.StringWriter;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -81,6 +85,21 @@ final class TargetScenariosTest {
             assertTrue(
                     String.valueOf(failure.getMessage()).contains("cluster0 has changes, but no backup"),
                     failure::getMessage);
+        }
+    }
+
+    @Test
+    void verifyNoticesATargetThatWasCopiedWithoutItsChanges() throws Exception {
+        try (SimWorld world = new SimWorld(0, Safeguards.ALL)) {
+            followOnce(world);
+            world.store.names().stream()
+                    .filter(name -> name.startsWith("changes/") || name.startsWith("followed/"))
+                    .forEach(world.store::delete);
+            var verification = new Verification(world.open(Archive.Mode.EXISTING), new PrintWriter(new StringWriter()));
+
+            CommandFailed failure = assertThrows(CommandFailed.class, () -> verification.verifyAll(false));
+
+            assertEquals(ExitCode.REFUSED, failure.exitCode());
         }
     }
 
