@@ -4,7 +4,6 @@ import io.murmur.backup.archive.Archive;
 import io.murmur.backup.archive.ClusterState;
 import io.murmur.backup.archive.DamagedFile;
 import io.murmur.backup.archive.FeedEnd;
-import io.murmur.backup.archive.FeedSegment;
 import io.murmur.backup.archive.Inventory;
 import io.murmur.backup.archive.Manifest;
 import io.murmur.backup.archive.Period;
@@ -22,10 +21,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
-import java.util.stream.Collectors;
-import java.util.stream.Gatherer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -63,18 +59,12 @@ public final class MomentSearch {
             boolean acceptsLoss,
             ZoneId zone) {}
 
-    /// How far from a moment the search looks for a flush that was running then.
-    private static final long FLUSH_WINDOW_MILLIS = 60_000;
-
-    /// The files of version 0.7.0 do not show in their names whether they have a flush. The search reads older ones
-    /// only if it finds no flush within this time before the end.
-    private static final long RECENT_MILLIS = TimeUnit.DAYS.toMillis(1);
-
     private final Archive archive;
     private final Wanted wanted;
     private final @Nullable FeedSource live;
     private final Scratch scratch;
     private final Timelines timelines;
+    private final FlushSearch flushSearch;
     private final List<DamagedFile> foundDamage = new ArrayList<>();
 
     /// The namespaces and backups whose routes have proved shorter than their names, although no file is damaged.
@@ -88,6 +78,7 @@ public final class MomentSearch {
         this.live = live;
         this.scratch = scratch;
         this.timelines = new Timelines(inventory, wanted.clusterId, wanted.backupName, scratch);
+        this.flushSearch = new FlushSearch(wanted.databaseMask, archive.safeguards());
     }
 
     /// Replays the changes, and returns the result.
@@ -141,25 +132,12 @@ public final class MomentSearch {
             }
         }
         Plan plan = plan(millis, millis);
-        FlushLog log = new FlushLog(wanted.databaseMask, archive.safeguards());
-        for (Route route : plan.routes) {
-            // A follower that catches up writes old changes into late files, so their times are no upper limit.
-            Set<String> near = route.segments().stream()
-                    .gather(untilComplete(millis + FLUSH_WINDOW_MILLIS))
-                    .filter(segment -> segment.readMillis() >= millis - FLUSH_WINDOW_MILLIS)
-                    .map(FeedSegment::file)
-                    .collect(Collectors.toSet());
-            log.read(route, segment -> near.contains(segment.file()));
-        }
-        for (Flush flush : log.flushes()) {
-            if (flush.isRunningAt(millis)) {
-                long beforeMillis = flush.startMillis() - 1;
-                throw refusal("a flush was deleting keys at " + describe(millis) + ". Choose "
-                        + (beforeMillis > 0
-                                ? "--at " + beforeMillis + " for the millisecond before it"
-                                : "another time")
-                        + ", or --before-flush if it was the last flush");
-            }
+        Flush flush = flushSearch.findRunningAt(plan.routes, millis);
+        if (flush != null) {
+            long beforeMillis = flush.startMillis() - 1;
+            throw refusal("a flush was deleting keys at " + describe(millis) + ". Choose "
+                    + (beforeMillis > 0 ? "--at " + beforeMillis + " for the millisecond before it" : "another time")
+                    + ", or --before-flush if it was the last flush");
         }
         return replay(plan, _ -> millis, 0, null, List.of());
     }
@@ -178,11 +156,6 @@ public final class MomentSearch {
 
     private List<Route> newestRoute(String namespace, long millis) {
         return timelines.of(namespace).routesUpTo(millis).limit(1).toList();
-    }
-
-    /// Passes on the files up to the first one that is complete up to a time.
-    private static Gatherer<FeedSegment, ?, FeedSegment> untilComplete(long millis) {
-        return Gatherer.ofSequential((_, segment, next) -> next.push(segment) && segment.completeMillis() < millis);
     }
 
     /// Returns the selected namespaces that had a feed at some time.
@@ -327,32 +300,15 @@ public final class MomentSearch {
         for (String namespace : live == null ? List.<String>of() : namespaces) {
             timelines.extend(namespace, timelines.of(namespace).routes(), Objects.requireNonNull(live));
         }
-        List<Flush> flushes = findFlushes(namespaces);
+        List<Route> routes = namespaces.stream()
+                .flatMap(namespace -> timelines.of(namespace).routes().stream())
+                .toList();
+        List<Flush> flushes = flushSearch.findAll(routes, timelines.cluster().lastMillis());
         GapReport gaps = new GapReport(timelines, wanted.zone);
         gaps.requireNoLaterGap(namespaces, flushes.isEmpty() ? null : flushes.getLast());
         Flush flush = flushes.getLast();
         Plan plan = plan(flush.startMillis(), flush.startMillis() - 1);
         return replay(plan, _ -> plan.millis, flush.endMillis(), new BeforeFlush(plan.routes, flush), flushes);
-    }
-
-    private List<Flush> findFlushes(List<String> namespaces) throws IOException {
-        List<Route> routes = namespaces.stream()
-                .flatMap(namespace -> timelines.of(namespace).routes().stream())
-                .toList();
-        FlushLog log = new FlushLog(wanted.databaseMask, archive.safeguards());
-        for (long sinceMillis : List.of(timelines.cluster().lastMillis() - RECENT_MILLIS, 0L)) {
-            for (Route route : routes) {
-                log.read(
-                        route,
-                        segment -> segment.kind() == FeedSegment.Kind.FLUSH || segment.readMillis() >= sinceMillis);
-            }
-            if (!log.damage().isEmpty()) {
-                throw log.damage().getFirst();
-            } else if (log.flushes().stream().anyMatch(flush -> flush.startMillis() > 0)) {
-                break;
-            }
-        }
-        return log.flushes().stream().filter(flush -> flush.startMillis() > 0).toList();
     }
 
     /// @param readMillis how far to read at least
