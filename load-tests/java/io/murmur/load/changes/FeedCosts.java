@@ -128,6 +128,8 @@ public final class FeedCosts implements Callable<Integer> {
 
     private void row(String title, double measured, String limit, boolean isMet) {
         lines.add("| %s | %.2f | %s%s |".formatted(title, measured, limit, isMet ? "" : ", missed"));
+        // The whole run takes twenty minutes, so each row is also shown at once.
+        System.err.println(lines.getLast());
         hasMissed |= !isMet;
     }
 
