@@ -1,8 +1,8 @@
 package io.murmur.storage.rows;
 
-import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
+import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.consensus.group.message.GroupId;
 import io.murmur.consensus.group.rows.FrozenRows;
 import io.murmur.consensus.group.rows.KeyedRow;
@@ -82,9 +82,9 @@ public final class RocksRows implements StoredRows {
     private static final long TEXT_LOG_BYTES = 1 << 20;
     /// A checkpoint becomes a table file if it reaches the size of the write buffer divided by this number.
     private static final int TABLE_DIVISOR = 4;
-    /// The number of new table files at which they are compacted. Large files are compacted earlier, when together they
-    /// have the size of the base level. Each compaction rewrites that level, so fewer files would cost more per byte.
-    /// The number must stay well below half of [CompactionBacklog#FILES_MAX], from which writes are slowed down.
+    /// The number of new table files at which they are compacted. Large files are compacted earlier, when together
+    /// they have the size of the base level. Each compaction rewrites that level, so fewer files cost more per
+    /// byte. The number must stay well below half of [CompactionBacklog#FILES_MAX], from which writes slow down.
     private static final int LEVEL_0_FILES = 4 * TABLE_DIVISOR;
     /// The size up to which the memory of a write batch is reused.
     private static final int KEPT_BATCH_BYTES = 4 << 20;
