@@ -157,10 +157,13 @@ public enum Feature {
     LINKS(19),
 
     /// A Raft group can have a change feed, and prepared transactions can hold its entries.
-    CHANGE_FEEDS(19);
+    CHANGE_FEEDS(19),
+
+    /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
+    LINK_HEARTBEATS(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
-    static final int OWN_LEVEL = 19;
+    static final int OWN_LEVEL = 20;
 
     private final int level;
 
