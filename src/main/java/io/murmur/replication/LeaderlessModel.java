@@ -9,7 +9,6 @@ import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
-import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.PartitionMap;
@@ -37,7 +36,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorSystem;
@@ -76,7 +74,7 @@ public final class LeaderlessModel implements ReplicationModel {
             boolean wasCleanShutdown,
             Consumer<ExchangeNotice> onExchange,
             BooleanSupplier catchesUpAll,
-            ObjLongConsumer<ClusterId> onLinkLag,
+            LinkPulls.LagListener onLinkLag,
             Runnable onCopied) {
 
         var recovered = dataPath.start(guardian, wasCleanShutdown, sourcesNeeded() > 0, boot);

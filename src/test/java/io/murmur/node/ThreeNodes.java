@@ -261,7 +261,7 @@ final class ThreeNodes {
                             Set::of,
                             _ -> {}),
                     () -> false,
-                    new LinkPulls.Callbacks(Set::of, (_, _) -> {}, () -> {})));
+                    new LinkPulls.Callbacks(Set::of, (_, _, _) -> {}, () -> {})));
             recovered.get(SECONDS_MAX, TimeUnit.SECONDS);
         }
     }

@@ -12,7 +12,6 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
 import java.util.List;
 import java.util.Set;
-import java.util.function.ObjLongConsumer;
 import java.util.function.Supplier;
 
 /// The job that carries writes between linked clusters. It runs the [LinkMachine].
@@ -21,9 +20,17 @@ public final class LinkPulls {
     /// The callbacks that connect the job to the rest of the node.
     ///
     /// @param freeing returns the partitions in which this node frees the rows of a deleted collection
-    /// @param onBehind receives, for each linked cluster, the age in milliseconds of the oldest write that it lacks
+    /// @param onLag receives the lag of each linked cluster on every tick
     /// @param onCopied called repeatedly once this cluster holds its first copy
-    public record Callbacks(Supplier<Set<Integer>> freeing, ObjLongConsumer<ClusterId> onBehind, Runnable onCopied) {}
+    public record Callbacks(Supplier<Set<Integer>> freeing, LagListener onLag, Runnable onCopied) {}
+
+    /// Receives how far this node and a linked cluster are apart.
+    @FunctionalInterface
+    public interface LagListener {
+        /// @param millis the age of the oldest write of this node that the cluster may lack
+        /// @param isCatchingUp see [LinkMachine#isCatchingUp]
+        void accept(ClusterId linked, long millis, boolean isCatchingUp);
+    }
 
     private final LinkMachine machine;
     private final Pulls localPulls;
@@ -74,8 +81,8 @@ public final class LinkPulls {
         protocol.on(new LinkInput.Ticked(callbacks.freeing().get()));
         for (ClusterId linked : context.cluster().get().linked().ids()) {
             callbacks
-                    .onBehind()
-                    .accept(linked, machine.behindMillis(linked, context.clock().now()));
+                    .onLag()
+                    .accept(linked, machine.behindMillis(linked, context.clock().now()), machine.isCatchingUp(linked));
         }
     }
 

@@ -111,6 +111,8 @@ public final class LinkView {
                     link.cluster(),
                     peer == null ? null : peer.stateOf(isUp),
                     peer == null || peer.links().isCopying(),
+                    last.downSinceMillis,
+                    peer == null ? 0 : peer.level(),
                     last.downSinceMillis));
         }
         state = new LinkedClusters(

@@ -9,7 +9,16 @@ import org.jspecify.annotations.Nullable;
 ///     none of its nodes counts as reachable
 /// @param isCopying whether that cluster still copies its first data
 /// @param downSinceMillis the wall time since which the link is down, or [#UP]
-public record LinkedCluster(ClusterId id, @Nullable ClusterState state, boolean isCopying, long downSinceMillis) {
+/// @param level the feature level that the cluster uses, or 0 if no greeting has arrived
+/// @param behindSinceMillis the wall time of the oldest write that the cluster may lack, as far as this node knew
+///     before it became a gateway, or [#UP] if it knows of none
+public record LinkedCluster(
+        ClusterId id,
+        @Nullable ClusterState state,
+        boolean isCopying,
+        long downSinceMillis,
+        int level,
+        long behindSinceMillis) {
 
     public static final long UP = Long.MAX_VALUE;
 

@@ -243,7 +243,7 @@ public final class LinkHost implements LinkService {
     }
 
     /// Records the age of the oldest write that a linked cluster may lack.
-    public void recordLag(ClusterId linked, long millis) {
+    public void recordLag(ClusterId linked, long millis, boolean isCatchingUp) {
         behindMillis.put(linked, millis);
     }
 

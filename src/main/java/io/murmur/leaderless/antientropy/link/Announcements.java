@@ -134,10 +134,10 @@ final class Announcements {
         send(link, now, out);
     }
 
-    void onEnded(SyncMessage.PullEnded ended, Now now) {
+    List<Integer> onEnded(SyncMessage.PullEnded ended, Now now) {
         Pending sent = pending.remove(ended.correlation());
         if (sent == null) {
-            return;
+            return List.of();
         }
         sent.sinceMillis().forEach((partition, sinceMillis) -> {
             if (ended.failed().contains(partition)) {
@@ -148,6 +148,9 @@ final class Announcements {
                 blocked.clear(partition);
             }
         });
+        return sent.sinceMillis().keySet().stream()
+                .filter(partition -> !ended.failed().contains(partition))
+                .toList();
     }
 
     /// Returns the age of the oldest write that the linked cluster may lack, or 0 if it has all.

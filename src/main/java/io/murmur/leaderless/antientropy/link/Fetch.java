@@ -34,6 +34,7 @@ final class Fetch {
     private final boolean comparesKeys;
     private final NavigableSet<Integer> waiting;
     private final NavigableSet<Integer> failed = new TreeSet<>();
+    private final List<Integer> fetched = new ArrayList<>();
     private List<Integer> pulled = List.of();
     private @Nullable Pull pull;
 
@@ -55,6 +56,10 @@ final class Fetch {
 
     boolean isFor(NodeId from, long id) {
         return peer.equals(from) && announcement == id;
+    }
+
+    List<Integer> fetched() {
+        return fetched;
     }
 
     boolean comparesKeys() {
@@ -110,6 +115,7 @@ final class Fetch {
             pull = null;
             out.publish(new LinkNotice.Arrived(pulled));
             List<Integer> lacking = new ArrayList<>(pulled);
+            fetched.addAll(running.fetchedPartitions());
             lacking.removeAll(running.fetchedPartitions());
             boolean retries = takesDeltas && !running.hasFailed() && !lacking.isEmpty();
             takesDeltas &= !retries;

@@ -51,6 +51,10 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         private final NavigableSet<Integer> unfetched = new TreeSet<>();
 
         private final NavigableSet<Integer> uncompared = new TreeSet<>();
+        /// The partitions that this node has not announced, or not fetched, with success since the link came up.
+        private final BitSet unconfirmed = new BitSet();
+
+        private final BitSet unreceived = new BitSet();
         private long nextFetchNanos;
         private long nextComparisonNanos;
 
@@ -116,6 +120,12 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         return link == null ? 0 : link.announcements.behindMillis(now);
     }
 
+    /// Returns whether the first announcements or fetches since a start, a cut or a change of gateway are unfinished.
+    public boolean isCatchingUp(ClusterId linked) {
+        Link link = links.get(linked);
+        return link == null || link.unconfirmed.intersects(gateways) || link.unreceived.intersects(gateways);
+    }
+
     /// Adapts to new links and to new gateways.
     @SuppressWarnings("ReferenceEquality") // A state that does not change stays the same object.
     private void follow(ClusterState cluster, Now now) {
@@ -138,9 +148,12 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                             now.nanos(),
                             now.nanosAfterMillis(settings.compareMillis())));
             gateways.stream()
-                    .filter(partition -> isNew || !before.get(partition))
+                    .filter(partition ->
+                            isNew || !before.get(partition) || linked.downSinceMillis() != LinkedCluster.UP)
                     .forEach(partition -> {
-                        link.announcements.add(partition, Math.min(now.wallMillis(), linked.downSinceMillis()));
+                        link.unconfirmed.set(partition);
+                        link.unreceived.set(partition);
+                        link.announcements.add(partition, Math.min(now.wallMillis(), linked.behindSinceMillis()));
                         link.unfetched.add(partition);
                     });
         }
@@ -177,7 +190,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             NodeId from, SyncMessage.PullEnded ended, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
         LinkedCluster linked = cluster.linked().clusterOf(from);
         if (linked != null) {
-            linkOf(linked).announcements.onEnded(ended, now);
+            linkOf(linked).announcements.onEnded(ended, now).forEach(linkOf(linked).unconfirmed::clear);
             linkOf(linked).announcements.send(linked, now, out);
         }
     }
@@ -265,6 +278,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                 LinkedCluster linked = cluster.linked().clusterOf(fetch.peer());
                 if (linked != null) {
                     linkOf(linked).unfetched.addAll(unfetched);
+                    fetch.fetched().forEach(linkOf(linked).unreceived::clear);
                 }
             }
         }

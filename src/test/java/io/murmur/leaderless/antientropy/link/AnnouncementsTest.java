@@ -24,6 +24,8 @@ final class AnnouncementsTest {
             new ClusterId(0, 2),
             TestCluster.of(REMOTE, TestCluster.map(1, List.of(REMOTE), List.of(REMOTE)), _ -> true),
             false,
+            LinkedCluster.UP,
+            0,
             LinkedCluster.UP);
 
     private final Announcements announcements = new Announcements(new DialogueTable(7).openPermanent(), 1_000);

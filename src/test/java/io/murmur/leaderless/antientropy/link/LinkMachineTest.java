@@ -35,7 +35,8 @@ final class LinkMachineTest {
     }
 
     private boolean fetchesAtTick(LinkMachine machine) {
-        var other = new LinkedCluster(new ClusterId(0, 2), aloneIn(REMOTE), false, LinkedCluster.UP);
+        var other =
+                new LinkedCluster(new ClusterId(0, 2), aloneIn(REMOTE), false, LinkedCluster.UP, 0, LinkedCluster.UP);
         ClusterState cluster =
                 aloneIn(OWN).withLinked(new LinkedClusters(new ClusterId(0, 1), List.of(other), Set.of(), false));
         machine.on(new LinkInput.Ticked(Set.of()), cluster, new Now(0, 0), out);
