@@ -70,7 +70,14 @@ spec:
           labels:
             severity: warning
           annotations:
-            summary: "{{ or $labels.pod $labels.instance }} has no link to the region {{ $labels.link }}. Run bin/murmur status to see why"
+            summary: "{{ or $labels.pod $labels.instance }} has no link to the region {{ $labels.link }}{{ range printf `murmur_link_fault{instance=%q,link=%q}` $labels.instance $labels.link | query }} (direction {{ .Labels.direction }}, node {{ .Labels.member }}, cause {{ .Labels.cause }}){{ end }}. Run bin/murmur status to see why"
+        - alert: MurmurLinkDegraded
+          expr: murmur_link_degraded == 1
+          for: 5m
+          labels:
+            severity: warning
+          annotations:
+            summary: "the link to the region {{ $labels.link }} is degraded{{ range printf `murmur_link_fault{instance=%q,link=%q}` $labels.instance $labels.link | query }} (direction {{ .Labels.direction }}, node {{ .Labels.member }}, cause {{ .Labels.cause }}){{ end }}. Run bin/murmur status to see why"
         - alert: MurmurLinkBehind
           expr: murmur_link_behind_seconds > 60 and murmur_link_up == 1
           for: 10m

@@ -90,6 +90,17 @@ tests:
         values: 'stale 3600x20 stale'
       - series: 'murmur_link_clock_offset_seconds{instance="n1",link="west"}'
         values: '0x21 -2x20'
+      - series: 'murmur_link_fault{instance="n1",link="west",direction="incoming",cause="login",member="west/n2"}'
+        values: '1x41'
+      - series: 'murmur_link_degraded{instance="n1",link="west"}'
+        values: '0x21 1x20'
+    alert_rule_test:
+      - alertname: MurmurLinkDown
+        eval_time: 20m
+        exp_alerts:
+          - exp_labels: { severity: warning, instance: n1, link: west }
+            exp_annotations:
+              summary: "n1 has no link to the region west (direction incoming, node west/n2, cause login). Run bin/murmur status to see why"
     promql_expr_test:
       - expr: 'count by (alertname) (ALERTS{alertstate="firing"})'
         eval_time: 20m
@@ -100,6 +111,7 @@ tests:
         eval_time: 40m
         exp_samples:
           - { labels: '{alertname="MurmurLinkBehind"}', value: 1 }
+          - { labels: '{alertname="MurmurLinkDegraded"}', value: 1 }
           - { labels: '{alertname="MurmurRegionClocksDiffer"}', value: 1 }
   - name: two nodes refuse a command until the namespace is changed
     interval: 1m

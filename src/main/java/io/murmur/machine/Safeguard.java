@@ -757,6 +757,12 @@ public enum Safeguard {
     VOTES_OF_SAME_LINKS,
     /// A replica that lacks data fetches nothing over a link. Protects: G7.
     LINK_NEEDS_COMPLETE_DATA,
+    /// No data crosses a link whose other region has lost writes that it had sent or confirmed. Protects: G7.
+    REFUSE_REGION_THAT_WENT_BACK,
+    /// Each message of a link shows its sender's progress, which may be ahead of its last heartbeat. Protects: G7.
+    LINK_MESSAGES_SHOW_PROGRESS,
+    /// A replica whose link is broken is no gateway. Protects: the other replicas' writes still cross.
+    GATEWAY_NEEDS_LINK,
     /// A cluster that was unlinked or recovered is not linked again. Protects: G7.
     UNLINKED_NEVER_RETURNS,
     /// A new region refuses commands until it has copied the data. Protects: clients do not miss old keys.

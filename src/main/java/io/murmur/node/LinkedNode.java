@@ -2,26 +2,32 @@ package io.murmur.node;
 
 import io.murmur.actor.Outbox;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
+import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedClusters;
-import io.murmur.leaderless.operation.message.Envelope.Peer;
+import io.murmur.machine.Now;
 import io.murmur.membership.peers.FeatureTracker;
 import io.murmur.membership.view.KnownCluster;
-import io.murmur.replication.LeaderlessModel;
 import io.murmur.replication.linked.LinkHost;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /// This node, as its [LinkHost] sees it. Thread-safe.
-record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker features, LeaderlessModel leaderless)
+record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker features, NodeReplicas replicas)
         implements LinkHost.Node {
 
     @Override
-    public Peer self() {
-        return context.actors().routes().localIdentity().self();
+    public Introduction self() {
+        return context.actors().self();
+    }
+
+    @Override
+    public OwnProgress progress() {
+        return context.actors().progressOf(replicas.models());
     }
 
     @Override
@@ -68,8 +74,8 @@ record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker featur
     }
 
     @Override
-    public long wallMillis() {
-        return known.wallMillis();
+    public Now now() {
+        return new Now(System.nanoTime(), known.wallMillis());
     }
 
     @Override
@@ -79,7 +85,7 @@ record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker featur
 
     @Override
     public CompletionStage<Boolean> hasKeys() {
-        return leaderless.mayHaveKeys();
+        return replicas.leaderless().mayHaveKeys();
     }
 
     @Override

@@ -342,7 +342,7 @@ final class NodeActors {
                 .add(self.incarnation(), new DataDirectoryStarts.Start(self.boot(), models.openedProgress()));
     }
 
-    private OwnProgress progressOf(ReplicationModels models) {
+    OwnProgress progressOf(ReplicationModels models) {
         return new OwnProgress(starts, models.durableProgress(), !dataDirectory.isRebuilding());
     }
 

@@ -27,6 +27,7 @@ import io.murmur.protection.SharedUsers;
 import io.murmur.replication.ConsensusGroups;
 import io.murmur.replication.ReplicationModels;
 import io.murmur.replication.ServiceCheck;
+import io.murmur.replication.linked.LinkFile;
 import io.murmur.replication.linked.LinkHost;
 import io.murmur.report.MembersReport;
 import io.murmur.report.NodeTopology;
@@ -126,10 +127,10 @@ final class ServingNode implements AutoCloseable {
         this.replicas = new NodeReplicas(context, known, messaging, live);
         this.models = replicas.models();
         this.links = new LinkHost(
-                new LinkedNode(context, known, features, replicas.leaderless()),
+                new LinkedNode(context, known, features, replicas),
                 settings.links(),
                 settings.transfer().messageBytesMax(),
-                new StateFile<>(context.dataDirectory().file(LinkHost.FILE), LinkHost.FORM));
+                new LinkFile(data));
         known.whenEpochApplied(links::refresh);
         actors.routes().peers().setLinks(links::send);
         this.figures = new NodeFigures(

@@ -9,7 +9,11 @@ function row(link) {
   const isDown = link.state === "down";
   return [
     html("strong", {}, link.name),
-    [badge(LEVELS[link.state] ?? "warning", link.state), isDown && [" ", muted(`for ${age(link.downSeconds)}`)]],
+    [
+      badge(LEVELS[link.state] ?? "warning", link.state),
+      isDown && [" ", muted(`for ${age(link.downSeconds)}`)],
+      (link.condition ?? "ok") !== "ok" && [" ", badge("warning", link.condition)],
+    ],
     duration(link.behindSeconds),
     isDown ? "" : duration(link.roundTripSeconds),
     bytes(link.sentBytes),
@@ -18,12 +22,18 @@ function row(link) {
   ];
 }
 
+function faultRows(link) {
+  return (link.faults ?? []).map((fault) => [link.name, fault.direction, fault.node ?? "all", fault.cause, fault.text]);
+}
+
 /** Returns the card for the links in a node's status, or nothing if its cluster has none. */
 export function linkedRegions({ node, links }) {
   if (!links) return [];
+  const faults = links.flatMap(faultRows);
   return card(
     "Linked regions",
     `As ${node.name} sees them. Each node sends the writes of its own share of the partitions.`,
     table(["region", "link", "behind", "round trip", "sent", "uncompressed", "disk full in"], links.map(row)),
+    faults.length > 0 && table(["region", "direction", "node", "cause", "fault"], faults),
   );
 }

@@ -55,7 +55,20 @@ final class BoundMetrics {
         metrics.bindTransactions(CommitCounts::new);
         metrics.bindLocalReads(_ -> 0);
         metrics.bindLinks(() -> List.of(new LinkStatus(
-                "west", "redis://west:7378", "id", LinkStatus.DOWN, "cut", 111, 112, 113, 114, 115, 116, 117.0)));
+                "west",
+                "redis://west:7378",
+                "id",
+                LinkStatus.DOWN,
+                "cut",
+                111,
+                112,
+                113,
+                114,
+                115,
+                116,
+                117.0,
+                null,
+                List.of(new LinkStatus.Fault("incoming", "login", "west/n2", "cut")))));
         metrics.setLinkTimes(Map.of("b", 0.011));
         metrics.bindGossip(() -> 81);
         metrics.bindBackups(() -> new Backups(List.of("orders"), 86.0, new ClusterDocument.Restorable(87, 88), 89.0));

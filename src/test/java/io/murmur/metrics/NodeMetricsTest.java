@@ -232,6 +232,11 @@ final class NodeMetricsTest {
         expected.forEach((suffix, value) -> assertEquals(
                 value.doubleValue(),
                 page().sample("murmur_link_" + suffix, "murmur_link_" + suffix + "{link=\"west\"}")));
+        assertEquals(
+                1,
+                page().sample(
+                                "murmur_link_fault",
+                                "murmur_link_fault{cause=\"login\",direction=\"incoming\",link=\"west\",member=\"west/n2\"}"));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.murmur.machine.Safeguards;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -83,6 +84,11 @@ final class LinkedRun {
             during(this::addRegionWhenSettled);
         } else if (seed % 3 == 1) {
             during(this::replaceRegion);
+        } else if (!shape.moves()) {
+            after(FAULTS_MILLIS / 4, () -> whenSettled(this::resetRegionLater));
+        }
+        for (int fault = random.nextInt(3); fault > 0; fault--) {
+            during(this::breakNode);
         }
         for (int cut = random.nextInt(5); cut > 0; cut--) {
             during(this::cutLink);
@@ -95,6 +101,9 @@ final class LinkedRun {
         pass(500);
         kept().forEach(clients::checkAll);
         pass(3_000);
+        if (violations.isEmpty() && kept().size() > 1) {
+            checkHalfConnected();
+        }
         kept().forEach(region -> violations.addAll(region.cluster().violations()));
         regions.forEach(
                 region -> verdicts.addAll(region.cluster().shared().history().verdicts()));
@@ -184,6 +193,40 @@ final class LinkedRun {
             kept().forEach(region -> after(1_000, () -> region.unlink(lost)));
             addRegionWhenSettled();
         });
+    }
+
+    /// Puts a region back to the snapshot of this moment. It goes on serving for a while, and is then given up.
+    private void resetRegionLater() {
+        SimRegion region = any(regions);
+        Runnable reset = region.snapshot();
+        during(() -> {
+            note(region.name() + " is reset");
+            verdicts.add("links.resets", 1);
+            region.lose();
+            reset.run();
+            kept().forEach(other ->
+                    world.after((2_000 + random.nextLong(8_000)) * World.MILLI, () -> other.unlink(region)));
+        });
+    }
+
+    private void breakNode() {
+        SimRegion region = any(regions);
+        int node = random.nextInt(region.cluster().size());
+        note(region.name() + " node " + node + " loses its links");
+        SimLinks end = Objects.requireNonNull(region.cluster().nodes().get(node).links());
+        end.setBroken(true);
+        after(4_000, () -> end.setBroken(false));
+    }
+
+    private void checkHalfConnected() {
+        SimRegion region = any(kept());
+        SimRegion other = any(kept().stream().filter(any -> !any.equals(region)).toList());
+        var checks = new HalfConnectedRegions(world, violations, verdicts);
+        switch (random.nextInt(region.cluster().shape().moves() ? 2 : 3)) {
+            case 0 -> checks.cutOneDirection(region, other);
+            case 1 -> checks.breakOneNode(region, other);
+            default -> checks.goBackInTime(region, other);
+        }
     }
 
     private void cutLink() {

@@ -272,6 +272,15 @@ final class SimDisk {
         backup = durable.copy();
     }
 
+    /// Takes a snapshot of the device, and returns the action that puts it back.
+    Runnable snapshot() {
+        Content copy = durable.copy();
+        return () -> {
+            inFlight.clear();
+            durable = copy.copy();
+        };
+    }
+
     /// Replaces the database by the backup, or by an empty one.
     void rollBack() {
         inFlight.clear();

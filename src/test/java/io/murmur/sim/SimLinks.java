@@ -3,11 +3,15 @@ package io.murmur.sim;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.linked.LinkFault;
+import io.murmur.cluster.linked.LinkHealth;
 import io.murmur.cluster.linked.LinkRules;
 import io.murmur.cluster.linked.LinkView;
+import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Now;
 import io.murmur.machine.Safeguards;
 import io.murmur.transport.wire.message.Relayed;
 import java.util.LinkedHashMap;
@@ -15,10 +19,11 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One node's end of the links to other regions. As on a real node, each link is a connection to any node of the other
-/// region, which returns its greeting and relays messages.
+/// region, which returns its greeting and relays heartbeats and messages.
 final class SimLinks {
 
     static final long GREETING_MILLIS = 100;
@@ -34,6 +39,7 @@ final class SimLinks {
 
     private LinkView view;
     private Links known = Links.NONE;
+    private boolean isBroken;
 
     SimLinks(SimRegion region, SimNode node, World world, Safeguards safeguards) {
         this.region = region;
@@ -63,11 +69,29 @@ final class SimLinks {
         List<NodeId> lost = region.cluster().shared().ids().stream()
                 .filter(node.known()::isLost)
                 .toList();
-        return new Greeting(region.id(), 0, Feature.ownLevel(), map, node.describeMembers(), lost, known, List.of());
+        return new Greeting(region.id(), 0, Feature.ownLevel(), map, node.describeMembers(), lost, known, List.of())
+                .withGoneBack(view.hasGoneBack());
     }
 
     LinkRules rules() {
         return view.rules(greeting());
+    }
+
+    /// Returns the state of the link to a region, or null if this node does not know of that link.
+    @Nullable
+    LinkHealth healthOf(SimRegion other) {
+        return known.includes(other.id()) ? view.healthOf(other.id()) : null;
+    }
+
+    /// Sets whether this node's connections fail, as with a wrong password. It still accepts connections.
+    void setBroken(boolean breaks) {
+        isBroken = breaks;
+    }
+
+    /// Returns the action that puts back the file in which the node stores its view.
+    Runnable snapshot() {
+        byte[] file = view.encode();
+        return () -> view = LinkView.decode(file, safeguards);
     }
 
     void poll() {
@@ -75,22 +99,35 @@ final class SimLinks {
             Links.Link link = known.to(other.id());
             SimNode relay = link == null ? null : relayOf(other);
             if (link != null && relay == null) {
-                view.onFailure(other.id(), "no connection");
+                view.onFailure(other.id(), LinkFault.Cause.NETWORK, "no connection");
             } else if (relay != null) {
                 view.onGreeting(
                         link, greeting(), Objects.requireNonNull(relay.links()).greeting());
-                if (view.problemOf(link, greeting()) != null) {
-                    relays.remove(other);
-                }
             }
         }
         update();
+        List.copyOf(relays.keySet()).forEach(this::sendHeartbeat);
+    }
+
+    private void sendHeartbeat(SimRegion other) {
+        LinkHealth health = healthOf(other);
+        SimNode relay = Objects.requireNonNull(relays.get(other));
+        if (health != null) {
+            Relayed relayed = Relayed.of(health.heartbeat(node.report()));
+            world.after(
+                    region.delayNanos(random),
+                    () -> IntStream.range(0, other.cluster().size())
+                            .forEach(target -> relay(other, relay, target, relayed)));
+        }
+        if (health == null || !health.isUp()) {
+            relays.remove(other);
+        }
     }
 
     private @Nullable SimNode relayOf(SimRegion other) {
-        List<SimNode> nodes = other.cluster().nodes();
+        List<SimNode> nodes = other.members();
         SimNode relay = relays.computeIfAbsent(other, _ -> nodes.get(random.nextInt(nodes.size())));
-        if (!relay.isAlive() || !region.reaches(other)) {
+        if (isBroken || !relay.isAlive() || !region.reaches(other)) {
             relays.remove(other);
             return null;
         }
@@ -98,15 +135,21 @@ final class SimLinks {
     }
 
     private void update() {
-        node.setLinked(view.update(greeting(), world.wallMillis()));
+        node.setLinked(view.update(greeting(), node.introduction(), now()));
+    }
+
+    /// The nodes greet each other five times as often as real ones, so silence counts five times as much.
+    private Now now() {
+        return new Now(5 * world.nanos(), world.wallMillis());
     }
 
     void send(NodeId to, Message message) {
-        Relayed relayed = Relayed.of(node.known(), to, message);
+        var stamp = new Relayed.Stamp(node.introduction().boot(), node.report().synced());
+        Relayed relayed = Relayed.of(node.known(), to, message, stamp);
         for (SimRegion other : region.all()) {
             int target = other.cluster().shared().indexOf(to);
-            SimNode relay = relays.get(other);
-            if (relayed != null && target >= 0 && relay != null) {
+            SimNode relay = relayed == null || target < 0 ? null : relayOf(other);
+            if (relayed != null && relay != null) {
                 world.trace(relayed.body().bytes());
                 region.cluster()
                         .shared()
@@ -124,6 +167,23 @@ final class SimLinks {
                     .network()
                     .carry(nodes.indexOf(relay), target, () -> nodes.get(target).receive(relayed));
         }
+    }
+
+    /// Takes in a heartbeat, or returns the message if this node accepts it.
+    ///
+    /// @param isForThisProcess whether the message is addressed to the running process
+    @Nullable
+    Message accept(Relayed relayed, boolean isForThisProcess) {
+        RegionHeartbeat heartbeat = relayed.heartbeat();
+        if (heartbeat != null) {
+            view.onHeartbeat(heartbeat, now());
+            return null;
+        } else if (!isForThisProcess || !relayed.isAdmittedBy(node.known(), true)) {
+            return null;
+        }
+        Relayed.Stamp stamp = Objects.requireNonNull(relayed.stamp());
+        view.onProgress(relayed.sender(), stamp.boot(), stamp.progress());
+        return relayed.message();
     }
 
     void onCopied() {

@@ -4,6 +4,7 @@ import io.murmur.capacity.Capacities;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
+import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
@@ -294,9 +295,14 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
 
     /// Receives a message from a node of a linked cluster.
     void receive(Relayed relayed) {
-        if (alive && check.accepts(relayed.target()) && known().linked().isConnected(relayed.sender())) {
-            handle(relayed.sender(), relayed.message(), Deadline.NEVER);
+        Message message = alive && links != null ? links.accept(relayed, check.accepts(relayed.target())) : null;
+        if (message != null) {
+            handle(relayed.sender(), message, Deadline.NEVER);
         }
+    }
+
+    Introduction introduction() {
+        return SimPeers.introductionOf(self);
     }
 
     /// Sets the link times that this node believes to have measured.
@@ -339,7 +345,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         }
     }
 
-    private OwnProgress report() {
+    OwnProgress report() {
         return new OwnProgress(disk.starts(), disk.chain(), answers());
     }
 
@@ -639,6 +645,21 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         if (steward != null) {
             steward.takeBackup();
         }
+    }
+
+    /// Takes a snapshot of the whole machine, and returns the action that puts it back. The node cannot notice that.
+    Runnable snapshotMachine() {
+        List<Runnable> parts = List.of(
+                disk.snapshot(),
+                others.snapshot(),
+                Objects.requireNonNull(links).snapshot());
+        Peer earlier = self;
+        boolean hadLostData = lostData;
+        return () -> {
+            parts.forEach(Runnable::run);
+            self = new Peer(self.node(), earlier.incarnation(), self.boot());
+            lostData = hadLostData;
+        };
     }
 
     private void rollBack() {

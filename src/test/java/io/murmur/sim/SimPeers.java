@@ -10,6 +10,7 @@ import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
+import java.util.Map;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -86,6 +87,13 @@ final class SimPeers {
         });
         answered = 0;
         sinceNanos = world.nanos();
+    }
+
+    /// Returns the action that makes this node remember of the others only what it remembers now.
+    Runnable snapshot() {
+        Map<NodeId, PeerProgress> memories = new TreeMap<>();
+        nodes.forEach((node, known) -> memories.put(node, known.memory));
+        return () -> nodes.forEach((node, known) -> known.memory = memories.getOrDefault(node, PeerProgress.NOTHING));
     }
 
     Heartbeat heartbeatTo(NodeId node, OwnProgress own) {

@@ -3,12 +3,14 @@ package io.murmur.sim;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /// One of several linked clusters, with the operator who links and unlinks it. Its links stand for a part of its epoch:
@@ -17,6 +19,9 @@ final class SimRegion {
 
     private static final long LEARNING_NANOS_MAX = 300 * World.MILLI;
     private static final long RETRY_NANOS = 200 * World.MILLI;
+
+    /// The time that a reset takes. No message of the earlier processes is under way after it.
+    private static final long RESET_NANOS = 300 * World.MILLI;
 
     private final World world;
     private final SplittableRandom random;
@@ -72,6 +77,27 @@ final class SimRegion {
 
     boolean isLost() {
         return isLost;
+    }
+
+    /// Returns the nodes that have not left the cluster.
+    List<SimNode> members() {
+        return cluster.nodes().stream().filter(node -> !node.hasDeparted()).toList();
+    }
+
+    /// Returns whether some member has a value of the key.
+    boolean holds(Key key) {
+        return members().stream().anyMatch(node -> node.disk().object(key).isAlive());
+    }
+
+    /// Takes a snapshot of all machines. The returned action puts it back, and starts them.
+    Runnable snapshot() {
+        List<Runnable> machines =
+                cluster.nodes().stream().map(SimNode::snapshotMachine).toList();
+        return () -> {
+            IntStream.range(0, cluster.size()).forEach(node -> cluster.stop(node, false));
+            machines.forEach(Runnable::run);
+            world.after(RESET_NANOS, () -> IntStream.range(0, cluster.size()).forEach(cluster::start));
+        };
     }
 
     long delayNanos(SplittableRandom jitter) {

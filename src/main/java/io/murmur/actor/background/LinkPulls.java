@@ -27,6 +27,8 @@ public final class LinkPulls {
     /// Receives how far this node and a linked cluster are apart.
     @FunctionalInterface
     public interface LagListener {
+        /// Takes the latest values for one cluster.
+        ///
         /// @param millis the age of the oldest write of this node that the cluster may lack
         /// @param isCatchingUp see [LinkMachine#isCatchingUp]
         void accept(ClusterId linked, long millis, boolean isCatchingUp);

@@ -128,7 +128,9 @@ final class StatusText {
         table.row(List.of("link", "state", "behind", "round trip", "sent", "uncompressed", "address"));
         links.forEach(link -> table.row(List.of(
                 link.name(),
-                link.state(),
+                link.condition() == null || LinkStatus.OK.equals(link.condition())
+                        ? link.state()
+                        : link.state() + ", " + link.condition(),
                 Texts.seconds(link.behindSeconds()),
                 link.problem() == null ? Texts.seconds(link.roundTripSeconds()) : "-",
                 Texts.bytes(link.sentBytes()),

@@ -5,6 +5,7 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.durable.ClusterFormat;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Texts;
+import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterId;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
 
 /// How one node describes its cluster to a linked cluster. Immutable.
@@ -25,6 +25,7 @@ import java.util.TreeSet;
 /// @param level the feature level that the cluster uses
 /// @param lost the members that were declared lost
 /// @param terms the settings that must be equal in linked clusters, one phrase each
+/// @param hasGoneBack whether the node knows that its region has lost writes that it had sent or confirmed
 public record Greeting(
         ClusterId cluster,
         long recovery,
@@ -33,7 +34,8 @@ public record Greeting(
         List<Node> nodes,
         List<NodeId> lost,
         Links links,
-        List<String> terms) {
+        List<String> terms,
+        boolean hasGoneBack) {
 
     /// A member, as the greeting node sees it.
     public record Node(String name, NodeId id, ClusterState.Member state) {}
@@ -42,6 +44,19 @@ public record Greeting(
         nodes = List.copyOf(nodes);
         lost = List.copyOf(lost);
         terms = List.copyOf(terms);
+    }
+
+    /// Describes a cluster that is not known to have gone back in time.
+    public Greeting(
+            ClusterId cluster,
+            long recovery,
+            int level,
+            PartitionMap map,
+            List<Node> nodes,
+            List<NodeId> lost,
+            Links links,
+            List<String> terms) {
+        this(cluster, recovery, level, map, nodes, lost, links, terms, false);
     }
 
     /// Returns the settings on which the meaning of a stored key depends. N, W and R are not among them.
@@ -63,7 +78,23 @@ public record Greeting(
     }
 
     public Greeting withLinks(Links next) {
-        return new Greeting(cluster, recovery, level, map, nodes, lost, next, terms);
+        return new Greeting(cluster, recovery, level, map, nodes, lost, next, terms, hasGoneBack);
+    }
+
+    public Greeting withGoneBack(boolean hasLostWrites) {
+        return new Greeting(cluster, recovery, level, map, nodes, lost, links, terms, hasLostWrites);
+    }
+
+    /// Returns whether a process is the current one of a member.
+    boolean names(Introduction process) {
+        return nodes.stream()
+                .anyMatch(
+                        node -> node.id().equals(process.node()) && node.state().processId() == process.boot());
+    }
+
+    /// Returns whether a node has partitions of which its cluster has no other replica.
+    boolean holdsSoleCopies(NodeId node) {
+        return map.replicationFactor() == 1 && !map.partitionsOf(node).isEmpty();
     }
 
     /// Returns whether the greeting node hears a majority of the members. If not, it may have been declared lost.
@@ -75,18 +106,8 @@ public record Greeting(
                 > nodes.size();
     }
 
-    /// Returns the cluster's state.
-    ///
-    /// @param isUp whether the link works. If not, no node counts as reachable
-    ClusterState stateOf(boolean isUp) {
-        Map<NodeId, ClusterState.Member> members = new TreeMap<>();
-        for (Node node : nodes) {
-            members.put(
-                    node.id(),
-                    isUp
-                            ? node.state()
-                            : new ClusterState.Member(node.state().incarnation(), ClusterState.SILENT, false));
-        }
+    /// Returns the cluster's state, with its members as the receiver of the greeting can use them.
+    ClusterState stateOf(Map<NodeId, ClusterState.Member> members) {
         Set<NodeId> allLost = new TreeSet<>(lost);
         allLost.addAll(links.lost());
         return ClusterState.of(new NodeId(0), map)
@@ -112,7 +133,7 @@ public record Greeting(
         ClusterFormat.writeNodes(lost, out);
         links.writeTo(out);
         ClusterFormat.writeAll(terms, (term, _) -> Texts.write(out, term), out);
-        return out.toByteArray();
+        return out.u8(hasGoneBack ? 1 : 0).toByteArray();
     }
 
     /// Decodes a greeting. Further bytes are ignored, so that later versions can append fields.
@@ -133,6 +154,8 @@ public record Greeting(
                                 new ClusterState.Member(in.i64(), in.i64(), in.count(1) == 1))),
                 ClusterFormat.readNodes(in),
                 Links.readFrom(in),
-                ClusterFormat.readAll(in, Texts::read));
+                ClusterFormat.readAll(in, Texts::read),
+                // The greeting of 0.7 ends here.
+                in.remaining() > 0 && in.count(1) == 1);
     }
 }

@@ -137,15 +137,17 @@ public final class ClusterState {
         return linked;
     }
 
-    /// Returns the first reachable replica, which exchanges the partition's writes with linked clusters. Returns null
-    /// if no replica is reachable.
+    /// Returns the replica that exchanges the partition's writes with linked clusters: the first reachable one whose
+    /// links work, or else the first reachable one. Returns null if no replica is reachable.
     public @Nullable NodeId gatewayOf(int partition) {
+        NodeId first = null;
         for (NodeId replica : replicasOf(partition).nodes()) {
-            if (isReachable(replica)) {
+            if (isReachable(replica) && !linked.cutOff().contains(replica)) {
                 return replica;
             }
+            first = first == null && isReachable(replica) ? replica : first;
         }
-        return null;
+        return first;
     }
 
     /// Returns the measured round trip times between all pairs of nodes.

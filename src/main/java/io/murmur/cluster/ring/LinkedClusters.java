@@ -16,7 +16,9 @@ import org.jspecify.annotations.Nullable;
 /// @param own the id of the node's own cluster
 /// @param lost the nodes of clusters that were unlinked
 /// @param isCopying whether the own cluster still copies its first data
-public record LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId> lost, boolean isCopying) {
+/// @param cutOff the members of the own cluster that cannot use a link which other members can use
+public record LinkedClusters(
+        ClusterId own, List<LinkedCluster> all, Set<NodeId> lost, boolean isCopying, Set<NodeId> cutOff) {
 
     public static final LinkedClusters NONE =
             new LinkedClusters(ClusterId.NONE, List.of(), Collections.emptySet(), false);
@@ -26,6 +28,11 @@ public record LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId>
 
     public LinkedClusters {
         all = List.copyOf(all);
+    }
+
+    /// Describes links that all members can use alike.
+    public LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId> lost, boolean isCopying) {
+        this(own, all, lost, isCopying, Collections.emptySet());
     }
 
     public boolean isEmpty() {
@@ -52,8 +59,8 @@ public record LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId>
         return cluster == null ? null : cluster.state();
     }
 
-    /// Returns whether messages may be exchanged with a node of a linked cluster. That requires that the link
-    /// works, and that the node's own cluster receives messages from it.
+    /// Returns whether messages may be exchanged with a node of a linked cluster. That requires that this node has
+    /// admitted its process, and that its own cluster receives messages from it.
     public boolean isConnected(NodeId node) {
         ClusterState state = stateOf(node);
         return state != null && state.processIdOf(node) != ClusterState.SILENT;

@@ -2,7 +2,9 @@ package io.murmur.replication.linked;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.Links;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.link.LinkCommands;
 import io.murmur.transport.redis.LoginRefused;
@@ -24,8 +26,9 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/// This node's connection to one linked cluster. It carries all messages that this node sends there, and asks for that
-/// cluster's greeting twice a second. After a failure it connects again, and the load balancer may choose another node.
+/// This node's connection to one linked cluster. It carries all messages that this node sends there, and twice a
+/// second sends a heartbeat and asks for that cluster's greeting. After a failure it connects again, and the load
+/// balancer may choose another node.
 ///
 /// One thread compresses and writes, and another reads the replies. The other methods are thread-safe.
 final class LinkConnection {
@@ -34,9 +37,12 @@ final class LinkConnection {
     private static final long RECONNECT_MILLIS = 250;
     private static final long RECONNECT_MILLIS_MAX = 2_000;
 
-    /// After this many greetings that leave the link down, the connection is opened again. It may then reach a node
-    /// of that cluster that has newer information.
-    private static final int USELESS_GREETINGS_MAX = 10;
+    /// The interval until the link works, because the nodes need several heartbeats to admit each other.
+    private static final long FIRST_HELLO_NANOS = 200_000_000;
+
+    /// If the link stays down for this time, the connection is opened again. It may then reach a node of that cluster
+    /// that has newer information.
+    private static final long USELESS_NANOS = 6_000_000_000L;
 
     /// Messages are dropped when the queue has this size. Pulls wait for their replies, so only retries on a
     /// stalled link can fill it.
@@ -54,7 +60,14 @@ final class LinkConnection {
         /// Returns whether the link works with this greeting.
         boolean onGreeting(LinkConnection source, Greeting greeting);
 
-        void onFailure(LinkConnection source, String reason);
+        /// Returns this node's heartbeat, or null if the link does not use heartbeats.
+        @Nullable
+        RegionHeartbeat heartbeat(LinkConnection source);
+
+        /// Receives the heartbeat of the node at the other end, or null if it has not linked this cluster.
+        void onReply(LinkConnection source, @Nullable RegionHeartbeat reply);
+
+        void onFailure(LinkConnection source, RegionHeartbeat.Failure failure);
     }
 
     private final Links.Link link;
@@ -104,7 +117,7 @@ final class LinkConnection {
                             ? RECONNECT_MILLIS
                             : Math.min(2 * pauseMillis, RECONNECT_MILLIS_MAX);
                 } catch (IOException failed) {
-                    listener.onFailure(this, LinkDialer.explain(link.address(), failed));
+                    listener.onFailure(this, LinkDialer.failureOf(link.address(), failed));
                     // Wait longer after a refused login, because the other cluster logs each one.
                     pauseMillis = failed instanceof LoginRefused
                             ? 5 * RECONNECT_MILLIS_MAX
@@ -138,6 +151,9 @@ final class LinkConnection {
         private long fastestNanos = Long.MAX_VALUE;
         private volatile long knownChecksum;
         private volatile boolean hasWorked;
+
+        /// Whether the node at the other end has shown that it knows heartbeats.
+        private volatile boolean isGreeted;
 
         Session(RedisConnection connection) {
             this.connection = connection;
@@ -189,26 +205,39 @@ final class LinkConnection {
         private void greetIfDue() throws IOException {
             long nanos = System.nanoTime();
             if (nanos - nextHelloNanos >= 0) {
-                nextHelloNanos = nanos + HELLO_NANOS;
+                nextHelloNanos = nanos + (hasWorked ? HELLO_NANOS : FIRST_HELLO_NANOS);
                 helloNanos.add(nanos);
-                connection.write(List.of(Resp.request("KV.LINK", "HELLO", knownChecksum)));
+                var hello = Resp.request("KV.LINK", "HELLO", knownChecksum);
+                RegionHeartbeat heartbeat = isGreeted ? listener.heartbeat(LinkConnection.this) : null;
+                connection.write(
+                        heartbeat == null
+                                ? List.of(hello)
+                                : List.of(hello, Resp.request("KV.LINK", "HEARTBEAT", heartbeat.encode())));
             }
         }
 
         private void read() {
             Greeting greeting = null;
+            boolean works = false;
             try (connection) {
-                for (int useless = 0; useless < USELESS_GREETINGS_MAX; ) {
+                for (long usefulNanos = System.nanoTime(); System.nanoTime() - usefulNanos < USELESS_NANOS; ) {
                     Reply reply = LinkDialer.requireSuccess(connection.receive());
-                    if (!(reply instanceof Reply.Simple)) {
+                    if (reply instanceof Reply.Bulk heartbeat) {
+                        byte[] bytes = heartbeat.bytes();
+                        listener.onReply(LinkConnection.this, bytes.length == 0 ? null : RegionHeartbeat.decode(bytes));
+                    } else if (reply instanceof Reply.Simple) {
+                        // On a slow link, the replies to data can delay the next greeting for long.
+                        usefulNanos = works ? System.nanoTime() : usefulNanos;
+                    } else {
                         greeting = onHello(LinkDialer.Hello.of(reply), greeting);
-                        boolean works = listener.onGreeting(LinkConnection.this, greeting);
+                        isGreeted = Feature.LINK_HEARTBEATS.isAvailableAt(greeting.level());
+                        works = listener.onGreeting(LinkConnection.this, greeting);
                         hasWorked = hasWorked || works;
-                        useless = works ? 0 : useless + 1;
+                        usefulNanos = works ? System.nanoTime() : usefulNanos;
                     }
                 }
             } catch (IOException | MalformedBytes failed) {
-                listener.onFailure(LinkConnection.this, LinkDialer.explain(link.address(), failed));
+                listener.onFailure(LinkConnection.this, LinkDialer.failureOf(link.address(), failed));
             }
         }
 

@@ -2,6 +2,8 @@ package io.murmur.replication.linked;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.linked.LinkFault;
+import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.config.settings.LinkAddress;
 import io.murmur.config.settings.LinkLogin;
@@ -82,19 +84,40 @@ record LinkDialer(LinkLogin login) {
 
     static Reply requireSuccess(Reply reply) throws IOException {
         if (reply instanceof Reply.Failure failure) {
-            throw new IOException(
-                    switch (failure.code()) {
-                        case "NOAUTH" ->
+            throw switch (failure.code()) {
+                case "NOAUTH" ->
+                    new NotAllowed(
                             "it needs a password; set murmur.links.user and murmur.links.password on all nodes of this"
-                                    + " cluster";
-                        case "NOPERM" -> "the user of murmur.links.user needs the rules allkeys and +kv.link there";
-                        default ->
+                                    + " cluster");
+                case "NOPERM" ->
+                    new NotAllowed("the user of murmur.links.user needs the rules allkeys and +kv.link there");
+                default ->
+                    new IOException(
                             failure.text().contains("unknown command")
                                     ? "it does not know KV.LINK, which needs Murmur 0.7 or later"
-                                    : "it has replied " + failure.text();
-                    });
+                                    : "it has replied " + failure.text());
+            };
         }
         return reply;
+    }
+
+    /// The other cluster does not let this connection use `KV.LINK`.
+    private static final class NotAllowed extends IOException {
+        private static final long serialVersionUID = 1;
+
+        NotAllowed(String message) {
+            super(message);
+        }
+    }
+
+    static RegionHeartbeat.Failure failureOf(String url, Exception failure) {
+        return new RegionHeartbeat.Failure(
+                switch (failure) {
+                    case LoginRefused _, NotAllowed _ -> LinkFault.Cause.LOGIN;
+                    case SSLException _ -> LinkFault.Cause.TLS;
+                    default -> LinkFault.Cause.NETWORK;
+                },
+                explain(url, failure));
     }
 
     /// Returns a message for operators.

@@ -5,9 +5,14 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Links.Link;
 import io.murmur.cluster.bootstrap.durable.Planning;
+import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
+import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.linked.Greeting;
+import io.murmur.cluster.linked.LinkFault;
+import io.murmur.cluster.linked.LinkHealth;
 import io.murmur.cluster.linked.LinkRules;
 import io.murmur.cluster.linked.LinkView;
+import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedCluster;
@@ -16,23 +21,21 @@ import io.murmur.config.settings.LinkLogin;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
-import io.murmur.machine.Safeguards;
+import io.murmur.machine.Now;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.link.LinkService;
-import io.murmur.storage.StateFile;
-import io.murmur.transport.wire.LinkStreamReader;
+import io.murmur.server.redis.session.IncomingLink;
 import io.murmur.transport.wire.message.Relayed;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -42,21 +45,18 @@ import org.slf4j.LoggerFactory;
 /// and routes the messages in both directions. Thread-safe.
 public final class LinkHost implements LinkService {
 
-    /// The file with the last greeting of each linked cluster.
-    public static final String FILE = "links";
-
-    public static final StateFile.Codec<byte[]> FORM = new StateFile.Codec<>(
-            new LinkView(Safeguards.ALL).encode(),
-            bytes -> bytes,
-            bytes -> LinkView.decode(bytes, Safeguards.ALL).encode(),
-            "the age of a cut starts again");
-
     private static final Logger LOG = LoggerFactory.getLogger(LinkHost.class);
     private static final double MILLIS_PER_SECOND = 1e3;
 
+    /// How often the links are judged, which also takes in the heartbeats that have arrived.
+    private static final long TICK_MILLIS = 200;
+
     /// The node, as this class sees it.
     public interface Node {
-        Peer self();
+        Introduction self();
+
+        /// Returns the history of this node's data directory.
+        OwnProgress progress();
 
         /// Returns the description of this cluster.
         Greeting greeting();
@@ -68,7 +68,7 @@ public final class LinkHost implements LinkService {
 
         void setLinked(LinkedClusters linked);
 
-        long wallMillis();
+        Now now();
 
         /// Returns the free disk space above the reserve.
         long spareDiskBytes();
@@ -79,27 +79,40 @@ public final class LinkHost implements LinkService {
         Outbox newOutbox();
     }
 
+    /// What the gateway of this node last reported of a linked cluster.
+    private record Lag(long behindMillis, boolean isCatchingUp) {
+        static final Lag UNKNOWN = new Lag(0, true);
+    }
+
     private final Node node;
     private final LinkDialer dialer;
     private final long messageBytesMax;
-    private final StateFile<byte[]> file;
+    private final LinkFile file;
     private final LinkView view;
     private final DiskTrend disk = new DiskTrend();
     private final Map<ClusterId, LinkConnection> connections = new ConcurrentHashMap<>();
-    private final Map<ClusterId, Long> behindMillis = new ConcurrentHashMap<>();
     private final Map<ClusterId, String> loggedProblems = new HashMap<>();
-    private byte[] stored;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private @Nullable Thread ticker;
     private boolean isOpen;
+    private LinkedClusters published = LinkedClusters.NONE;
+
+    // The threads of the protocols and of clients must not wait for the lock of this object, which is held while the
+    // view is stored. They leave their inputs in these maps, and read the volatile fields.
+    private final Map<Introduction, RegionHeartbeat> heartbeats = new ConcurrentHashMap<>();
+    private final Map<NodeId, Relayed.Stamp> stamps = new ConcurrentHashMap<>();
+    private final Map<ClusterId, Lag> lags = new ConcurrentHashMap<>();
+    private volatile Map<ClusterId, LinkHealth> health = Map.of();
+    private volatile boolean hasGoneBack;
     private volatile long judgedRecovery;
 
     /// Publishes the stored state of the links. They are down until [#open].
-    public LinkHost(Node node, LinkLogin login, long messageBytesMax, StateFile<byte[]> file) {
+    public LinkHost(Node node, LinkLogin login, long messageBytesMax, LinkFile file) {
         this.node = node;
         this.dialer = new LinkDialer(login);
         this.messageBytesMax = messageBytesMax;
         this.file = file;
-        this.stored = file.read();
-        this.view = LinkView.decode(stored, Safeguards.ALL);
+        this.view = file.read();
         refresh();
     }
 
@@ -109,42 +122,108 @@ public final class LinkHost implements LinkService {
     }
 
     public synchronized void close() {
+        if (isOpen) {
+            refresh();
+            file.store(view, true);
+        }
         isOpen = false;
+        closed.countDown();
         connections.values().forEach(LinkConnection::close);
         connections.clear();
     }
 
-    /// Follows the latest epoch and greetings.
+    /// Follows the latest epoch, greetings and heartbeats.
+    @SuppressWarnings("ReferenceEquality") // A state that does not change stays the same object.
     public synchronized void refresh() {
         Greeting own = node.greeting();
+        takeInputs();
+        LinkedClusters linked = view.update(own, node.self(), node.now());
+        // The view is on disk before the node acts on it.
+        file.store(view, linked != published || view.hasGoneBack() != hasGoneBack);
+        Map<ClusterId, LinkHealth> judged = new HashMap<>();
+        linked.ids().forEach(id -> judged.put(id, Objects.requireNonNull(view.healthOf(id))));
+        published = linked;
+        hasGoneBack = view.hasGoneBack();
+        // No heartbeat may admit a process before its messages are accepted.
+        node.setLinked(linked);
+        health = judged;
+        judgedRecovery = own.recovery();
+        if (isOpen) {
+            connect(own.links().current());
+            judged.values().forEach(this::log);
+        }
+    }
+
+    private void takeInputs() {
+        Now now = node.now();
+        // The stamps come first, because the heartbeats are checked against them.
+        stamps.forEach((sender, stamp) -> view.onProgress(sender, stamp.boot(), stamp.progress()));
+        heartbeats.forEach((sender, heartbeat) -> {
+            heartbeats.remove(sender, heartbeat);
+            view.onHeartbeat(heartbeat, now);
+        });
+        ClusterState cluster = node.cluster();
+        lags.keySet().retainAll(cluster.linked().ids());
+        lags.forEach((id, lag) ->
+                view.onLag(id, lag.behindMillis(), !lag.isCatchingUp() && cluster.isReachable(cluster.self()), now));
+    }
+
+    private void connect(List<Link> links) {
         connections.values().removeIf(connection -> {
-            boolean isObsolete = !own.links().current().contains(connection.link());
+            boolean isObsolete = !links.contains(connection.link());
             if (isObsolete) {
                 connection.close();
             }
             return isObsolete;
         });
-        for (Link link : isOpen ? own.links().current() : List.<Link>of()) {
+        for (Link link : links) {
             if (!connections.containsKey(link.cluster())) {
-                var connection = new LinkConnection(link, dialer, new Results(), node::wallMillis);
+                var connection = new LinkConnection(
+                        link, dialer, new Results(), () -> node.now().wallMillis());
                 connections.put(link.cluster(), connection);
                 connection.start();
             }
         }
-        LinkedClusters linked = view.update(own, node.wallMillis());
-        store();
-        node.setLinked(linked);
-        judgedRecovery = own.recovery();
+        if (ticker == null && !links.isEmpty()) {
+            ticker = Thread.ofPlatform().daemon().name("murmur-links").start(this::tickUntilClosed);
+        }
     }
 
-    /// The view is on disk before the node acts on it.
-    private void store() {
-        byte[] encoded = view.encode();
-        if (!Arrays.equals(encoded, stored)) {
-            stored = encoded;
-            CompletableFuture<Boolean> done = new CompletableFuture<>();
-            file.storeAsync(encoded, () -> done.complete(true));
-            done.join();
+    private void tickUntilClosed() {
+        try {
+            while (!closed.await(TICK_MILLIS, TimeUnit.MILLISECONDS)) {
+                tick();
+            }
+        } catch (InterruptedException _) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    private synchronized void tick() {
+        if (!isOpen) {
+            return;
+        }
+        refresh();
+        if (health.values().stream().allMatch(LinkHealth::isUp)) {
+            disk.clear();
+        } else {
+            disk.record(System.nanoTime(), node.spareDiskBytes());
+        }
+    }
+
+    /// Logs a change of a link. The steps by which a new process connects are left out.
+    private void log(LinkHealth link) {
+        LinkFault fault = link.fault();
+        String problem = fault == null ? "" : fault.text();
+        String logged = loggedProblems.get(link.link().cluster());
+        if (problem.equals(logged) || (fault != null && !"".equals(logged) && link.isConnecting())) {
+            return;
+        }
+        loggedProblems.put(link.link().cluster(), problem);
+        if (fault == null) {
+            LOG.info("The link {} is up", link.link().name());
+        } else {
+            LOG.warn("The link {} is down: {}", link.link().name(), problem);
         }
     }
 
@@ -155,33 +234,41 @@ public final class LinkHost implements LinkService {
         }
 
         @Override
-        public void onFailure(LinkConnection source, String reason) {
-            var _ = record(source, () -> view.onFailure(source.link().cluster(), reason));
+        public @Nullable RegionHeartbeat heartbeat(LinkConnection source) {
+            return heartbeatFor(source.link().cluster());
+        }
+
+        @Override
+        public void onReply(LinkConnection source, @Nullable RegionHeartbeat reply) {
+            var _ = record(source, () -> view.onReply(source.link().cluster(), reply));
+        }
+
+        @Override
+        public void onFailure(LinkConnection source, RegionHeartbeat.Failure failure) {
+            var _ = record(source, () -> view.onFailure(source.link().cluster(), failure.cause(), failure.text()));
         }
     }
 
     /// @return whether the link works
     private synchronized boolean record(LinkConnection source, Runnable change) {
-        Link link = source.link();
-        if (!source.equals(connections.get(link.cluster()))) {
+        ClusterId linked = source.link().cluster();
+        if (!source.equals(connections.get(linked))) {
             return false;
         }
         change.run();
         refresh();
-        String problem = Objects.requireNonNullElse(view.problemOf(link, node.greeting()), "");
-        if (!problem.equals(loggedProblems.put(link.cluster(), problem))) {
-            if (problem.isEmpty()) {
-                LOG.info("The link {} is up", link.name());
-            } else {
-                LOG.warn("The link {} is down: {}", link.name(), problem);
-            }
-        }
-        if (node.cluster().linked().all().stream().allMatch(linked -> linked.downSinceMillis() == LinkedCluster.UP)) {
-            disk.clear();
-        } else {
-            disk.record(System.nanoTime(), node.spareDiskBytes());
-        }
-        return problem.isEmpty();
+        LinkHealth link = health.get(linked);
+        return link != null && link.isUp();
+    }
+
+    private @Nullable RegionHeartbeat heartbeatFor(ClusterId linked) {
+        LinkHealth link = health.get(linked);
+        return link == null || !link.usesHeartbeats() ? null : link.heartbeat(node.progress());
+    }
+
+    private boolean usesHeartbeats(@Nullable LinkedCluster linked) {
+        LinkHealth link = linked == null ? null : health.get(linked.id());
+        return link != null && link.usesHeartbeats();
     }
 
     /// Sends a message to a node of a linked cluster, and returns false if it was dropped.
@@ -189,42 +276,58 @@ public final class LinkHost implements LinkService {
         ClusterState cluster = node.cluster();
         LinkedCluster linked = cluster.linked().clusterOf(to);
         LinkConnection connection = linked == null ? null : connections.get(linked.id());
-        Relayed relayed = connection == null ? null : Relayed.of(cluster, to, message);
-        return connection != null && relayed != null && connection.send(relayed);
+        if (connection == null) {
+            return false;
+        }
+        Relayed.Stamp stamp = usesHeartbeats(linked)
+                ? new Relayed.Stamp(node.self().boot(), node.progress().synced())
+                : null;
+        Relayed relayed = Relayed.of(cluster, to, message, stamp);
+        return relayed != null && connection.send(relayed);
     }
 
-    /// Decodes a message that is meant for this node. Returns null if it must be dropped.
+    /// Decodes a message that is meant for this node. Returns null if it must be dropped, or if it is a heartbeat.
     public @Nullable Message accept(Relayed relayed) {
-        // A recovery ends the links at once, but they are judged again only with the next greeting.
-        boolean isLinked =
-                node.recovery() == judgedRecovery && node.cluster().linked().isConnected(relayed.sender());
         try {
-            return isLinked && relayed.target().equals(node.self()) ? relayed.message() : null;
+            RegionHeartbeat heartbeat = relayed.heartbeat();
+            if (heartbeat != null && connections.containsKey(heartbeat.cluster())) {
+                heartbeats.put(heartbeat.sender(), heartbeat);
+            }
+            return heartbeat == null && isForThisProcess(relayed) ? open(relayed) : null;
         } catch (MalformedBytes malformed) {
             LOG.debug("Dropped a message of {}: {}", relayed.sender(), malformed.getMessage());
             return null;
         }
     }
 
+    private boolean isForThisProcess(Relayed relayed) {
+        ClusterState cluster = node.cluster();
+        Introduction self = node.self();
+        // A recovery ends the links at once, but they are judged again only with the next tick.
+        return node.recovery() == judgedRecovery
+                && relayed.target().equals(new Peer(self.node(), self.incarnation(), self.boot()))
+                && relayed.isAdmittedBy(cluster, usesHeartbeats(cluster.linked().clusterOf(relayed.sender())));
+    }
+
+    private Message open(Relayed relayed) {
+        Relayed.Stamp stamp = relayed.stamp();
+        if (stamp != null) {
+            stamps.merge(
+                    relayed.sender(),
+                    stamp,
+                    (last, next) -> last.boot() == next.boot() && last.progress() > next.progress() ? last : next);
+        }
+        return relayed.message();
+    }
+
     @Override
-    public Consumer<byte[]> openStream() {
-        LinkStreamReader stream = new LinkStreamReader(messageBytesMax);
-        Outbox outbox = node.newOutbox();
-        return chunk -> {
-            stream.read(chunk, relayed -> {
-                ClusterState cluster = node.cluster();
-                if (cluster.linked().isConnected(relayed.sender())
-                        && cluster.members().contains(relayed.target().node())) {
-                    outbox.send(relayed.target().node(), relayed);
-                }
-            });
-            outbox.flush();
-        };
+    public IncomingLink openIncoming() {
+        return new LinkRelay(node::cluster, messageBytesMax, node.newOutbox(), this::heartbeatFor);
     }
 
     @Override
     public byte[] greeting() {
-        return node.greeting().encode();
+        return node.greeting().withGoneBack(hasGoneBack).encode();
     }
 
     @Override
@@ -244,14 +347,14 @@ public final class LinkHost implements LinkService {
 
     /// Records the age of the oldest write that a linked cluster may lack.
     public void recordLag(ClusterId linked, long millis, boolean isCatchingUp) {
-        behindMillis.put(linked, millis);
+        lags.put(linked, new Lag(millis, isCatchingUp));
     }
 
     /// Returns the links after these changes of a plan. Blocks while it asks the other clusters.
     ///
     /// @throws PlanRefused if a change is not possible
     public Links apply(List<Planning.Change> changes) {
-        Greeting own = node.greeting();
+        Greeting own = node.greeting().withGoneBack(hasGoneBack);
         for (Planning.Change change : changes) {
             if (change.kind() == Planning.Kind.UNLINK) {
                 own = own.withLinks(rules(own).unlink(change.name()));
@@ -281,30 +384,35 @@ public final class LinkHost implements LinkService {
     }
 
     public synchronized List<LinkStatus> status() {
-        Greeting own = node.greeting();
         List<LinkStatus> all = new ArrayList<>();
-        for (LinkedCluster linked : node.cluster().linked().all()) {
+        for (LinkedCluster linked : published.all()) {
             LinkConnection connection = connections.get(linked.id());
-            if (connection != null) {
-                Link link = connection.link();
-                String problem = view.problemOf(link, own);
-                all.add(new LinkStatus(
-                        link.name(),
-                        link.address(),
-                        link.cluster().toString(),
-                        problem != null
-                                ? LinkStatus.DOWN
-                                : own.links().isCopying() ? LinkStatus.COPYING : LinkStatus.UP,
-                        problem,
-                        Math.max(0, node.wallMillis() - linked.downSinceMillis()) / MILLIS_PER_SECOND,
-                        behindMillis.getOrDefault(linked.id(), 0L) / MILLIS_PER_SECOND,
-                        connection.roundTripSeconds(),
-                        connection.clockOffsetSeconds(),
-                        connection.sentBytes(),
-                        connection.uncompressedBytes(),
-                        problem == null ? null : disk.secondsUntilFull()));
+            LinkHealth link = health.get(linked.id());
+            if (connection != null && link != null) {
+                all.add(statusOf(linked, link, connection));
             }
         }
         return all;
+    }
+
+    private LinkStatus statusOf(LinkedCluster linked, LinkHealth link, LinkConnection connection) {
+        LinkFault fault = link.fault();
+        Lag lag = lags.getOrDefault(linked.id(), Lag.UNKNOWN);
+        List<LinkFault> faults = fault == null ? link.impairments() : List.of(fault);
+        return new LinkStatus(
+                link.link().name(),
+                link.link().address(),
+                linked.id().toString(),
+                fault != null ? LinkStatus.DOWN : published.isCopying() ? LinkStatus.COPYING : LinkStatus.UP,
+                fault == null ? null : fault.text(),
+                Math.max(0, node.now().wallMillis() - linked.downSinceMillis()) / MILLIS_PER_SECOND,
+                lag.behindMillis() / MILLIS_PER_SECOND,
+                connection.roundTripSeconds(),
+                connection.clockOffsetSeconds(),
+                connection.sentBytes(),
+                connection.uncompressedBytes(),
+                fault == null ? null : disk.secondsUntilFull(),
+                fault != null ? null : LinkStatus.conditionOf(!faults.isEmpty(), lag.isCatchingUp()),
+                faults.stream().map(LinkStatus.Fault::of).toList());
     }
 }

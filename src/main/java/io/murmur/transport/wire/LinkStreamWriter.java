@@ -13,7 +13,7 @@ public final class LinkStreamWriter implements AutoCloseable {
 
     /// The most bytes in one chunk. A chunk is one argument of a command, and each gets a reply, which shows that a
     /// slow link is alive.
-    private static final int CHUNK_BYTES = 48 * 1024;
+    private static final int CHUNK_BYTES = 16 * 1024;
 
     /// Receives the compressed bytes.
     @FunctionalInterface

@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.function.Executable;
 
-/// Tests which clusters may be linked, and what a node remembers of them.
+/// Tests which clusters may be linked.
 final class LinkRulesTest {
 
     private static final Greeting EAST = cluster(1, 0, 1);
@@ -141,27 +141,11 @@ final class LinkRulesTest {
     }
 
     @Test
-    void storedViewKeepsTheAgeOfACutAndRefusesEarlierEpochs() {
-        Greeting east = linked(EAST, WEST);
-        Links back = linked(WEST, EAST).links();
-        LinkView view = new LinkView(Safeguards.ALL);
-        view.onGreeting(linkOf(east), east, cluster(2, 0, 7).withLinks(back));
-        assertTrue(view.update(east, 1_000).isConnected(new NodeId(2)));
-        view.onFailure(WEST.cluster(), "cut");
-        assertFalse(view.update(east, 2_000).isConnected(new NodeId(2)));
-
-        LinkView restarted = LinkView.decode(view.encode(), Safeguards.ALL);
-        restarted.onGreeting(linkOf(east), east, cluster(2, 0, 6).withLinks(back));
-        assertCause("outdated view", restarted.problemOf(linkOf(east), east));
-        assertEquals(2_000, restarted.update(east, 9_000).all().getFirst().downSinceMillis());
-        assertEquals(Map.of(new NodeId(2), 7L), restarted.update(east, 9_000).replicasOf(0));
-    }
-
-    @Test
     void damagedGreetingIsReportedAsMalformed() {
         byte[] intact = linked(EAST, WEST).encode();
         assertArrayEquals(intact, Greeting.decode(intact).encode());
-        for (int length = 0; length < intact.length; length++) {
+        // Without its last byte, it is a greeting of 0.7.
+        for (int length = 0; length < intact.length - 1; length++) {
             byte[] cut = Arrays.copyOf(intact, length);
             assertThrows(MalformedBytes.class, () -> Greeting.decode(cut));
         }
@@ -170,7 +154,7 @@ final class LinkRulesTest {
             byte[] damaged = intact.clone();
             damaged[random.nextInt(damaged.length)] = (byte) random.nextInt();
             try {
-                var _ = Greeting.decode(damaged).stateOf(true);
+                var _ = Greeting.decode(damaged).stateOf(Map.of());
             } catch (MalformedBytes _) {
                 // Any other exception fails the test.
             }

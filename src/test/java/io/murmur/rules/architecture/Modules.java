@@ -60,7 +60,13 @@ final class Modules {
         protocol("cluster.bootstrap", "cluster.ring", "cluster.namespace");
         protocol("cluster.membership", "cluster.ring", "cluster.bootstrap");
         protocol("cluster.plan", "cluster.ring", "cluster.bootstrap");
-        protocol("cluster.linked", "cluster.ring", "cluster.namespace", "cluster.bootstrap", "cluster.plan");
+        protocol(
+                "cluster.linked",
+                "cluster.features",
+                "cluster.ring",
+                "cluster.namespace",
+                "cluster.bootstrap",
+                "cluster.plan");
         protocol("cluster.selfrepair", "cluster.ring", "cluster.bootstrap", "cluster.plan");
 
         protocol("leaderless.version");

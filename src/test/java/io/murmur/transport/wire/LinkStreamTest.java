@@ -1,6 +1,7 @@
 package io.murmur.transport.wire;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.fail;
@@ -15,6 +16,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Test;
@@ -71,6 +73,20 @@ final class LinkStreamTest {
         assertTrue(assertThrows(MalformedBytes.class, relayed::message)
                 .getMessage()
                 .contains("must not send"));
+    }
+
+    @Test
+    void stampPrecedesTheMessage() {
+        var relayed = new Relayed(
+                new NodeId(1),
+                new Envelope.Peer(new NodeId(2), 3, 4),
+                Value.ofOwned(HexFormat.of().parseHex("0001" + "0101010101010101" + "07" + "03")));
+
+        assertEquals(new Relayed.Stamp(0x0101010101010101L, 7), relayed.stamp());
+        assertNull(relayed.heartbeat());
+        assertTrue(assertThrows(MalformedBytes.class, relayed::message)
+                .getMessage()
+                .contains("the tag 3"));
     }
 
     @Test

@@ -20,12 +20,12 @@ public record OwnProgress(DataDirectoryStarts starts, long synced, boolean isSer
         return isConfirmed || !isServing ? this : new OwnProgress(starts, synced, false);
     }
 
-    void writeTo(BytesWriter out) {
+    public void writeTo(BytesWriter out) {
         starts.writeTo(out);
         out.varint(synced).u8(isServing ? FLAG_SERVING : 0);
     }
 
-    static OwnProgress readFrom(BytesReader in) {
+    public static OwnProgress readFrom(BytesReader in) {
         DataDirectoryStarts starts = DataDirectoryStarts.readFrom(in);
         long synced = in.varint();
         int flags = in.u8();

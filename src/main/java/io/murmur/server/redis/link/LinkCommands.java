@@ -8,6 +8,8 @@ import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
+import io.murmur.server.redis.session.IncomingLink;
+import java.util.function.BiFunction;
 
 /// Handles the subcommands of `KV.LINK` (`src/main/java/io/murmur/server/redis/FORMATS.md`, "Links").
 public final class LinkCommands {
@@ -31,6 +33,7 @@ public final class LinkCommands {
                                 NEEDS_ALL_KEYS,
                                 call -> call.await(
                                         service.hasKeys(), hasKeys -> call.answer(Reply.number(hasKeys ? 1 : 0)))))
+                .serve("KV.LINK HEARTBEAT", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::heartbeat))
                 .serve("KV.LINK DATA", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::data));
     }
 
@@ -45,10 +48,22 @@ public final class LinkCommands {
         call.answer(Reply.array(Reply.number(cluster.wallMillis()), Reply.bulk(isKnown ? new byte[0] : greeting)));
     }
 
+    private void heartbeat(Call call) {
+        receive(call, (incoming, bytes) -> Reply.bulk(incoming.onHeartbeat(bytes)));
+    }
+
     private void data(Call call) {
+        receive(call, (incoming, bytes) -> {
+            incoming.onChunk(bytes);
+            return Replies.OK;
+        });
+    }
+
+    private void receive(Call call, BiFunction<IncomingLink, byte[], Reply> receiver) {
         try {
-            call.session().linkStream(service::openStream).accept(call.request().bytesAt(2));
-            call.answer(Replies.OK);
+            call.answer(receiver.apply(
+                    call.session().incomingLink(service::openIncoming),
+                    call.request().bytesAt(2)));
         } catch (MalformedBytes malformed) {
             call.answerAndClose(Reply.error(String.valueOf(malformed.getMessage())));
         }

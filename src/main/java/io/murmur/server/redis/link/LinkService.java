@@ -1,8 +1,8 @@
 package io.murmur.server.redis.link;
 
+import io.murmur.server.redis.session.IncomingLink;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Consumer;
 
 /// This node's end of the connections that linked clusters open. Thread-safe.
 public interface LinkService {
@@ -13,9 +13,8 @@ public interface LinkService {
     /// Finds out whether this cluster may hold leaderless keys, including deleted ones that are not purged yet.
     CompletionStage<Boolean> hasKeys();
 
-    /// Returns the receiver of one connection's stream. It throws [io.murmur.bytes.MalformedBytes] for an invalid
-    /// chunk.
-    Consumer<byte[]> openStream();
+    /// Returns the receiver for a new connection.
+    IncomingLink openIncoming();
 
     /// Returns the ids of the linked clusters.
     List<String> linkedIds();

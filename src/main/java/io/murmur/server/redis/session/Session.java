@@ -22,7 +22,6 @@ import io.murmur.server.redis.cluster.MapReader;
 import io.murmur.shard.SessionIndexes;
 import java.util.List;
 import java.util.Objects;
-import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -70,7 +69,7 @@ public final class Session {
     private volatile @Nullable CausalSession causalSession;
 
     /// Receives the stream of a linked cluster, if this connection is a link.
-    private @Nullable Consumer<byte[]> linkStream;
+    private @Nullable IncomingLink incomingLink;
     private volatile ReadChoice readChoice = ReadChoice.DEFAULT;
     private @Nullable SessionIndexes staleIndexes;
     private volatile int database;
@@ -702,10 +701,10 @@ public final class Session {
     }
 
     /// Returns the receiver of this connection's stream of link messages, which the first call opens.
-    public Consumer<byte[]> linkStream(Supplier<Consumer<byte[]>> opener) {
-        if (linkStream == null) {
-            linkStream = opener.get();
+    public IncomingLink incomingLink(Supplier<IncomingLink> opener) {
+        if (incomingLink == null) {
+            incomingLink = opener.get();
         }
-        return linkStream;
+        return incomingLink;
     }
 }
