@@ -6,6 +6,7 @@ import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.linked.Content;
 import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedClusters;
@@ -84,8 +85,8 @@ record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker featur
     }
 
     @Override
-    public CompletionStage<Boolean> hasKeys() {
-        return replicas.leaderless().mayHaveKeys();
+    public CompletionStage<Content> content() {
+        return replicas.leaderless().content();
     }
 
     @Override

@@ -7,6 +7,7 @@ import io.murmur.actor.background.ScrubStatistics;
 import io.murmur.actor.replica.ReplicaStatistics;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.linked.Content;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.ring.ClusterState;
@@ -16,6 +17,7 @@ import io.murmur.config.settings.AgreedSettings;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.Rebuild;
+import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.purge.PurgeSettings;
 import io.murmur.machine.ByteRate;
 import io.murmur.machine.Key;
@@ -123,11 +125,11 @@ public final class LeaderlessModel implements ReplicationModel {
                 cluster.get().partitionMap(), cluster.current().writeQuorumMin());
     }
 
-    /// Finds out whether any replica of this cluster has a row. A replica that does not reply may have one.
-    public CompletionStage<Boolean> mayHaveKeys() {
+    /// Finds out what the replicas of this cluster have. A replica that does not reply may have keys.
+    public CompletionStage<Content> content() {
         NodeStatus.Keys own = keys();
         if (own.owned() > 0) {
-            return CompletableFuture.completedFuture(true);
+            return CompletableFuture.completedFuture(Content.KEYS);
         }
         ClusterState state = cluster.get();
         Set<NodeId> unreachable = new TreeSet<>(state.partitionMap().nodes());
@@ -140,12 +142,20 @@ public final class LeaderlessModel implements ReplicationModel {
                         false,
                         unreachable,
                         LinkedClusters.NONE)
-                .thenApply(report -> !report.silent().isEmpty()
-                        || !report.declined().isEmpty()
-                        || report.partitions().stream()
-                                .flatMap(partition -> partition.statements().stream())
-                                .anyMatch(replica -> replica.root() != 0))
-                .exceptionally(_ -> true);
+                .thenApply(LeaderlessModel::contentOf)
+                .exceptionally(_ -> Content.KEYS);
+    }
+
+    private static Content contentOf(AuditReport report) {
+        List<AuditReport.Statement> replicas = report.partitions().stream()
+                .flatMap(partition -> partition.statements().stream())
+                .toList();
+        if (!report.silent().isEmpty()
+                || !report.declined().isEmpty()
+                || replicas.stream().anyMatch(replica -> replica.root() != 0)) {
+            return Content.KEYS;
+        }
+        return replicas.stream().anyMatch(replica -> replica.events() > 0) ? Content.EMPTY : Content.UNUSED;
     }
 
     /// Returns the progress of the partition moves that involve this node. Only in this model does a leaving replica

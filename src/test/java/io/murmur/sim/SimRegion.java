@@ -1,6 +1,8 @@
 package io.murmur.sim;
 
 import io.murmur.cluster.bootstrap.durable.Links;
+import io.murmur.cluster.linked.Content;
+import io.murmur.cluster.linked.Probe;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.Key;
@@ -134,20 +136,32 @@ final class SimRegion {
         return node.isAlive() && end.greeting().links().equals(links) ? end : null;
     }
 
-    private boolean hasKeys() {
-        return cluster.nodes().stream().anyMatch(node -> !node.disk().keys().isEmpty());
+    private Content content() {
+        return cluster.nodes().stream().anyMatch(node -> !node.disk().keys().isEmpty()) ? Content.KEYS : Content.EMPTY;
+    }
+
+    /// Asks the region whose name is `address`.
+    private Probe probe(String address) {
+        SimRegion other = all.stream()
+                .filter(region -> region.name().equals(address))
+                .findFirst()
+                .orElseThrow();
+        SimLinks peer = other.anyNode();
+        if (peer == null || !reaches(other)) {
+            throw new PlanRefused(address + " does not answer");
+        }
+        return new Probe(peer.greeting(), other.content());
     }
 
     /// Links another region. The operator tries again until the command succeeds.
     void link(SimRegion other) {
         SimLinks own = anyNode();
-        SimLinks peer = other.anyNode();
         try {
-            if (own != null && peer != null && reaches(other)) {
-                decide(own.rules().link(other.name(), "", peer.greeting(), hasKeys(), other.hasKeys()));
+            if (own != null) {
+                decide(own.rules().link(other.name(), other.name(), content(), this::probe));
             }
         } catch (PlanRefused _) {
-            // A third region has not been greeted yet.
+            // A region does not answer, or a third one has not been greeted yet.
         }
         if (!links.includes(other.id) && !isLost && !other.isLost) {
             world.after(RETRY_NANOS, () -> link(other));

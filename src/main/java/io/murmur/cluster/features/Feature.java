@@ -160,7 +160,10 @@ public enum Feature {
     CHANGE_FEEDS(19),
 
     /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
-    LINK_HEARTBEATS(20);
+    LINK_HEARTBEATS(20),
+
+    /// Epochs and greetings name the source of a region's first copy, and `murmur rebuild-region` can renew a region.
+    REGION_REBUILD(20);
 
     /// The highest level of this version. The first release does not send a level, which counts as 0.
     static final int OWN_LEVEL = 20;

@@ -133,7 +133,8 @@ public record Greeting(
         ClusterFormat.writeNodes(lost, out);
         links.writeTo(out);
         ClusterFormat.writeAll(terms, (term, _) -> Texts.write(out, term), out);
-        return out.u8(hasGoneBack ? 1 : 0).toByteArray();
+        links.origin().writeTo(out.u8(hasGoneBack ? 1 : 0));
+        return out.toByteArray();
     }
 
     /// Decodes a greeting. Further bytes are ignored, so that later versions can append fields.
@@ -141,7 +142,7 @@ public record Greeting(
     /// @throws io.murmur.bytes.MalformedBytes if the bytes are not a greeting
     public static Greeting decode(byte[] bytes) {
         BytesReader in = new BytesReader(bytes);
-        return new Greeting(
+        Greeting greeting = new Greeting(
                 ClusterId.readFrom(in),
                 in.varint(),
                 in.count(Integer.MAX_VALUE),
@@ -154,8 +155,11 @@ public record Greeting(
                                 new ClusterState.Member(in.i64(), in.i64(), in.count(1) == 1))),
                 ClusterFormat.readNodes(in),
                 Links.readFrom(in),
-                ClusterFormat.readAll(in, Texts::read),
-                // The greeting of 0.7 ends here.
-                in.remaining() > 0 && in.count(1) == 1);
+                ClusterFormat.readAll(in, Texts::read));
+        // The greeting of 0.7 ends here.
+        return in.remaining() == 0
+                ? greeting
+                : greeting.withGoneBack(in.count(1) == 1)
+                        .withLinks(greeting.links.withOrigin(Links.Origin.readFrom(in)));
     }
 }

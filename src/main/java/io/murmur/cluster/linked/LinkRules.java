@@ -2,6 +2,7 @@ package io.murmur.cluster.linked;
 
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.bootstrap.durable.Links.Link;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.PlanRefused;
@@ -9,10 +10,13 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a link may be made, and whether it may be used.
@@ -21,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 /// @param known the last greeting of each linked cluster that has sent one
 public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguards) {
 
-    private static final String REBUILD = "; rebuild that region from an empty cluster";
+    private static final String NEVER_RETURNS =
+            ", and an unlinked cluster never returns with its data; run murmur rebuild-region there";
 
     /// Tells an operator which data a link leaves out.
     public static String describeLocalData(Namespaces namespaces) {
@@ -46,8 +51,8 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         } else if (safeguards.has(Safeguard.UNLINKED_NEVER_RETURNS)
                 && (own.recovery() != link.ownRecovery() || peer.recovery() != link.peerRecovery())) {
             return (own.recovery() == link.ownRecovery() ? link.name() : "this cluster")
-                    + " has run murmur recover, so it may hold deleted values. Unlink both sides, and rebuild one"
-                    + " region from an empty cluster";
+                    + " has run murmur recover, so it may hold deleted values; run murmur rebuild-region in that"
+                    + " region";
         }
         String conflict = conflictWith(link.name(), peer);
         if (conflict != null) {
@@ -65,17 +70,28 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
 
     /// Returns the objection that applies both to a new link and to an existing one.
     private @Nullable String conflictWith(String name, Greeting peer) {
-        if (safeguards.has(Safeguard.UNLINKED_NEVER_RETURNS)) {
-            if (peer.links().ended().contains(own.cluster())) {
-                return name
-                        + " has unlinked this cluster, and an unlinked cluster never returns; rebuild this region from"
-                        + " an empty cluster";
-            } else if (own.links().ended().contains(peer.cluster())) {
-                return "the cluster at this address was unlinked, and an unlinked cluster never returns" + REBUILD;
-            } else if (known.stream().anyMatch(third -> third.links().ended().contains(peer.cluster()))) {
-                return "another region has unlinked " + name + ", and an unlinked cluster never returns" + REBUILD;
-            }
+        String bar = barOf(name, peer, false, false);
+        return bar != null ? bar : differenceTo(name, peer);
+    }
+
+    /// Returns the unlink that keeps the two clusters apart, or null. A cluster that has never had a key is harmless.
+    private @Nullable String barOf(String name, Greeting peer, boolean isOwnUnused, boolean isPeerUnused) {
+        if (isPeerUnused || !safeguards.has(Safeguard.UNLINKED_NEVER_RETURNS)) {
+            return null;
+        } else if (!isOwnUnused && peer.links().ended().contains(own.cluster())) {
+            return name + " has unlinked this cluster, and an unlinked cluster never returns with its data; run murmur"
+                    + " rebuild-region --from " + name + " here";
+        } else if (!isOwnUnused && own.links().ended().contains(peer.cluster())) {
+            return "the cluster at this address was unlinked" + NEVER_RETURNS;
         }
+        return known.stream().anyMatch(third -> third.links().ended().contains(peer.cluster()))
+                ? "another region has unlinked " + name + NEVER_RETURNS
+                : null;
+    }
+
+    /// Returns how the settings of the two clusters differ, or null if they may be linked.
+    @Nullable
+    String differenceTo(String name, Greeting peer) {
         List<String> onlyOwn = own.terms().stream()
                 .filter(term -> !peer.terms().contains(term))
                 .toList();
@@ -91,11 +107,11 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
 
     /// Returns the links with a new one, or with a new address of an existing one.
     ///
-    /// @param hasOwnKeys whether this cluster may hold leaderless keys, including deleted ones that are not purged
-    ///     yet
-    /// @param hasPeerKeys the same of the other cluster
+    /// @param prober asks the cluster at an address, and throws [PlanRefused] if that fails
     /// @throws PlanRefused if the clusters must not be linked
-    public Links link(String name, String address, Greeting peer, boolean hasOwnKeys, boolean hasPeerKeys) {
+    public Links link(String name, String address, Content content, Function<String, Probe> prober) {
+        Probe probe = prober.apply(address);
+        Greeting peer = probe.greeting();
         Links links = own.links();
         Link existing = links.named(name);
         Link sameCluster = links.to(peer.cluster());
@@ -113,30 +129,88 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         } else if (links.current().size() >= Links.COUNT_MAX) {
             throw new PlanRefused("a cluster has at most " + Links.COUNT_MAX + " links");
         }
-        String conflict = conflictWith(name, peer);
+        String bar = barOf(name, peer, content == Content.UNUSED, probe.content() == Content.UNUSED);
+        String conflict = bar != null ? bar : differenceTo(name, peer);
         if (conflict != null) {
             throw new PlanRefused(conflict);
         }
-        boolean isOwnNew = isNew(own, hasOwnKeys, peer);
-        boolean isPeerNew = isNew(peer, hasPeerKeys, own);
-        if (!isOwnNew && !isPeerNew && !shareRegion(peer)) {
+        Probe self = new Probe(own, content);
+        boolean isOwnNew = isNew(self, peer, prober);
+        boolean isPeerNew = isNew(probe, own, prober);
+        if (!isOwnNew && !isPeerNew && !copiesFrom(own, peer) && !copiesFrom(peer, own) && !shareRegion(peer)) {
             throw new PlanRefused("both this cluster and " + name
                     + " have leaderless data, and nothing is merged. One of them must be empty, have all its"
-                    + " nodes running, and never have been linked to another cluster. Deleted keys count for"
-                    + " about a minute");
+                    + " nodes running, and be linked only to empty regions that can be reached from here. Deleted keys"
+                    + " count for about a minute. murmur rebuild-region empties a region");
         }
-        return links.with(new Link(name, address, peer.cluster(), own.recovery(), peer.recovery()))
-                .withCopying(links.isCopying() || (isOwnNew && !isPeerNew));
+        Links linked = with(name, address, peer);
+        boolean awaitsData = peer.links().isCopying() && !copiesFrom(peer, own) && canNameSource(peer);
+        return links.isCopying() || !isOwnNew || (isPeerNew && !awaitsData) || copiesFrom(peer, own)
+                ? linked
+                : linked.withCopying(true).withSource(canNameSource(own) ? peer.cluster() : ClusterId.NONE);
     }
 
-    /// Returns whether a cluster has no history of its own, and has begun to join no other group of regions. A cluster
-    /// that was once linked has clocks that cover foreign writes, even if it is empty now.
-    private static boolean isNew(Greeting cluster, boolean hasKeys, Greeting other) {
-        return !hasKeys
-                && cluster.links().ended().isEmpty()
-                && cluster.links().current().stream()
-                        .allMatch(link -> link.cluster().equals(other.cluster())
-                                || other.links().includes(link.cluster()));
+    private Links with(String name, String address, Greeting peer) {
+        return own.links()
+                .with(new Link(name, address, peer.cluster(), own.recovery(), peer.recovery()))
+                .withoutEnded(peer.cluster())
+                .withoutLost(peer.nodes().stream().map(Greeting.Node::id).toList());
+    }
+
+    private static boolean canNameSource(Greeting cluster) {
+        return Feature.REGION_REBUILD.isAvailableAt(cluster.level());
+    }
+
+    private static boolean isInGroupOf(Greeting member, ClusterId cluster) {
+        return member.cluster().equals(cluster) || member.links().includes(cluster);
+    }
+
+    /// Returns whether a cluster takes its first copy from `other`, or from a region that is linked with `other`.
+    private static boolean copiesFrom(Greeting cluster, Greeting other) {
+        return cluster.links().isCopying()
+                && isInGroupOf(other, cluster.links().origin().source());
+    }
+
+    /// Returns whether a cluster brings no data into the group of `other`: neither its own, nor that of a region
+    /// outside this group that it is linked with, directly or not.
+    private static boolean isNew(Probe cluster, Greeting other, Function<String, Probe> prober) {
+        Set<ClusterId> seen = new LinkedHashSet<>(List.of(cluster.greeting().cluster()));
+        Deque<Probe> unchecked = new ArrayDeque<>(List.of(cluster));
+        for (Probe next = unchecked.poll(); next != null; next = unchecked.poll()) {
+            if (hasHistory(next)) {
+                return false;
+            }
+            for (Link link : next.greeting().links().current()) {
+                if (!isInGroupOf(other, link.cluster()) && seen.add(link.cluster())) {
+                    // Without a named source, a region could take its first copy from an empty one.
+                    boolean mayAsk = canNameSource(next.greeting()) && seen.size() <= Links.COUNT_MAX;
+                    Probe third = mayAsk ? probeOf(link, prober) : null;
+                    if (third == null) {
+                        return false;
+                    }
+                    unchecked.add(third);
+                }
+            }
+        }
+        return true;
+    }
+
+    /// A cluster that has unlinked another one may have clocks that cover foreign writes, even if it is empty now.
+    private static boolean hasHistory(Probe cluster) {
+        return switch (cluster.content()) {
+            case UNUSED -> false;
+            case EMPTY -> !cluster.greeting().links().ended().isEmpty();
+            case KEYS -> true;
+        };
+    }
+
+    private static @Nullable Probe probeOf(Link link, Function<String, Probe> prober) {
+        try {
+            Probe probe = prober.apply(link.address());
+            return probe.greeting().cluster().equals(link.cluster()) ? probe : null;
+        } catch (PlanRefused _) {
+            return null;
+        }
     }
 
     /// Returns whether one of the two clusters already gets the other's data through a third.
@@ -171,6 +245,8 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
                         .forEach(ended::add);
             }
         }
-        return new Links(remaining, List.copyOf(ended), List.copyOf(lost), links.isCopying() && !remaining.isEmpty());
+        Links unlinked = new Links(remaining, List.copyOf(ended), List.copyOf(lost), false, links.origin())
+                .withCopying(links.isCopying() && !remaining.isEmpty());
+        return link.cluster().equals(links.origin().source()) ? unlinked.withSource(ClusterId.NONE) : unlinked;
     }
 }

@@ -184,7 +184,8 @@ public final class LinkView {
                     own.links().current().stream().map(this::stateOf).toList(),
                     new TreeSet<>(own.links().lost()),
                     own.links().isCopying(),
-                    cutOff);
+                    cutOff,
+                    own.links().origin().source());
         }
         return state;
     }

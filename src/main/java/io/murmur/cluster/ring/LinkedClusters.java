@@ -17,8 +17,14 @@ import org.jspecify.annotations.Nullable;
 /// @param lost the nodes of clusters that were unlinked
 /// @param isCopying whether the own cluster still copies its first data
 /// @param cutOff the members of the own cluster that cannot use a link which other members can use
+/// @param source the cluster from which the first data must be copied, or [ClusterId#NONE] if any will do
 public record LinkedClusters(
-        ClusterId own, List<LinkedCluster> all, Set<NodeId> lost, boolean isCopying, Set<NodeId> cutOff) {
+        ClusterId own,
+        List<LinkedCluster> all,
+        Set<NodeId> lost,
+        boolean isCopying,
+        Set<NodeId> cutOff,
+        ClusterId source) {
 
     public static final LinkedClusters NONE =
             new LinkedClusters(ClusterId.NONE, List.of(), Collections.emptySet(), false);
@@ -32,7 +38,12 @@ public record LinkedClusters(
 
     /// Describes links that all members can use alike.
     public LinkedClusters(ClusterId own, List<LinkedCluster> all, Set<NodeId> lost, boolean isCopying) {
-        this(own, all, lost, isCopying, Collections.emptySet());
+        this(own, all, lost, isCopying, Collections.emptySet(), ClusterId.NONE);
+    }
+
+    /// Returns whether the own cluster has its first copy once it has the data of `cluster`.
+    public boolean isSource(LinkedCluster cluster) {
+        return !cluster.isCopying() && (source.isNone() || source.equals(cluster.id()));
     }
 
     public boolean isEmpty() {

@@ -1,8 +1,11 @@
 package io.murmur.replication.linked;
 
 import io.murmur.bytes.MalformedBytes;
+import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.linked.Content;
 import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.linked.LinkFault;
+import io.murmur.cluster.linked.Probe;
 import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.config.settings.LinkAddress;
@@ -45,21 +48,34 @@ record LinkDialer(LinkLogin login) {
                 address.host(), address.port(), new RedisLogin(tls, login.user(), login.password()), timeout);
     }
 
-    /// What a cluster says of itself before it is linked.
-    record Probe(Greeting greeting, boolean hasKeys) {}
-
     /// @throws PlanRefused if the cluster cannot be asked
     Probe probe(String url) {
         try (RedisConnection connection = connect(url, PROBE_TIMEOUT)) {
-            Greeting greeting = Greeting.decode(
-                    Hello.of(connection.call("KV.LINK", "HELLO", "0")).greeting());
-            return new Probe(
-                    greeting,
-                    !requireSuccess(connection.call("KV.LINK", "KEYS")).equals(Reply.number(0)));
+            Greeting greeting = greetingOf(connection);
+            Content content = Content.KEYS;
+            if (isZero(connection.call("KV.LINK", "KEYS"))) {
+                boolean canTell = Feature.REGION_REBUILD.isAvailableAt(greeting.level());
+                content =
+                        canTell && isZero(connection.call("KV.LINK", "KEYS", "EVER")) ? Content.UNUSED : Content.EMPTY;
+            }
+            return new Probe(greeting, content);
         } catch (IOException | MalformedBytes failed) {
-            throw new PlanRefused(explain(url, failed) + ". A link needs the other cluster's murmur.ports.single"
-                    + (url.startsWith("rediss") ? "" : ", and rediss:// if that requires TLS"));
+            throw refusalOf(url, failed);
         }
+    }
+
+    private static Greeting greetingOf(RedisConnection connection) throws IOException {
+        return Greeting.decode(
+                Hello.of(connection.call("KV.LINK", "HELLO", "0")).greeting());
+    }
+
+    private static boolean isZero(Reply reply) throws IOException {
+        return requireSuccess(reply).equals(Reply.number(0));
+    }
+
+    private static PlanRefused refusalOf(String url, Exception failure) {
+        return new PlanRefused(explain(url, failure) + ". A link needs the other cluster's murmur.ports.single"
+                + (url.startsWith("rediss") ? "" : ", and rediss:// if that requires TLS"));
     }
 
     /// The reply to `KV.LINK HELLO`.

@@ -7,6 +7,7 @@ import io.murmur.cluster.bootstrap.durable.Links.Link;
 import io.murmur.cluster.bootstrap.durable.Planning;
 import io.murmur.cluster.bootstrap.heartbeat.OwnProgress;
 import io.murmur.cluster.bootstrap.message.Introduction;
+import io.murmur.cluster.linked.Content;
 import io.murmur.cluster.linked.Greeting;
 import io.murmur.cluster.linked.LinkFault;
 import io.murmur.cluster.linked.LinkHealth;
@@ -73,8 +74,8 @@ public final class LinkHost implements LinkService {
         /// Returns the free disk space above the reserve.
         long spareDiskBytes();
 
-        /// See [LinkService#hasKeys].
-        CompletionStage<Boolean> hasKeys();
+        /// See [LinkService#content].
+        CompletionStage<Content> content();
 
         Outbox newOutbox();
     }
@@ -331,8 +332,8 @@ public final class LinkHost implements LinkService {
     }
 
     @Override
-    public CompletionStage<Boolean> hasKeys() {
-        return node.hasKeys();
+    public CompletionStage<Content> content() {
+        return node.content();
     }
 
     @Override
@@ -359,10 +360,8 @@ public final class LinkHost implements LinkService {
             if (change.kind() == Planning.Kind.UNLINK) {
                 own = own.withLinks(rules(own).unlink(change.name()));
             } else if (change.kind() == Planning.Kind.LINK) {
-                LinkDialer.Probe peer = dialer.probe(change.value());
-                boolean hasKeys = node.hasKeys().toCompletableFuture().join();
-                own = own.withLinks(
-                        rules(own).link(change.name(), change.value(), peer.greeting(), hasKeys, peer.hasKeys()));
+                Content content = node.content().toCompletableFuture().join();
+                own = own.withLinks(rules(own).link(change.name(), change.value(), content, dialer::probe));
             }
         }
         return own.links();

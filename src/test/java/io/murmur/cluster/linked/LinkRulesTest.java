@@ -54,13 +54,19 @@ final class LinkRulesTest {
 
     /// Links two clusters, of which only east has keys.
     private static Greeting linked(Greeting own, Greeting peer) {
-        return own.withLinks(rulesOf(own)
-                .link(
-                        nameOf(peer),
-                        "url",
-                        peer,
-                        own.cluster().equals(EAST.cluster()),
-                        peer.cluster().equals(EAST.cluster())));
+        return own.withLinks(link(
+                rulesOf(own),
+                nameOf(peer),
+                "url",
+                peer,
+                own.cluster().equals(EAST.cluster()),
+                peer.cluster().equals(EAST.cluster())));
+    }
+
+    private static Links link(
+            LinkRules rules, String name, String address, Greeting peer, boolean hasOwnKeys, boolean hasPeerKeys) {
+        Probe probe = new Probe(peer, hasPeerKeys ? Content.KEYS : Content.EMPTY);
+        return rules.link(name, address, hasOwnKeys ? Content.KEYS : Content.EMPTY, _ -> probe);
     }
 
     private static Links.Link linkOf(Greeting own) {
@@ -92,14 +98,14 @@ final class LinkRulesTest {
 
     @Test
     void refusesToMergeTwoHistories() {
-        assertRefused("nothing is merged", () -> rulesOf(EAST).link("west", "url", WEST, true, true));
+        assertRefused("nothing is merged", () -> link(rulesOf(EAST), "west", "url", WEST, true, true));
         assertRefused("nothing is merged", () -> linked(EAST, linked(WEST, NORTH)));
     }
 
     @Test
     void clustersWithDataMayLinkIfTheyShareAThirdRegion() {
         Greeting east = linked(linked(EAST, WEST), NORTH);
-        Links links = rulesOf(linked(WEST, EAST), east).link("north", "url", linked(NORTH, EAST), true, true);
+        Links links = link(rulesOf(linked(WEST, EAST), east), "north", "url", linked(NORTH, EAST), true, true);
         assertTrue(links.includes(NORTH.cluster()));
     }
 
@@ -108,12 +114,13 @@ final class LinkRulesTest {
         LinkRules east = rulesOf(linked(EAST, WEST));
         assertEquals(
                 "new",
-                east.link(nameOf(WEST), "new", WEST, true, true)
+                link(east, nameOf(WEST), "new", WEST, true, true)
                         .current()
                         .getFirst()
                         .address());
-        assertRefused("already linked as region2", () -> east.link("other", "url", WEST, true, false));
-        assertRefused("first run murmur plan unlink region2", () -> east.link(nameOf(WEST), "url", NORTH, true, false));
+        assertRefused("already linked as region2", () -> link(east, "other", "url", WEST, true, false));
+        assertRefused(
+                "first run murmur plan unlink region2", () -> link(east, nameOf(WEST), "url", NORTH, true, false));
     }
 
     @Test
@@ -122,9 +129,10 @@ final class LinkRulesTest {
         Greeting east = EAST.withLinks(rulesOf(linked(EAST, WEST), west).unlink(nameOf(WEST)));
         assertEquals(List.of(new NodeId(2)), east.links().lost());
         assertRefused("never returns", () -> linked(east, west));
-        assertRefused("never returns", () -> rulesOf(linked(NORTH, east), east).link("west", "url", west, false, true));
+        assertRefused(
+                "never returns", () -> link(rulesOf(linked(NORTH, east), east), "west", "url", west, false, true));
         assertCause("never returns", rulesOf(west).problemOf(linkOf(west), east));
-        assertTrue(unguarded(east).link("west", "url", west, true, false).includes(WEST.cluster()));
+        assertTrue(link(unguarded(east), "west", "url", west, true, false).includes(WEST.cluster()));
     }
 
     private static LinkRules unguarded(Greeting own) {

@@ -33,6 +33,7 @@ public final class ClusterFormat {
     private static final int HAS_FUNCTIONS = 4;
     private static final int HAS_REPAIRS = 8;
     private static final int HAS_LINKS = 16;
+    private static final int HAS_ORIGIN = 32;
 
     private ClusterFormat() {}
 
@@ -54,13 +55,15 @@ public final class ClusterFormat {
         boolean hasPlacement = formed.placement().changes() > 0;
         boolean hasFunctions = formed.functions().changes() > 0;
         boolean hasLinks = !formed.links().equals(Links.NONE);
+        boolean hasOrigin = !formed.links().origin().equals(Links.Origin.NONE);
         boolean hasRepairs = !planning.repairs().equals(RepairRecord.NONE);
         writeAll(planning.draft(), ClusterFormat::write, out);
         out.u8((plan == null ? 0 : HAS_PLAN)
                 | (hasPlacement ? HAS_PLACEMENT : 0)
                 | (hasFunctions ? HAS_FUNCTIONS : 0)
                 | (hasRepairs ? HAS_REPAIRS : 0)
-                | (hasLinks ? HAS_LINKS : 0));
+                | (hasLinks ? HAS_LINKS : 0)
+                | (hasOrigin ? HAS_ORIGIN : 0));
         if (plan != null) {
             write(plan, out);
         }
@@ -78,6 +81,9 @@ public final class ClusterFormat {
         }
         if (hasLinks) {
             formed.links().writeTo(out);
+        }
+        if (hasOrigin) {
+            formed.links().origin().writeTo(out);
         }
     }
 
@@ -101,7 +107,7 @@ public final class ClusterFormat {
             List<FormedCluster.Lost> lost =
                     readAll(in, _ -> new FormedCluster.Lost(readAttributes(readIdentity(in), in), Texts.read(in)));
             List<Planning.Change> draft = readAll(in, ClusterFormat::readChange);
-            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS);
+            int flags = in.count(HAS_PLAN | HAS_PLACEMENT | HAS_FUNCTIONS | HAS_REPAIRS | HAS_LINKS | HAS_ORIGIN);
             return new FormedCluster(
                     cluster,
                     terms,
@@ -117,10 +123,15 @@ public final class ClusterFormat {
                             (flags & HAS_REPAIRS) == 0 ? RepairRecord.NONE : readRepairs(in)),
                     (flags & HAS_PLACEMENT) == 0 ? LeaderPlacement.NONE : readPlacement(in, map.epoch()),
                     (flags & HAS_FUNCTIONS) == 0 ? StoredFunctions.NONE : readFunctions(in, map.epoch()),
-                    (flags & HAS_LINKS) == 0 ? Links.NONE : Links.readFrom(in));
+                    readLinks(flags, in));
         } catch (InvariantViolation violation) {
             throw new MalformedBytes(String.valueOf(violation.getMessage()));
         }
+    }
+
+    private static Links readLinks(int flags, BytesReader in) {
+        Links links = (flags & HAS_LINKS) == 0 ? Links.NONE : Links.readFrom(in);
+        return (flags & HAS_ORIGIN) == 0 ? links : links.withOrigin(Links.Origin.readFrom(in));
     }
 
     private static void writeIdentity(Member member, BytesWriter out) {

@@ -78,7 +78,7 @@ final class FirstCopy {
         return targets.containsKey(partition)
                 ? cluster.replicasOf(partition).nodes()
                 : cluster.linked().all().stream()
-                        .filter(link -> !link.isCopying())
+                        .filter(cluster.linked()::isSource)
                         .flatMap(link -> Stream.ofNullable(link.gatewayOf(partition)))
                         .limit(1)
                         .toList();

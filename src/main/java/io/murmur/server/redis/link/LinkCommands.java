@@ -2,6 +2,7 @@ package io.murmur.server.redis.link;
 
 import io.murmur.bytes.MalformedBytes;
 import io.murmur.bytes.XxHash64;
+import io.murmur.cluster.linked.Content;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
 import io.murmur.server.redis.cluster.ClusterView;
@@ -27,12 +28,7 @@ public final class LinkCommands {
 
     public void registerIn(CommandRegistry registry) {
         registry.serve("KV.LINK HELLO", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::hello))
-                .serve(
-                        "KV.LINK KEYS",
-                        CommandHandler.needingAllKeys(
-                                NEEDS_ALL_KEYS,
-                                call -> call.await(
-                                        service.hasKeys(), hasKeys -> call.answer(Reply.number(hasKeys ? 1 : 0)))))
+                .serve("KV.LINK KEYS", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::keys))
                 .serve("KV.LINK HEARTBEAT", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::heartbeat))
                 .serve("KV.LINK DATA", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::data));
     }
@@ -46,6 +42,18 @@ public final class LinkCommands {
         byte[] greeting = service.greeting();
         boolean isKnown = call.request().number(2) == checksumOf(greeting);
         call.answer(Reply.array(Reply.number(cluster.wallMillis()), Reply.bulk(isKnown ? new byte[0] : greeting)));
+    }
+
+    private void keys(Call call) {
+        boolean isEver = call.request().size() == 3 && call.request().is(2, "EVER");
+        if (call.request().size() > 2 && !isEver) {
+            call.answer(Reply.error("syntax error: KV.LINK KEYS [EVER]"));
+            return;
+        }
+        call.await(service.content(), content -> {
+            boolean hasKeys = isEver ? content != Content.UNUSED : content == Content.KEYS;
+            call.answer(Reply.number(hasKeys ? 1 : 0));
+        });
     }
 
     private void heartbeat(Call call) {

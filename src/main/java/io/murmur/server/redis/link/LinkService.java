@@ -1,5 +1,6 @@
 package io.murmur.server.redis.link;
 
+import io.murmur.cluster.linked.Content;
 import io.murmur.server.redis.session.IncomingLink;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
@@ -10,8 +11,8 @@ public interface LinkService {
     /// Returns the encoded description of this cluster.
     byte[] greeting();
 
-    /// Finds out whether this cluster may hold leaderless keys, including deleted ones that are not purged yet.
-    CompletionStage<Boolean> hasKeys();
+    /// Finds out what this cluster has of leaderless data.
+    CompletionStage<Content> content();
 
     /// Returns the receiver for a new connection.
     IncomingLink openIncoming();
