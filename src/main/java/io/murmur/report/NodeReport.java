@@ -259,12 +259,15 @@ public final class NodeReport implements NodeView {
     }
 
     @Override
-    public CompletionStage<AuditResult> verify(List<Integer> partitions, boolean checksRows, long ticket) {
+    public CompletionStage<AuditResult> verify(
+            List<Integer> partitions, boolean checksRows, long ticket, Set<NodeId> silent) {
         Membership current = membership;
         if (current == null) {
             return CompletableFuture.failedFuture(new AuditRefused("this node belongs to no cluster yet"));
         }
-        return current.models().verify(partitions, checksRows, ticket, unreachable());
+        Set<NodeId> notAsked = unreachable();
+        notAsked.addAll(silent);
+        return current.models().verify(partitions, checksRows, ticket, notAsked);
     }
 
     private Set<NodeId> unreachable() {

@@ -3,6 +3,8 @@ package io.murmur.node;
 import static io.murmur.testing.Await.await;
 import static io.murmur.testing.Await.awaitValue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.murmur.cli.verify.VerifyCommand;
@@ -118,6 +120,7 @@ final class LinksPathTest {
             assertEquals("OK", origin.ask("SET", "waited", "1"));
             assertEquals("3", origin.ask("WAIT", "3", "60000"));
             assertEquals("\"1\"", west.ask(1, "GET", "waited"));
+            assertEquals("3", east.ask(3, "WAIT", "3", "60000"), "on a connection that has not written");
         }
     }
 
@@ -139,6 +142,15 @@ final class LinksPathTest {
 
     private static void bothSidesWriteDuringACut(OperatedNodes east, OperatedNodes west, List<WanProxy> wan)
             throws Exception {
+        try (RawClient confirmed = east.connect(1)) {
+            assertEquals("OK", confirmed.ask("SET", "waited", "2"));
+            assertEquals("3", confirmed.ask("WAIT", "3", "60000"));
+            // Only the answers of west are cut off, and east has not noticed it yet.
+            wan.getFirst().setCut(true);
+            assertNotEquals("3", confirmed.ask("WAIT", "3", "200"));
+        }
+        assertNotEquals("3", east.ask(1, "WAIT", "3", "200"), "on a connection that has not written");
+        assertFalse(east.ask(1, "WAITAOF", "1", "3", "200").contains("3"));
         wan.forEach(direction -> direction.setCut(true));
         awaitLinks(west, 1, LinkStatus.DOWN);
         String token;

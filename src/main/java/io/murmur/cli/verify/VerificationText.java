@@ -25,6 +25,16 @@ final class VerificationText {
         return formatter.text.toString();
     }
 
+    /// Returns a line about the partitions so far. It calls them verified only if all their replicas agree.
+    static String progress(Verification soFar, PartitionRange done, int lastPartition) {
+        String range = "partitions " + done.from() + " to " + done.to() + " of " + lastPartition;
+        if (soFar.verdict().equals(Verification.AGREED)) {
+            return "verified " + range;
+        }
+        return range + ": " + soFar.verdict()
+                + (soFar.silent().isEmpty() ? "" : "; " + String.join(", ", soFar.silent()) + " did not answer");
+    }
+
     private void line(String line) {
         text.append(line).append('\n');
     }
@@ -132,8 +142,8 @@ final class VerificationText {
                 "The replicas that were checked agree. Start the nodes that are down, or check fewer partitions"
                         + " at a time (--range), and verify again."
                         + (result.silent().stream().anyMatch(node -> node.contains("/"))
-                                ? " The nodes of another region do not answer while its link is down; see murmur"
-                                        + " status."
+                                ? " Another region was not compared. It does not answer while its link is down in"
+                                        + " either direction; see murmur status in both regions."
                                 : "");
             case "unsettled" ->
                 "Only recently written keys differ, but some partitions were written to continuously; verify"

@@ -10,14 +10,19 @@ import io.murmur.tool.ExitCode;
 import io.murmur.tool.Json;
 import io.murmur.tool.NodeClient;
 import java.io.PrintWriter;
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -100,9 +105,14 @@ public final class VerifyCommand implements Callable<Integer> {
         return requested;
     }
 
-    private Verification verify(NodeClient client, PartitionRange part) throws CommandFailed, InterruptedException {
+    /// @param silent the nodes that did not answer earlier requests. The node need not wait for them again
+    private Verification verify(NodeClient client, PartitionRange part, Set<String> silent)
+            throws CommandFailed, InterruptedException {
         String query = "/verify?partitions=" + part + "&read=" + !isQuick + "&all=" + isJson + "&ticket="
-                + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE);
+                + RandomGenerator.getDefault().nextLong(1, Long.MAX_VALUE)
+                + silent.stream()
+                        .map(node -> "&silent=" + URLEncoder.encode(node, StandardCharsets.UTF_8))
+                        .collect(Collectors.joining());
         Verification result = client.get(query, StatusJson::readVerification);
         // A Raft group can hold a whole namespace, which may be too much for one request. Send the request again
         // while it makes progress. The node recognizes the random ticket, and continues where it stopped.
@@ -140,9 +150,11 @@ public final class VerifyCommand implements Callable<Integer> {
         int partitionsPerRequest = isQuick ? Integer.MAX_VALUE : PARTITIONS_PER_REQUEST;
         long lastProgressNanos = System.nanoTime();
         ArrayDeque<PartitionRange> pendingRanges = new ArrayDeque<>(requested.split(partitionsPerRequest));
+        Set<String> silent = new TreeSet<>();
         while (!pendingRanges.isEmpty()) {
             PartitionRange part = pendingRanges.remove();
-            Verification result = verify(client, part);
+            Verification result = verify(client, part, silent);
+            silent.addAll(result.silent());
             if (!result.finished() && part.from() < part.to()) {
                 // Split the range, so that each partition has more time.
                 part.halves().reversed().forEach(pendingRanges::addFirst);
@@ -151,7 +163,8 @@ public final class VerifyCommand implements Callable<Integer> {
             results.add(result);
             if (System.nanoTime() - lastProgressNanos > PROGRESS_INTERVAL_NANOS) {
                 lastProgressNanos = System.nanoTime();
-                printProgress("verified partitions " + requested.from() + " to " + part.to() + " of " + requested.to());
+                printProgress(VerificationText.progress(
+                        Verifications.merge(results), new PartitionRange(requested.from(), part.to()), requested.to()));
             }
         }
         return results;

@@ -261,10 +261,10 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
 
     /// Returns whether the operation must be refused, because this region is still copying the data of a linked
     /// cluster. The region would report keys as missing that it has not copied yet. Counting keys is allowed,
-    /// because the count shows the progress of the copy.
+    /// because the count shows the progress of the copy. So is `WAIT`, which reads no key.
     private boolean waitsForFirstCopy(ClientOperation operation) {
         return targets.cluster().linked().isCopying()
-                && !(operation instanceof ClientOperation.Count)
+                && !(operation instanceof ClientOperation.Count || operation instanceof ClientOperation.Confirm)
                 && settings.safeguards().has(Safeguard.COPY_BEFORE_SERVING);
     }
 
@@ -509,7 +509,7 @@ public final class CoordinatorMachine implements ClusterMachine<CoordinatorInput
                                 ticket,
                                 confirm,
                                 limits,
-                                targets.cluster().linked()),
+                                () -> targets.cluster().linked()),
                         now);
         }
     }

@@ -1,5 +1,6 @@
 package io.murmur.leaderless.operation;
 
+import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
@@ -16,6 +17,7 @@ import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /// Counts the replicas of a partition that have durably applied the given events. This implements `WAIT`.
@@ -36,6 +38,7 @@ final class WaitMachine implements RequestMachine {
 
     /// The replicas in linked clusters that are asked, each with the epoch of the partition there.
     private final Map<NodeId, Long> linked;
+    private final Supplier<LinkedClusters> links;
     private long deadlineNanos;
 
     WaitMachine(
@@ -43,10 +46,11 @@ final class WaitMachine implements RequestMachine {
             Ticket ticket,
             ClientOperation.Confirm operation,
             ReplicationLimits limits,
-            LinkedClusters links) {
+            Supplier<LinkedClusters> links) {
+        this.links = links;
         // Linked clusters are asked only if the local replicas cannot be enough.
         this.linked = operation.replicas() > target.replicas().size()
-                ? links.replicasOf(target.partition())
+                ? links.get().replicasOf(target.partition())
                 : Collections.emptyMap();
         List<NodeId> replicas = Stream.concat(target.replicas().stream(), linked.keySet().stream())
                 .toList();
@@ -67,6 +71,11 @@ final class WaitMachine implements RequestMachine {
 
     private void ask(Now now, Outputs<Outcome> out) {
         poll.send(request, ticket.remainingMillis(now), now, (to, local, timeoutMillis) -> {
+            // A region without its first copy serves nothing if this one is lost, so it does not count yet.
+            LinkedCluster region = links.get().clusterOf(to);
+            if (region != null && region.isCopying()) {
+                return;
+            }
             Long epoch = linked.get(to);
             Routing routing = request.routing();
             out.send(

@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import io.murmur.leaderless.audit.AuditRefused;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.server.http.regions.RegionAnalysis;
 import io.murmur.server.http.status.Liveness;
 import io.murmur.server.http.status.RegionFacts;
@@ -10,6 +11,8 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -231,7 +234,14 @@ final class HttpRoutes {
     private CompletionStage<HttpResponse> verification(HttpRequest request, NodeView.Agreement agreement) {
         VerifyQuery query = VerifyQuery.parse(
                 request.getUri().query(), agreement.partitionMap().partitions().count());
-        return view.verify(query.partitions(), query.readRows(), query.ticket())
+        // A link can count as up although nothing answers over it. Only the first request waits for such nodes.
+        Set<NodeId> silent = new TreeSet<>();
+        view.linkedNames().forEach((node, name) -> {
+            if (query.silent().contains(name)) {
+                silent.add(node);
+            }
+        });
+        return view.verify(query.partitions(), query.readRows(), query.ticket(), silent)
                 .thenApply(auditResult -> jsonResponse(
                         200,
                         StatusJson.write(new VerificationReport(view, agreement)

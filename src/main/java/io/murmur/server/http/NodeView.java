@@ -26,6 +26,7 @@ import io.murmur.server.http.status.SelfRepair;
 import io.murmur.server.http.status.Sizes;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -181,9 +182,10 @@ public interface NodeView {
     /// @param readRows whether each replica also reads all its rows
     /// @param ticket 0, or a random number; repeating the call with the same number continues an unfinished
     ///     comparison
+    /// @param silent the nodes that are not asked, besides the unreachable ones
     /// @return the result, or a failure with [io.murmur.leaderless.audit.AuditRefused], whose message is meant for
     ///     users
-    CompletionStage<AuditResult> verify(List<Integer> partitions, boolean readRows, long ticket);
+    CompletionStage<AuditResult> verify(List<Integer> partitions, boolean readRows, long ticket, Set<NodeId> silent);
 
     /// Fetches the state of a key from all its replicas. This takes one round trip, but the method does not block.
     ///

@@ -8,12 +8,14 @@ import io.murmur.leaderless.audit.AuditReport.Verdict;
 import io.murmur.server.http.status.Verification;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BinaryOperator;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Builds the [Verification] document for `/verify` from the result of an audit, which compares the replicas of
@@ -60,7 +62,8 @@ final class VerificationReport {
                         .sum(),
                 auditResult.agreementAgeSeconds(),
                 countsByVerdict,
-                report.silent().stream().map(names::of).toList(),
+                Stream.concat(report.silent().stream().map(names::of), unknownRegions())
+                        .toList(),
                 declined,
                 report.partitions().stream()
                         .filter(result -> includeAgreed || result.verdict() != Verdict.AGREED)
@@ -69,6 +72,15 @@ final class VerificationReport {
                 OutageReport.summarize(view.outages(), names),
                 consensusReport.build(auditResult.consensusPartitions(), ReplicationProtocol.RAFT, includeAgreed),
                 consensusReport.build(auditResult.consensusPartitions(), ReplicationProtocol.PAXOS, includeAgreed));
+    }
+
+    /// Returns `region/*` for each linked region whose nodes are unknown, because it has never answered.
+    private Stream<String> unknownRegions() {
+        Collection<String> known = view.linkedNames().values();
+        return view.links().stream()
+                .map(link -> link.name() + "/")
+                .filter(prefix -> known.stream().noneMatch(node -> node.startsWith(prefix)))
+                .map(prefix -> prefix + "*");
     }
 
     /// Returns the worst verdict of all partitions. The constants of [Verdict] are ordered from best to worst.

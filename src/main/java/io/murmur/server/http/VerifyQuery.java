@@ -12,12 +12,15 @@ import org.apache.pekko.http.javadsl.model.Query;
 /// @param readRows whether each replica also reads all its rows
 /// @param includeAgreed whether to also list the partitions whose replicas hold the same data
 /// @param ticket identifies an unfinished comparison to continue; see [NodeView#verify]
-record VerifyQuery(List<Integer> partitions, boolean readRows, boolean includeAgreed, long ticket) {
+/// @param silent the names of the nodes that did not answer for earlier partitions
+record VerifyQuery(
+        List<Integer> partitions, boolean readRows, boolean includeAgreed, long ticket, List<String> silent) {
 
     private static final Pattern RANGE = Pattern.compile("(\\d{1,5})(?:-(\\d{1,5}))?");
 
     VerifyQuery {
         partitions = List.copyOf(partitions);
+        silent = List.copyOf(silent);
     }
 
     /// Parses the parameters.
@@ -28,7 +31,8 @@ record VerifyQuery(List<Integer> partitions, boolean readRows, boolean includeAg
                 range(query.getOrElse("partitions", "0-" + (partitionCount - 1)), partitionCount),
                 parseFlag("read", query.getOrElse("read", "false")),
                 parseFlag("all", query.getOrElse("all", "false")),
-                ticket(query.getOrElse("ticket", "0")));
+                ticket(query.getOrElse("ticket", "0")),
+                query.getAll("silent"));
     }
 
     /// Parses one partition number, such as `7`, or an inclusive range, such as `0-15`.

@@ -19,11 +19,15 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.server.http.FakeNodeView;
 import io.murmur.server.http.ServerFixture;
+import io.murmur.server.http.status.LinkStatus;
+import io.murmur.server.http.status.StatusJson;
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
@@ -203,6 +207,51 @@ final class VerifyCommandTest {
         assertEquals(1, run("--range", "3"));
         assertSays("incomplete 1", "c did not answer", "The replicas that were checked agree.");
         assertFalse(output.contains("partition 3"), output);
+    }
+
+    private static AuditReport incompleteWithout(List<NodeId> silent) {
+        return new AuditReport(
+                report(Verdict.INCOMPLETE, List.of(), List.of()).partitions(), silent, new TreeMap<>(), true);
+    }
+
+    private void linkWest(Map<NodeId, String> nodes) {
+        view.link(new LinkStatus("west", "redis://west:7378", "1", LinkStatus.UP, null, 0, 0, 0, 0, 0, 0, null), nodes);
+    }
+
+    /// The link counts as up, as in the first seconds of a cut in one direction.
+    @Test
+    void waitsOnlyOnceForSilentRegion() {
+        NodeId remote = new NodeId(77);
+        linkWest(Map.of(remote, "west/w1", new NodeId(78), "west/w2"));
+        view.audit(incompleteWithout(List.of(remote)));
+        assertEquals(1, run());
+        assertSays("west/w1 did not answer", "Another region was not compared");
+        assertEquals(List.of(Set.of(), Set.of(remote)), view.notAsked());
+    }
+
+    @Test
+    void namesRegionThatHasNeverAnswered() {
+        linkWest(Map.of());
+        view.audit(incompleteWithout(List.of()));
+        assertEquals(1, run());
+        assertSays("west/* did not answer", "Another region was not compared");
+    }
+
+    @Test
+    void progressCallsPartitionsVerifiedOnlyIfAllReplicasAgree() throws Exception {
+        PartitionRange done = new PartitionRange(0, 7);
+        view.audit(report(Verdict.AGREED, List.of(), List.of()));
+        run("--json");
+        assertEquals(
+                "verified partitions 0 to 7 of 15",
+                VerificationText.progress(
+                        StatusJson.readVerification(output.getBytes(StandardCharsets.UTF_8)), done, 15));
+        view.audit(incompleteWithout(List.of(FakeNodeView.id(2))));
+        run("--json");
+        assertEquals(
+                "partitions 0 to 7 of 15: incomplete; c did not answer",
+                VerificationText.progress(
+                        StatusJson.readVerification(output.getBytes(StandardCharsets.UTF_8)), done, 15));
     }
 
     /// Checking eight partitions at once times out. The command then tries four at a time, then two, then one.

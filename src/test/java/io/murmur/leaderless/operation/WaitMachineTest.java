@@ -13,7 +13,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.murmur.cluster.ring.ClusterId;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.cluster.ring.LinkedClusters;
+import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -23,8 +27,10 @@ import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Output;
 import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 /// Tests counting the replicas that hold a write, by inputs and outputs. N = 3, and the client waits at most 1000 ms.
@@ -35,11 +41,12 @@ class WaitMachineTest {
     private static final ReplicaReply BEHIND = new ReplicaReply.HeldBehind(CORRELATION, StoredObject.ABSENT);
 
     private final OperationHarness stand = new OperationHarness();
+    private LinkedClusters linked = LinkedClusters.NONE;
 
     private List<Output<Outcome>> confirm(int replicas, int waitMillis) {
         var wanted = new ClientOperation.Confirm(5, WRITTEN, replicas, waitMillis);
         return stand.begin(new WaitMachine(
-                stand.target(), OperationHarness.ticket(), wanted, OperationHarness.LIMITS, LinkedClusters.NONE));
+                stand.target(), OperationHarness.ticket(), wanted, OperationHarness.LIMITS, () -> linked));
     }
 
     private static List<Output<Outcome>> counted(int replicas) {
@@ -85,6 +92,26 @@ class WaitMachineTest {
         assertFalse(stand.isDone());
         assertEquals(counted(1), stand.afterMillis(1));
         assertEquals(List.of(), stand.afterMillis(500));
+    }
+
+    private static LinkedClusters regionOf(NodeId node, boolean isCopying) {
+        List<NodeId> only = List.of(node);
+        ClusterState other =
+                TestCluster.of(node, TestCluster.map(1, only, only, only, only, only, only, only, only), _ -> true);
+        var region = new LinkedCluster(new ClusterId(0, 2), other, isCopying, LinkedCluster.UP, 0, LinkedCluster.UP);
+        return new LinkedClusters(new ClusterId(0, 1), List.of(region), Set.of(), false);
+    }
+
+    @Test
+    void asksRegionOnlyOnceItHasItsFirstCopy() {
+        NodeId remote = new NodeId(0xD);
+        linked = regionOf(remote, true);
+        assertEquals(List.of(A, B, C), receivers(confirm(4, 500)));
+        List.of(A, B, C).forEach(replica -> stand.reply(replica, HOLDS));
+        assertEquals(List.of(), stand.afterMillis(20));
+        linked = regionOf(remote, false);
+        assertEquals(List.of(remote), receivers(stand.afterMillis(40)));
+        assertEquals(counted(4), stand.reply(remote, HOLDS));
     }
 
     @Test

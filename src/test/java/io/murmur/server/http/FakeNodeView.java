@@ -40,6 +40,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -61,6 +62,9 @@ public final class FakeNodeView implements NodeView {
     private final Set<Integer> lost = new TreeSet<>();
     private final Map<Integer, NodeStatus.GossipReport> heard = new TreeMap<>();
     private final Map<Long, Integer> requests = new ConcurrentHashMap<>();
+    private final List<Set<NodeId>> notAsked = new CopyOnWriteArrayList<>();
+    private volatile List<LinkStatus> links = List.of();
+    private volatile Map<NodeId, String> linkedNames = Map.of();
     private volatile @Nullable String stuck;
     private volatile int requestsNeeded;
     private volatile Readiness readiness = new Readiness(State.READY, "It serves.");
@@ -329,7 +333,9 @@ public final class FakeNodeView implements NodeView {
     }
 
     @Override
-    public CompletionStage<AuditResult> verify(List<Integer> partitions, boolean reads, long ticket) {
+    public CompletionStage<AuditResult> verify(
+            List<Integer> partitions, boolean reads, long ticket, Set<NodeId> silent) {
+        notAsked.add(silent);
         AuditReport report = audited;
         return report == null
                 ? CompletableFuture.failedFuture(new AuditRefused("it has too much to do"))
@@ -610,11 +616,22 @@ public final class FakeNodeView implements NodeView {
 
     @Override
     public List<LinkStatus> links() {
-        return List.of();
+        return links;
     }
 
     @Override
     public Map<NodeId, String> linkedNames() {
-        return Map.of();
+        return linkedNames;
+    }
+
+    /// Links another region, of which these nodes are known.
+    public void link(LinkStatus link, Map<NodeId, String> names) {
+        links = List.of(link);
+        linkedNames = names;
+    }
+
+    /// Returns the nodes that each audit so far was told not to ask.
+    public List<Set<NodeId>> notAsked() {
+        return notAsked;
     }
 }

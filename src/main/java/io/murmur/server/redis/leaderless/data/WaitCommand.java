@@ -24,6 +24,9 @@ import org.jspecify.annotations.Nullable;
 /// `WAITAOF numlocal numreplicas timeout` does the same, and reports the first replica as the local one.
 final class WaitCommand {
 
+    /// The partition whose replicas are queried if no write needs a confirmation.
+    private static final int ANY_PARTITION = 0;
+
     private final WrittenEvents writtenEvents;
     private final ShownClusterCache cluster;
     private final LinkService links;
@@ -82,6 +85,10 @@ final class WaitCommand {
         int replicasMax = call.session().groupOrder().hasWritten()
                 ? Quorums.majorityOf(replicaCount)
                 : replicaCount + linkedCount;
+        // A link can be cut at any time, so a linked replica counts only if it has answered this command.
+        if (partitions.isEmpty() && replicasMax > replicaCount) {
+            partitions = List.of(ANY_PARTITION);
+        }
         CountCollector collector = new CountCollector(call, toReply, replicas, replicasMax, partitions.size());
         if (partitions.isEmpty()) {
             collector.finish();
