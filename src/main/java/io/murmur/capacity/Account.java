@@ -70,9 +70,10 @@ final class Account {
     private static final int HITS = 3;
     private static final int MISSES = 4;
     private static final int EMPTY_SEARCHES = 5;
+    private static final int MOVED_BYTES = 6;
 
     private final int partitionCount;
-    private final SharedLongs sums = new SharedLongs(EMPTY_SEARCHES + 1);
+    private final SharedLongs sums = new SharedLongs(MOVED_BYTES + 1);
     /// Holds the keys and the bytes of each partition. Most databases stay empty, so it is filled on demand.
     private final @Nullable SharedLongs[] reports = new SharedLongs[1];
 
@@ -112,7 +113,9 @@ final class Account {
             sizes = createReports();
         }
         sizes.set(2 * partition, keys);
-        sums.add(BYTES, bytes - sizes.swap(2 * partition + 1, bytes));
+        long growth = bytes - sizes.swap(2 * partition + 1, bytes);
+        sums.add(BYTES, growth);
+        sums.add(MOVED_BYTES, Math.abs(growth));
     }
 
     private @Nullable SharedLongs reports() {
@@ -142,6 +145,11 @@ final class Account {
 
     long ownBytes() {
         return sums.get(BYTES);
+    }
+
+    /// Returns by how much this node's replicas have grown so far, plus by how much they have shrunk.
+    long movedBytes() {
+        return sums.get(MOVED_BYTES);
     }
 
     /// Returns the size in the whole cluster.

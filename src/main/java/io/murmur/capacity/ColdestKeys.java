@@ -44,6 +44,12 @@ final class ColdestKeys {
         return excessShare < SMALL_SHARE ? smallExcessCutoff : cutoff;
     }
 
+    /// Returns the idle time of the coldest keys, or [Long#MAX_VALUE] if it is not known.
+    long coldMillis() {
+        Cutoff known = cutoff;
+        return known.equals(Cutoff.NONE) || known.equals(Cutoff.PENDING) ? Long.MAX_VALUE : known.coldMillis();
+    }
+
     /// Returns whether some node has recently seen a key that may be evicted.
     boolean hasCandidates() {
         return hasCandidates;

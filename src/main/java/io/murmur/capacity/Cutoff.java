@@ -28,6 +28,11 @@ public record Cutoff(int coldAge) {
         return Math.min(OVERSIZED - 1, (int) (AGES_PER_DOUBLING * doublings));
     }
 
+    /// Returns the shortest idle time that has the age [#coldAge].
+    long coldMillis() {
+        return (long) (YOUNGEST_MILLIS * StrictMath.pow(2, (double) coldAge / AGES_PER_DOUBLING));
+    }
+
     /// Returns whether a key stays, because it is less than about half as idle as the coldest keys.
     boolean spares(int age) {
         return age < coldAge - AGES_PER_DOUBLING;

@@ -19,7 +19,11 @@ public record Limits(
     ///
     /// @param generation a number that changes when the namespace gets other replicas because its protocol changes.
     ///     The reports of the earlier replicas are then forgotten
-    public record OfNamespace(String name, int generation, SizeLimit limit) {}
+    public record OfNamespace(String name, int generation, SizeLimit limit) {
+
+        /// The generation of all leaderless namespaces. The same lanes store them, whatever their protocol.
+        public static final int LEADERLESS = -1;
+    }
 
     public Limits {
         namespaces = List.copyOf(namespaces);

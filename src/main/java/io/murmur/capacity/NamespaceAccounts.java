@@ -61,6 +61,10 @@ final class NamespaceAccounts implements NamespaceCapacity {
         return accounts[database];
     }
 
+    Policy policy(int database) {
+        return policies[database];
+    }
+
     NamespaceUses uses() {
         return uses;
     }

@@ -82,11 +82,15 @@ final class NamespaceUses {
         long nowMillis = clockMillis.getAsLong();
         BytesReader in = new BytesReader(reads.uses().bytes());
         while (!in.isAtEnd()) {
-            long use = CapacityMessage.Reads.readUse(in);
-            Tracked tracked = trackedIn(UnsentReads.databaseOf(use));
-            if (tracked != null) {
-                tracked.table().record(UnsentReads.identityOf(use), false, nowMillis);
-            }
+            receive(CapacityMessage.Reads.readUse(in), nowMillis);
+        }
+    }
+
+    /// Records a read of another node's client.
+    void receive(long use, long nowMillis) {
+        Tracked tracked = trackedIn(UnsentReads.databaseOf(use));
+        if (tracked != null) {
+            tracked.table().record(UnsentReads.identityOf(use), false, nowMillis);
         }
     }
 

@@ -21,7 +21,8 @@ public final class NodeCapacities implements Capacities {
 
     private static final String OUT_OF_MEMORY = NamespaceCapacity.UNLIMITED.describeRefusal(0);
 
-    private record Entry(Limits.OfNamespace settings, NamespaceAccounts accounts, SizeExchange exchange) {}
+    private record Entry(
+            Limits.OfNamespace settings, NamespaceAccounts accounts, SizeExchange exchange, ReadCrossing crossing) {}
 
     /// The namespaces and limits in effect. Never changed once it is published.
     ///
@@ -90,12 +91,15 @@ public final class NodeCapacities implements Capacities {
     private Entry entryFor(Limits.OfNamespace settings) {
         Entry known = layout.byName().get(settings.name());
         if (known != null && known.settings().generation() == settings.generation()) {
-            return new Entry(settings, known.accounts(), known.exchange());
+            return new Entry(settings, known.accounts(), known.exchange(), known.crossing());
         }
         NamespaceAccounts accounts =
                 new NamespaceAccounts(partitionCount, this::partitionOf, clockMillis, () -> comparesAges);
         return new Entry(
-                settings, accounts, new SizeExchange(settings.name(), boot, accounts, clockMillis.getAsLong()));
+                settings,
+                accounts,
+                new SizeExchange(settings.name(), boot, accounts, clockMillis.getAsLong()),
+                new ReadCrossing(settings.name(), accounts));
     }
 
     private static @Nullable Quota quotaOfNamespace(Entry entry, List<Quota> quotas) {
@@ -203,6 +207,24 @@ public final class NodeCapacities implements Capacities {
         }
     }
 
+    /// Takes reads for the linked regions, or records those of a linked region and sends them to the other replicas.
+    public void receive(LinkedReads message, BiConsumer<NodeId, CapacityMessage> send) {
+        Entry entry = layout.byName().get(message.namespace());
+        if (entry == null) {
+            return;
+        }
+        long nowMillis = clockMillis.getAsLong();
+        List<Long> reads = message.reads().stream()
+                .filter(read -> UnsentReads.partitionOf(read) < partitionCount)
+                .toList();
+        if (message.hasCrossed()) {
+            reads.forEach(read -> entry.accounts().uses().receive(UnsentReads.useOf(read), nowMillis));
+            entry.exchange().sendReads(toPeers -> reads.forEach(toPeers::accept), send);
+        } else {
+            reads.forEach(read -> entry.crossing().addAsGateway(read, nowMillis));
+        }
+    }
+
     /// Takes the ages of the keys for which another node evicts.
     public void receive(NodeId from, CapacityMessage.Ages ages) {
         Entry entry = layout.byName().get(ages.namespace());
@@ -220,12 +242,21 @@ public final class NodeCapacities implements Capacities {
     ///
     /// @param reachable the other nodes that are reachable
     /// @return the milliseconds until the next tick
-    public long tick(List<NodeId> reachable, BiConsumer<NodeId, CapacityMessage> send) {
+    public long tick(
+            List<NodeId> reachable,
+            Gateways gateways,
+            BiConsumer<NodeId, CapacityMessage> send,
+            BiConsumer<NodeId, LinkedReads> sendLinked) {
         Layout current = layout;
         long nowMillis = clockMillis.getAsLong();
         boolean isBusy = false;
         for (Entry entry : current.entries()) {
-            isBusy |= entry.exchange().tick(reachable, send, nowMillis);
+            // The keys of other protocols stay in their region.
+            boolean isShared = entry.settings().generation() == Limits.OfNamespace.LEADERLESS;
+            ReadCrossing crossing = entry.crossing();
+            crossing.update(isShared ? gateways : Gateways.NONE, nowMillis);
+            isBusy |= entry.exchange().tick(reachable, send, read -> crossing.addOwn(read, nowMillis), nowMillis);
+            isBusy |= crossing.flush(sendLinked);
             for (int rest = entry.accounts().limitedDatabases(); rest != 0; rest &= rest - 1) {
                 int database = Integer.numberOfTrailingZeros(rest);
                 AgeExchange ages = entry.accounts().account(database).ages();

@@ -28,6 +28,18 @@ record Policy(
                 database == null ? Long.MAX_VALUE : database.bytesMax());
     }
 
+    /// See [Quota#turnover].
+    double turnover() {
+        return (namespace == null ? 0 : namespace.turnover()) + (database == null ? 0 : database.turnover());
+    }
+
+    /// See [ColdestKeys#coldMillis].
+    long coldMillis() {
+        return Math.min(
+                namespace == null ? Long.MAX_VALUE : namespace.coldMillis(),
+                database == null ? Long.MAX_VALUE : database.coldMillis());
+    }
+
     Room room() {
         Room inNamespace = roomOf(namespace);
         Room inDatabase = roomOf(database);

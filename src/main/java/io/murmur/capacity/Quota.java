@@ -56,6 +56,8 @@ final class Quota {
     private long evictionsSeen;
     private long emptySearchesSeen;
     private long partitionsSeen;
+    private long movedBytesSeen;
+    private double turnover;
 
     /// The size when the limit was set, or 0 once the data has been drained below the limit.
     private long startBytes;
@@ -156,7 +158,29 @@ final class Quota {
         long bytes = bytes();
         watchEviction(bytes, nowMillis);
         placeHeadroom(bytes);
+        addTurnover();
         coldest.tick(excessShare(), Math.max(0, nowMillis - behindSinceMillis), nowMillis);
+    }
+
+    private void addTurnover() {
+        long movedBytes = 0;
+        long ownBytes = 0;
+        for (Member member : members) {
+            movedBytes += member.account().movedBytes();
+            ownBytes += member.account().ownBytes();
+        }
+        turnover += (double) (movedBytes - movedBytesSeen) / Math.max(1, ownBytes);
+        movedBytesSeen = movedBytes;
+    }
+
+    /// Returns how many times the data on this node has come or gone. Only the thread of the ticks may ask.
+    double turnover() {
+        return turnover;
+    }
+
+    /// See [ColdestKeys#coldMillis].
+    long coldMillis() {
+        return coldest.coldMillis();
     }
 
     private long evictions() {

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.IntStream;
 
 /// Exchanges the sizes, counters and reads of one namespace with the other nodes. Not thread-safe.
@@ -79,14 +81,17 @@ final class SizeExchange {
     /// Sends what is due, and updates the estimates.
     ///
     /// @param reachable the other nodes that are reachable
+    /// @param onRead also gets each read of this node's clients
     /// @return whether the namespace has a limit and is in use, so that the next tick should come soon
-    boolean tick(List<NodeId> reachable, BiConsumer<NodeId, CapacityMessage> send, long nowMillis) {
+    boolean tick(
+            List<NodeId> reachable, BiConsumer<NodeId, CapacityMessage> send, LongConsumer onRead, long nowMillis) {
         peers.keySet().retainAll(reachable);
         mustResend |= !recipients.containsAll(reachable);
         recipients = reachable;
         boolean isLimited = namespace.limitedDatabases() != 0;
         long intervalMillis = isLimited ? LIMITED_INTERVAL_MILLIS : UNLIMITED_INTERVAL_MILLIS;
-        boolean isBusy = sendReads(send) || hasNews || hasChanged(0);
+        boolean hasReads = sendReads(toPeers -> namespace.uses().drainReads(toPeers.andThen(onRead)), send);
+        boolean isBusy = hasReads || hasNews || hasChanged(0);
         boolean isDue =
                 mustResend || nowMillis - examinedMillis >= intervalMillis || (isLimited && hasChanged(LARGE_CHANGE));
         if (isDue) {
@@ -153,11 +158,11 @@ final class SizeExchange {
     }
 
     /// Sends each read to the nodes that report its partition, and returns whether there were reads.
-    private boolean sendReads(BiConsumer<NodeId, CapacityMessage> send) {
+    boolean sendReads(Consumer<LongConsumer> forEachRead, BiConsumer<NodeId, CapacityMessage> send) {
         record Batch(NodeId to, PeerSizes sizes, BytesWriter uses) {}
         List<Batch> batches = new ArrayList<>();
         peers.forEach((node, sizes) -> batches.add(new Batch(node, sizes, new BytesWriter(Reads.USE_BYTES))));
-        namespace.uses().drainReads(read -> {
+        forEachRead.accept(read -> {
             for (Batch batch : batches) {
                 if (batch.sizes().holds(UnsentReads.partitionOf(read))) {
                     Reads.writeUse(UnsentReads.useOf(read), batch.uses());

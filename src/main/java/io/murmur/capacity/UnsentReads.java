@@ -35,9 +35,13 @@ final class UnsentReads {
         return use & ((1L << UseTable.IDENTITY_BITS) - 1);
     }
 
-    void add(long identity, int database, int partition) {
+    static long readOf(int partition, long use) {
         // Adding one keeps the number from being 0, which marks a free place.
-        long read = ((partition + 1L) << USE_BITS) | ((long) database << UseTable.IDENTITY_BITS) | identity;
+        return ((partition + 1L) << USE_BITS) | use;
+    }
+
+    void add(long identity, int database, int partition) {
+        long read = readOf(partition, ((long) database << UseTable.IDENTITY_BITS) | identity);
         for (int probe = 0; probe < PROBES_MAX; probe++) {
             int index = (int) ((identity + probe) & (READS_MAX - 1));
             long present = reads.get(index);

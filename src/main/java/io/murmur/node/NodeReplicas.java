@@ -227,6 +227,7 @@ final class NodeReplicas {
                 () -> known.otherMembers(node ->
                         known.features().has(Feature.SIZE_LIMITS) && known.isConfirmed() && known.isReachable(node)),
                 () -> known.features().has(Feature.KEY_AGES),
+                () -> CapacityHost.gatewaysOf(known.get(), known.features().has(Feature.LINKED_READS)),
                 context.newOutbox());
     }
 

@@ -4,12 +4,16 @@ import io.murmur.actor.Inbox;
 import io.murmur.actor.Outbox;
 import io.murmur.actor.capacity.CapacityActor;
 import io.murmur.capacity.Capacities;
+import io.murmur.capacity.Gateways;
 import io.murmur.capacity.IdleInquiries;
 import io.murmur.capacity.IdleTime;
 import io.murmur.capacity.Limits;
 import io.murmur.capacity.NodeCapacities;
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespace;
 import io.murmur.cluster.namespace.Namespaces;
+import io.murmur.cluster.ring.ClusterState;
+import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.cluster.ring.Partitions;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -17,23 +21,25 @@ import io.murmur.shard.GroupPlan;
 import io.murmur.watch.NodeGuardian;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.apache.pekko.actor.typed.ActorRef;
 import org.apache.pekko.actor.typed.Props;
+import org.jspecify.annotations.Nullable;
 
 /// Connects this node's [NodeCapacities] to the epochs, the clock and the other nodes. Thread-safe.
 public final class CapacityHost {
 
     /// The maximum number of queued messages. Further messages are dropped, and sizes are sent again later.
     private static final int QUEUE_CAPACITY = 4_096;
-    /// The generation of all leaderless namespaces. The same lanes store them, whatever their protocol.
-    private static final int LEADERLESS_GENERATION = -1;
 
     private final long startNanos = System.nanoTime();
     private final Inbox<CapacityActor.Command> inbox = new Inbox<>(QUEUE_CAPACITY, CapacityActor.Command::readBytes);
@@ -55,7 +61,7 @@ public final class CapacityHost {
         List<Limits.OfNamespace> limits = new ArrayList<>();
         for (int index = 0; index < namespaces.all().size(); index++) {
             Namespace namespace = namespaces.all().get(index);
-            int generation = namespace.isLeaderless() ? LEADERLESS_GENERATION : namespaces.groupRangeAt(index);
+            int generation = namespace.isLeaderless() ? Limits.OfNamespace.LEADERLESS : namespaces.groupRangeAt(index);
             limits.add(new Limits.OfNamespace(namespace.name(), generation, namespace.limit()));
         }
         return new Limits(
@@ -65,6 +71,32 @@ public final class CapacityHost {
                         .toList(),
                 namespaces::indexOf,
                 key -> GroupPlan.homeOf(key, namespaces, partitions));
+    }
+
+    /// Returns the nodes through which reads cross to the linked regions.
+    ///
+    /// @param isSupported whether all members of this cluster can pass reads on
+    public static Gateways gatewaysOf(ClusterState cluster, boolean isSupported) {
+        Map<String, Map<Integer, NodeId>> linked = new TreeMap<>();
+        for (LinkedCluster region : cluster.linked().all()) {
+            if (isSupported && Feature.LINKED_READS.isAvailableAt(region.level())) {
+                linked.put(region.id().toString(), byPartition(cluster, region::gatewayOf));
+            }
+        }
+        return linked.isEmpty()
+                ? Gateways.NONE
+                : new Gateways(cluster.self(), byPartition(cluster, cluster::gatewayOf), linked);
+    }
+
+    private static Map<Integer, NodeId> byPartition(ClusterState cluster, IntFunction<@Nullable NodeId> gatewayOf) {
+        Map<Integer, NodeId> gateways = new TreeMap<>();
+        for (int partition = 0; partition < cluster.partitionMap().partitions().count(); partition++) {
+            NodeId gateway = gatewayOf.apply(partition);
+            if (gateway != null) {
+                gateways.put(partition, gateway);
+            }
+        }
+        return gateways;
     }
 
     private long millis() {
@@ -87,9 +119,15 @@ public final class CapacityHost {
             ActorRef<NodeGuardian.Command> guardian,
             Supplier<List<NodeId>> reachable,
             BooleanSupplier comparesAges,
+            Supplier<Gateways> gateways,
             Outbox outbox) {
         var dependencies = new CapacityActor.Dependencies(
-                capacities, new IdleInquiries(capacities, this::millis, boot), reachable, comparesAges, outbox);
+                capacities,
+                new IdleInquiries(capacities, this::millis, boot),
+                reachable,
+                comparesAges,
+                gateways,
+                outbox);
         NodeGuardian.start(guardian, CapacityActor.create(dependencies, inbox), "capacity", Props.empty());
     }
 

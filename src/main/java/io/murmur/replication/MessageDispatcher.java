@@ -14,6 +14,7 @@ import io.murmur.actor.replica.LaneActor;
 import io.murmur.actor.replica.ReaderActor;
 import io.murmur.actor.transport.TransferActor;
 import io.murmur.capacity.CapacityFrame;
+import io.murmur.capacity.LinkedReads;
 import io.murmur.cluster.gossip.message.GossipMessage;
 import io.murmur.cluster.load.LoadMessage;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
@@ -118,6 +119,9 @@ public record MessageDispatcher(
                 // The senders resend sizes, and lost reads only make keys look older.
                 capacity.bytes() > QUEUED_READ_BYTES_MAX
                         || capacity.offer(new CapacityActor.Command.MessageReceived(from, content));
+            case LinkedReads reads ->
+                capacity.bytes() > QUEUED_READ_BYTES_MAX
+                        || capacity.offer(new CapacityActor.Command.ReadsReceived(reads));
             case ReplicaReply reply
             when Coordinators.isForBackgroundActor(reply.correlation()) ->
                 background.offer(new BackgroundActor.Command.ReplyReceived(from, reply));

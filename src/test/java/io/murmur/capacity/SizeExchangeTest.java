@@ -222,7 +222,7 @@ class SizeExchangeTest {
         // The namespace with a limit repeats four times, and the two others once.
         assertEquals(30 * 6 * 4, large.sentMessages - sent);
 
-        large.node(0).capacities.tick(List.of(), (_, _) -> {});
+        large.node(0).capacities.tick(List.of(), Gateways.NONE, (_, _) -> {}, (_, _) -> {});
         large.run(1_000);
         assertEquals(MIB, large.node(0).capacities.figures().getFirst().usage().bytes());
     }

@@ -1,5 +1,7 @@
 package io.murmur.capacity;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.machine.Key;
@@ -9,8 +11,10 @@ import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.PriorityQueue;
 import java.util.Random;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
@@ -20,6 +24,7 @@ final class TestNodes {
 
     static final int PARTITIONS = 32;
     static final long MIB = 1L << 20;
+    private static final long LINK_MILLIS = 30;
 
     final class Node {
         final NodeId id;
@@ -42,7 +47,24 @@ final class TestNodes {
             sentMessages++;
             if (random.nextDouble() >= lossRate) {
                 long arrivalMillis = nowMillis + 1 + random.nextInt(delayMillisMax);
-                network.add(new InFlight(arrivalMillis, id, to, new BytesReader(out.toByteArray())));
+                var bytes = new BytesReader(out.toByteArray());
+                network.add(new InFlight(
+                        arrivalMillis,
+                        to,
+                        node -> node.receive(id, CapacityFrame.readFrom(bytes).content())));
+            }
+        }
+
+        void sendLinked(NodeId to, LinkedReads reads) {
+            BytesWriter out = new BytesWriter(64);
+            reads.writeTo(out);
+            assertEquals(regionOf(to) != regionOf(id), reads.hasCrossed());
+            linkBytes += reads.hasCrossed() ? out.size() : 0;
+            if (!losesLinkedReads && random.nextDouble() >= lossRate) {
+                long arrivalMillis = nowMillis + (reads.hasCrossed() ? LINK_MILLIS : 1);
+                var bytes = new BytesReader(out.toByteArray());
+                network.add(new InFlight(
+                        arrivalMillis, to, node -> node.capacities.receive(LinkedReads.readFrom(bytes), node::send)));
             }
         }
 
@@ -61,7 +83,7 @@ final class TestNodes {
         }
     }
 
-    private record InFlight(long arrivalMillis, NodeId from, NodeId to, BytesReader bytes) {}
+    private record InFlight(long arrivalMillis, NodeId to, Consumer<Node> delivery) {}
 
     private final Random random;
     private final long useBytesMax;
@@ -74,6 +96,13 @@ final class TestNodes {
     int delayMillisMax = 1;
     double lossRate;
     long sentMessages;
+
+    /// The number of nodes in each linked region.
+    int regionNodes = Integer.MAX_VALUE;
+
+    boolean isCut;
+    boolean losesLinkedReads;
+    long linkBytes;
 
     TestNodes(int count, Limits limits) {
         this(count, limits, 1, 16 * MIB);
@@ -133,23 +162,50 @@ final class TestNodes {
                 InFlight message = network.remove();
                 Node to = nodes.get((int) message.to().bits() - 1);
                 if (to.isUp) {
-                    to.receive(
-                            message.from(),
-                            CapacityFrame.readFrom(message.bytes()).content());
+                    message.delivery().accept(to);
                 }
             }
             for (Node node : nodes) {
                 if (node.isUp && node.tickDueMillis <= nowMillis) {
-                    node.tickDueMillis = nowMillis + node.capacities.tick(othersUp(node), node::send);
+                    node.tickDueMillis = nowMillis
+                            + node.capacities.tick(othersUp(node), gatewaysOf(node), node::send, node::sendLinked);
                     node.inquiries.tick();
                 }
             }
         }
     }
 
+    private int regionOf(NodeId node) {
+        return (int) (node.bits() - 1) / regionNodes;
+    }
+
+    /// Returns the first node of a region that is up. Each partition starts the search at another node.
+    Node gatewayOf(int region, int partition) {
+        int offset = partition;
+        while (!node(region * regionNodes + offset % regionNodes).isUp) {
+            offset++;
+        }
+        return node(region * regionNodes + offset % regionNodes);
+    }
+
+    private Gateways gatewaysOf(Node self) {
+        if (regionNodes >= nodes.size()) {
+            return Gateways.NONE;
+        }
+        Map<String, Map<Integer, NodeId>> all = new TreeMap<>();
+        for (int region = 0; region < nodes.size() / regionNodes; region++) {
+            Map<Integer, NodeId> gateways = new TreeMap<>();
+            for (int partition = 0; partition < PARTITIONS && (!isCut || region == regionOf(self.id)); partition++) {
+                gateways.put(partition, gatewayOf(region, partition).id);
+            }
+            all.put(String.valueOf(region), gateways);
+        }
+        return new Gateways(self.id, Objects.requireNonNull(all.remove(String.valueOf(regionOf(self.id)))), all);
+    }
+
     private List<NodeId> othersUp(Node self) {
         return nodes.stream()
-                .filter(node -> node.isUp && !node.id.equals(self.id))
+                .filter(node -> node.isUp && !node.id.equals(self.id) && regionOf(node.id) == regionOf(self.id))
                 .map(node -> node.id)
                 .toList();
     }

@@ -4,8 +4,10 @@ import io.murmur.actor.Inbox;
 import io.murmur.actor.Outbox;
 import io.murmur.capacity.CapacityFrame;
 import io.murmur.capacity.CapacityMessage;
+import io.murmur.capacity.Gateways;
 import io.murmur.capacity.IdleInquiries;
 import io.murmur.capacity.IdleTime;
+import io.murmur.capacity.LinkedReads;
 import io.murmur.capacity.NodeCapacities;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
@@ -30,6 +32,9 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
         /// A message from another node.
         record MessageReceived(NodeId from, CapacityMessage message) implements Command {}
 
+        /// Reads that go to a linked region, or come from one.
+        record ReadsReceived(LinkedReads reads) implements Command {}
+
         /// Asks when a key was last used. `receiver` is called once, on the actor's thread.
         record FindIdleTime(Key key, Consumer<IdleTime> receiver) implements Command {}
 
@@ -38,6 +43,9 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
 
         /// Returns the size of the reads in this command, which are the only large messages that come often.
         default long readBytes() {
+            if (this instanceof ReadsReceived(var linked)) {
+                return (long) linked.reads().size() * Long.BYTES;
+            }
             return this instanceof MessageReceived(_, CapacityMessage.Reads reads)
                     ? reads.uses().length()
                     : 0;
@@ -55,6 +63,7 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
             IdleInquiries inquiries,
             Supplier<List<NodeId>> reachable,
             BooleanSupplier comparesAges,
+            Supplier<Gateways> gateways,
             Outbox outbox) {}
 
     private final Dependencies dependencies;
@@ -91,6 +100,7 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
         switch (command) {
             case Command.Drain _ -> inbox.drain(BATCH_MAX, this::handle);
             case Command.MessageReceived(var from, var message) -> receive(from, message);
+            case Command.ReadsReceived(var reads) -> dependencies.capacities().receive(reads, this::send);
             case Command.FindIdleTime(var key, var receiver) -> findIdleTime(key, receiver);
             case TickDue _ -> tick();
         }
@@ -115,8 +125,10 @@ public final class CapacityActor extends AbstractMatchingBehavior<CapacityActor.
 
     private void tick() {
         dependencies.capacities().setComparesAges(dependencies.comparesAges().getAsBoolean());
+        NodeCapacities capacities = dependencies.capacities();
+        Gateways gateways = capacities.tracksUses() ? dependencies.gateways().get() : Gateways.NONE;
         long delayMillis =
-                dependencies.capacities().tick(dependencies.reachable().get(), this::send);
+                capacities.tick(dependencies.reachable().get(), gateways, this::send, dependencies.outbox()::send);
         dependencies.inquiries().tick();
         timers.startSingleTimer(new TickDue(), Duration.ofMillis(delayMillis));
     }

@@ -159,6 +159,9 @@ public enum Feature {
     /// A Raft group can have a change feed, and prepared transactions can hold its entries.
     CHANGE_FEEDS(19),
 
+    /// Linked clusters tell each other which evictable keys their clients read.
+    LINKED_READS(20),
+
     /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
     LINK_HEARTBEATS(20),
 

@@ -3,6 +3,7 @@ package io.murmur.transport.wire;
 import io.murmur.capacity.CapacityFrame;
 import io.murmur.capacity.CapacityMessage;
 import io.murmur.capacity.IdleTime;
+import io.murmur.capacity.LinkedReads;
 import io.murmur.capacity.SizeFigures.Counters;
 import io.murmur.capacity.Usage;
 import io.murmur.machine.Key;
@@ -32,6 +33,7 @@ final class CapacitySamples {
                 LongStream.range(0, 64).map(age -> age == 3 ? 300 : 0).boxed().toList();
         var ages = new CapacityMessage.Ages("cache", 2, Value.ofOwned(new byte[] {3, 1}), bytesByAge);
         named.put("capacity-ages", new CapacityFrame(ages));
+        named.put("linked-reads", new LinkedReads("cache", true, List.of(0x01_21020304FFL, 0x100_0000000007L)));
         return named;
     }
 }

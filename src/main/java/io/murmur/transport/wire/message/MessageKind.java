@@ -7,6 +7,7 @@ import io.murmur.access.exchange.UserMessage;
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
 import io.murmur.capacity.CapacityFrame;
+import io.murmur.capacity.LinkedReads;
 import io.murmur.cluster.bootstrap.heartbeat.Heartbeat;
 import io.murmur.cluster.bootstrap.heartbeat.HeartbeatExtension;
 import io.murmur.cluster.bootstrap.heartbeat.LinkAt;
@@ -218,6 +219,7 @@ public enum MessageKind {
     LINK_REPLY(79, ANYONE, LinkReply.class, LinkReply::writeTo, LinkReply::readFrom),
 
     CAPACITY(128, MEMBER, CapacityFrame.class, CapacityFrame::writeTo, CapacityFrame::readFrom),
+    LINKED_READS(170, MEMBER, LinkedReads.class, LinkedReads::writeTo, LinkedReads::readFrom),
 
     LOAD_REQUEST(129, MEMBER, LoadMessage.Request.class, LoadMessage.Request::writeTo, LoadMessage.Request::readFrom),
     LOAD_REPLY(130, MEMBER, LoadMessage.Reply.class, LoadMessage.Reply::writeTo, LoadMessage.Reply::readFrom),
@@ -284,6 +286,7 @@ public enum MessageKind {
             case MERGE_CHANGE,
                     BROKER,
                     CAPACITY,
+                    LINKED_READS,
                     LOAD_REQUEST,
                     LOAD_REPLY,
                     LOAD_REFUSALS,
@@ -317,6 +320,7 @@ public enum MessageKind {
                     USERS_TOLD,
                     ANNOUNCED,
                     CAPACITY,
+                    LINKED_READS,
                     LOAD_REQUEST,
                     LOAD_REPLY -> true;
             default -> false;
@@ -355,6 +359,7 @@ public enum MessageKind {
                     REFUSED,
                     STALE_EPOCH -> true;
             case READ_AFTER, HELD, HELD_DIGEST, HELD_BEHIND -> true;
+            case LINKED_READS -> true;
             default -> false;
         };
     }
