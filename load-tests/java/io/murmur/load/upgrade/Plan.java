@@ -14,6 +14,7 @@ import io.murmur.load.history.Load;
 /// @param allowsRollback see [Release#allowsRollback]
 /// @param hasOwnFeatureLevel see [Release#hasOwnFeatureLevel]
 /// @param hasLeaderlessCommands see [Release#hasLeaderlessCommands]
+/// @param hasLinks see [Release#hasLinks]
 record Plan(
         Load load,
         long steadyMillis,
@@ -24,4 +25,5 @@ record Plan(
         boolean hasPlans,
         boolean allowsRollback,
         boolean hasOwnFeatureLevel,
-        boolean hasLeaderlessCommands) {}
+        boolean hasLeaderlessCommands,
+        boolean hasLinks) {}

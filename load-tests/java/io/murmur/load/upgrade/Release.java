@@ -103,6 +103,11 @@ record Release(String commit, Path folder) {
         return isAtLeast("0.6");
     }
 
+    /// Returns whether this release can be linked with another region.
+    boolean hasLinks() throws IOException {
+        return isAtLeast("0.7");
+    }
+
     private boolean isAtLeast(String version) throws IOException {
         return Commands.run(List.of("git", "merge-base", "--is-ancestor", commitOf(version), commit))
                         .exit()

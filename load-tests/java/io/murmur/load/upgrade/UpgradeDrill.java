@@ -35,7 +35,7 @@ import java.util.regex.Pattern;
 /// 4. Adds a fourth node and a `raft` namespace, under load.
 /// 5. Allows conditions in leaderless namespaces. [LeaderlessCommands] are checked here and in step 2.
 /// 6. Reads every key through every node, and restores the cluster from [Backups].
-/// 7. Links a [SecondRegion].
+/// 7. Links a [SecondRegion] that runs the release, if that has links, and upgrades it under load.
 ///
 /// After each step, all nodes must be ready and must have the same data and the same users. [ExpiringKeys] are written
 /// and checked between the steps, and also written while a node is stopped for its upgrade.
@@ -161,7 +161,7 @@ final class UpgradeDrill {
         expiring.checkAtEnd("the upgrade", all);
         restoreBackups(releasedNanos);
         progress.accept("second region");
-        SecondRegion.link(questions, plan, findings);
+        SecondRegion.linkToUpgraded(questions, plan.hasLinks() ? released : questions.program(), plan, findings);
         collections.report();
         expiring.report();
         return findings;

@@ -69,6 +69,9 @@ public final class UpgradeTest implements Callable<Integer> {
                     + "(default: ${DEFAULT-VALUE}).")
     private double gapSeconds = 2;
 
+    @Option(names = "--regions", description = "Only upgrades two linked regions of the release, one after the other.")
+    private boolean isRegionsOnly;
+
     @Mixin
     private DrillOptions options = new DrillOptions("target/upgrade-data", "load-tests/results/upgrade.txt");
 
@@ -89,6 +92,10 @@ public final class UpgradeTest implements Callable<Integer> {
         List<Integer> plainPorts = Ports.free(NODES);
         Findings findings;
         Plan plan = plan(release);
+        if (isRegionsOnly && !plan.hasLinks()) {
+            System.err.println("--regions needs a release from 0.7 on");
+            return CommandLine.ExitCode.USAGE;
+        }
         try (MurmurFleet fleet = new MurmurFleet(
                 Site.onLoopback(NODES),
                 release.program(),
@@ -100,7 +107,12 @@ public final class UpgradeTest implements Callable<Integer> {
             }
             List<String> login = List.of("AUTH", "default", PASSWORD);
             AdminClient questions = new AdminClient(fleet, options.program(), plainPorts, login, millis(readySeconds));
-            findings = new UpgradeDrill(fleet, questions, release.program(), plan, System.err::println).run();
+            if (isRegionsOnly) {
+                findings = new Findings(System.err::println);
+                SecondRegion.linkReleases(questions, release.program(), plan, findings);
+            } else {
+                findings = new UpgradeDrill(fleet, questions, release.program(), plan, System.err::println).run();
+            }
         }
         lines.addAll(findings.report());
         options.writeReport(lines);
@@ -121,7 +133,8 @@ public final class UpgradeTest implements Callable<Integer> {
                 hasPlans,
                 release.allowsRollback(),
                 release.hasOwnFeatureLevel(),
-                release.hasLeaderlessCommands());
+                release.hasLeaderlessCommands(),
+                release.hasLinks());
     }
 
     private static long millis(double seconds) {

@@ -28,7 +28,7 @@ public final class WanProxy implements AutoCloseable {
     private static final long BUFFER_NANOS = 20_000_000;
 
     private final ServerSocket listener = new ServerSocket();
-    private final Supplier<List<Integer>> targets;
+    private final Supplier<List<InetSocketAddress>> targets;
     private final Set<Socket> sockets = ConcurrentHashMap.newKeySet();
     private final DelayError delayError = new DelayError();
     private final AtomicInteger nextTarget = new AtomicInteger();
@@ -44,18 +44,32 @@ public final class WanProxy implements AutoCloseable {
     ///
     /// @param targets returns the Redis ports of the region's nodes
     public WanProxy(int port, Supplier<List<Integer>> targets, Duration roundTrip) throws IOException {
+        this(
+                onLoopback(port),
+                () -> targets.get().stream().map(WanProxy::onLoopback).toList(),
+                roundTrip);
+    }
+
+    /// Starts to listen, for nodes in a private network of this machine.
+    public WanProxy(InetSocketAddress address, Supplier<List<InetSocketAddress>> targets, Duration roundTrip)
+            throws IOException {
         this.targets = targets;
         this.delayNanos = roundTrip.toNanos() / 2;
         try {
             listener.setReuseAddress(true);
-            listener.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), port));
+            listener.bind(address);
         } catch (IOException portInUse) {
             FaultProxy.closeQuietly(listener);
             throw new IOException(
-                    "the link between the regions cannot listen on port " + port + ": " + portInUse.getMessage(),
+                    "the link between the regions cannot listen on port " + address.getPort() + ": "
+                            + portInUse.getMessage(),
                     portInUse);
         }
         FaultProxy.startThread(this::accept);
+    }
+
+    private static InetSocketAddress onLoopback(int port) {
+        return new InetSocketAddress(InetAddress.getLoopbackAddress(), port);
     }
 
     public int port() {
@@ -110,12 +124,12 @@ public final class WanProxy implements AutoCloseable {
     }
 
     private Socket connectToAnyNode() throws IOException {
-        List<Integer> ports = targets.get();
+        List<InetSocketAddress> nodes = targets.get();
         int first = nextTarget.getAndIncrement();
-        for (int attempt = 0; attempt < ports.size(); attempt++) {
+        for (int attempt = 0; attempt < nodes.size(); attempt++) {
             try {
-                Socket target = new Socket(
-                        InetAddress.getLoopbackAddress(), ports.get(Math.floorMod(first + attempt, ports.size())));
+                InetSocketAddress node = nodes.get(Math.floorMod(first + attempt, nodes.size()));
+                Socket target = new Socket(node.getAddress(), node.getPort());
                 sockets.add(target);
                 return target;
             } catch (IOException _) {
