@@ -242,6 +242,11 @@ final class Cluster {
                 questions.commandUnder(starter(), node, words));
     }
 
+    /// Runs `bin/murmur` on the first machine of another region.
+    Commands.Ended commandAt(AdminClient region, String... words) throws IOException {
+        return ended(String.join(" ", words) + " in the other region", region.commandUnder(starter(), 0, words));
+    }
+
     /// Retries a command until it succeeds. The cluster may reject the command until it has noticed a change.
     void retryUntilSuccess(int node, String... words) throws IOException {
         await("murmur " + String.join(" ", words) + " succeeds", () -> {
