@@ -771,6 +771,11 @@ public enum Safeguard {
     SESSION_WAITS_FOR_LINK,
     /// A linked cluster converts no heads. Protects: a removal in another region is not undone.
     CONVERT_UNLINKED,
+    /// A large collection that crosses a link is merged only when all its rows have arrived. Protects: it stays
+    /// readable and shows whole commands, whenever the link ends.
+    SPOOL_UNTIL_WHOLE,
+    /// A gateway passes these rows on to the other replicas at once. Protects: they stay readable without the gateway.
+    SPOOL_ON_ALL_REPLICAS,
     /// A backup and a reader first wait for the effects of the open batch. Protects: a backup plus the feed is exact.
     APPEND_BEFORE_FEED_IS_READ,
     /// A transaction's entries have its time in all groups. Protects: a restore to any time has whole transactions.

@@ -183,7 +183,9 @@ public record MessageDispatcher(
         boolean isRetriedBySender = (change.request() instanceof ReplicaRequest.Merge merge
                         && merge.askedAt() == ReplicaRequest.Merge.UNASKED)
                 || (change.request() instanceof ReplicaRequest.MergeRows rows
-                        && rows.askedAt() == ReplicaRequest.Merge.UNASKED);
+                        && rows.askedAt() == ReplicaRequest.Merge.UNASKED)
+                || (change.request() instanceof ReplicaRequest.SpoolRows
+                        && !change.from().equals(self));
         boolean isDropped =
                 isRetriedBySender && lane.bytes() > LANE_QUEUE_BYTES_MAX && change.objectBytes() > DROPPABLE_BYTES_MIN;
         // A dropped change counts as delivered, because false would report that the inbox is full.

@@ -357,6 +357,8 @@ class ActiveReplicationSimulationTest {
                     SALVAGE_ACCOUNTS_FOR_GAPS,
                     KEEP_EXPIRY_OF_HELD_VALUE,
                     CONVERT_UNLINKED,
+                    SPOOL_UNTIL_WHOLE,
+                    SPOOL_ON_ALL_REPLICAS,
                     PURGE_ASKS_LINKED,
                     VOID_ASKS_LINKED,
                     VOTES_OF_SAME_LINKS,

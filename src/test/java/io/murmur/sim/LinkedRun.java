@@ -43,6 +43,7 @@ final class LinkedRun {
     private final List<String> story = new ArrayList<>();
     private final Verdicts verdicts = new Verdicts();
     private final LinkedClients clients;
+    private final @Nullable LinkedCollections collections;
     private final ScriptedCluster.Shape shape;
     private final int partitions;
     private final boolean evicts;
@@ -62,6 +63,7 @@ final class LinkedRun {
                 random.nextBoolean(),
                 random.nextInt(3) == 0,
                 random.nextBoolean());
+        this.collections = shape.hasRows() && seed % 2 == 0 ? new LinkedCollections(world, violations, verdicts) : null;
     }
 
     static Result run(long seed, Safeguards safeguards) {
@@ -150,7 +152,11 @@ final class LinkedRun {
                 shape.hasRows(),
                 shape.moves() && random.nextBoolean(),
                 shape.isLossy());
-        return new SimRegion(world, regions, own, partitions, evicts, safeguards);
+        var region = new SimRegion(world, regions, own, partitions, evicts, safeguards);
+        if (collections != null) {
+            LinkedCollections.useSmallPages(region);
+        }
+        return region;
     }
 
     /// Each side commits each link at its own time.
@@ -281,6 +287,9 @@ final class LinkedRun {
         if (hasFaults) {
             if (!open.isEmpty()) {
                 clients.act(any(open), any(open));
+                if (collections != null) {
+                    collections.act(any(open));
+                }
             }
             after(60, this::actRepeatedly);
         }
@@ -288,6 +297,9 @@ final class LinkedRun {
 
     private void endFaults() {
         hasFaults = false;
+        if (collections != null) {
+            collections.checkWithoutLinks(kept());
+        }
         regions.forEach(SimRegion::heal);
         kept().forEach(region -> region.cluster().endFaults());
         pass(2_500);

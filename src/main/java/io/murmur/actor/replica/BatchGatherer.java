@@ -102,6 +102,9 @@ final class BatchGatherer {
         if (request instanceof ReplicaRequest.MergeRows rows) {
             return rows.delta().memoryBytes();
         }
+        if (request instanceof ReplicaRequest.SpoolRows rows) {
+            return rows.page().memoryBytes();
+        }
         if (request instanceof ReplicaRequest.ExecuteWrite change) {
             Mutation write = change.mutation();
             return 2 * write.addedBytes()

@@ -118,7 +118,9 @@ public final class LaneActor extends EventSourcedBehavior<LaneActor.Command, Lan
                     ? merge.object().memoryBytes()
                     : request instanceof ReplicaRequest.MergeRows rows
                             ? rows.delta().memoryBytes()
-                            : 0;
+                            : request instanceof ReplicaRequest.SpoolRows spooled
+                                    ? spooled.page().memoryBytes()
+                                    : 0;
         }
     }
 

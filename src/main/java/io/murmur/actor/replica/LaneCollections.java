@@ -96,7 +96,10 @@ final class LaneCollections {
                     && !now.hasReached(servingUntilNanos)
                     && fetched.add(page);
         }
-        onServing(now);
+        // The lane merges a spool of several pages in steps anyway.
+        if (!(request instanceof ReplicaRequest.SpoolRows)) {
+            onServing(now);
+        }
         return false;
     }
 

@@ -162,6 +162,9 @@ public enum Feature {
     /// Linked clusters tell each other which evictable keys their clients read.
     LINKED_READS(20),
 
+    /// A gateway passes the pages of large collections on to the other replicas of its cluster.
+    SPOOLS(20),
+
     /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
     LINK_HEARTBEATS(20),
 

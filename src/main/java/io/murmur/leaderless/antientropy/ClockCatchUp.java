@@ -67,6 +67,7 @@ public final class ClockCatchUp implements ExchangePhase {
     private final List<Integer> partitions;
     private final @Nullable PartitionClock copied;
     private final boolean maySweep;
+    private final @Nullable Spooler spooler;
     private final PartitionClock fetched = new PartitionClock();
     private final TreeMap<Integer, PartitionProgress> remaining = new TreeMap<>();
     private final Adoptions adoptions;
@@ -141,6 +142,7 @@ public final class ClockCatchUp implements ExchangePhase {
         this.copied = copied;
         this.maySweep = maySweep && context.settings().sweep().showsKeys();
         this.adoptions = new Adoptions(context.stores());
+        this.spooler = context.spooler();
         this.context = context;
         this.partitions = List.copyOf(partitions);
     }
@@ -154,7 +156,7 @@ public final class ClockCatchUp implements ExchangePhase {
     public void onReply(SyncReply reply, Now now, Outputs<ExchangeNotice> out) {
         if (phase == Phase.ASKING_SELF && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
             nextClockReadNanos = now.nanosAfterMillis(REFRESH_MILLIS);
-            clocks.forEach(this::updateLocalClock);
+            clocks.forEach(clock -> updateLocalClock(clock, now));
             fetchNext(now, out);
         } else if (phase == Phase.MEASURING && reply instanceof SyncReply.ClocksShown(_, var clocks)) {
             onLagMeasured(measured, clocks);
@@ -228,12 +230,17 @@ public final class ClockCatchUp implements ExchangePhase {
         context.requests().send(context.self(), request, now, out);
     }
 
-    private void updateLocalClock(ReplicaClock clock) {
+    private void updateLocalClock(ReplicaClock clock, Now now) {
         replicaEpochs.put(clock.partition(), FetchedObjects.ReplicaEpochs.of(clock));
         PartitionProgress progress = remaining.get(clock.partition());
         if (progress == null) {
             var lag = new Lag(context.settings().sweep().pagesPerMeasurement());
-            remaining.put(clock.partition(), new PartitionProgress(clock, copied, lag));
+            var begun = new PartitionProgress(clock, copied, lag);
+            remaining.put(clock.partition(), begun);
+            if (spooler != null) {
+                begun.looked.addAll(spooler.resume(clock.partition(), now));
+                begun.known.addAll(begun.looked);
+            }
         } else {
             progress.refresh(clock);
         }
@@ -292,8 +299,10 @@ public final class ClockCatchUp implements ExchangePhase {
                 progress.trustsArrivals = true;
                 nextClockReadNanos = now.nanos();
             }
-            VersionVector reached = group.size() > 1 ? reachedWith(page, progress) : VersionVector.EMPTY;
-            context.stores().merge(group, reached, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
+            if (spooler == null || !spooler.takes(group, context.stores(), now)) {
+                VersionVector reached = group.size() > 1 ? reachedWith(page, progress) : VersionVector.EMPTY;
+                context.stores().merge(group, reached, FetchedObjects.ReplicaEpochs.of(progress.localClock), now, out);
+            }
             recordSiblings(progress, group);
         }
         context.budget().spend(bytes);
@@ -301,7 +310,7 @@ public final class ClockCatchUp implements ExchangePhase {
             out.publish(
                     new ExchangeNotice.Fetched(context.peer(), page.objects().size(), bytes, true));
         }
-        page.replicas().forEach(this::recordLookup);
+        page.replicas().forEach(looked -> recordLookup(looked, now, out));
         // The peer is in another epoch of the partition map, or is no longer a replica.
         if (page.replicas().isEmpty()) {
             remaining.clear();
@@ -368,7 +377,7 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
-    private void recordLookup(SyncReply.Looked looked) {
+    private void recordLookup(SyncReply.Looked looked, Now now, Outputs<ExchangeNotice> out) {
         PartitionProgress progress = remaining.get(looked.partition());
         if (progress == null) {
             return;
@@ -379,17 +388,24 @@ public final class ClockCatchUp implements ExchangePhase {
         if (copied != null) {
             fetched.addAll(looked.dots());
         }
+        boolean isWhole = spooler == null
+                || spooler.store(looked, progress.localClock, progress.known, context.stores(), now, out);
         boolean shouldAdopt =
                 looked.complete() || !context.settings().safeguards().has(Safeguard.ADOPT_WHEN_COMPLETE);
         if (shouldAdopt) {
-            adoptions.add(looked.partition(), progress.localClock.epoch(), progress.looked.minus(progress.merged));
+            PartitionClock dots = progress.looked.minus(progress.merged);
+            adoptions.add(
+                    looked.partition(),
+                    progress.localClock.epoch(),
+                    spooler == null ? dots : spooler.withoutSpooled(looked.partition(), dots));
         }
-        if (looked.complete()) {
+        if (looked.complete() && isWhole) {
             classify(progress, looked);
         }
         // An incomplete page without dots means that the peer cannot read the rows of the missing events. Give up
         // the partition, because another replica may be able to read them.
-        if (looked.complete() || looked.dots().isEmpty()) {
+        boolean asksAgain = spooler != null && looked.complete() && !isWhole && spooler.asksAgain(looked.partition());
+        if ((looked.complete() && !asksAgain) || looked.dots().isEmpty()) {
             finish(looked.partition());
         }
     }

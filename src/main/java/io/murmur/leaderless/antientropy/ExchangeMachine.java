@@ -212,7 +212,8 @@ public final class ExchangeMachine implements ClusterMachine<ExchangeInput, Exch
                 budget,
                 agreements,
                 purgeEvidence,
-                sourcesNeeded);
+                sourcesNeeded,
+                null);
         waitingPeers.remove(peer);
         exchange = new Exchange(context, cluster);
         exchange.begin(now, out);

@@ -6,6 +6,7 @@ import io.murmur.machine.Budget;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
+import io.murmur.machine.Safeguard;
 import org.jspecify.annotations.Nullable;
 
 /// One phase of an [Exchange]. A phase either completes or fails, and a failure ends the exchange.
@@ -15,6 +16,7 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
     ///
     /// @param sourcesNeeded the number of peers with which this node must catch up because it lost data, or 0 if it
     ///     lost none
+    /// @param spooler null unless the peer belongs to a linked cluster
     record Context(
             NodeId self,
             NodeId peer,
@@ -24,7 +26,8 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
             Budget budget,
             SyncTimes agreements,
             PurgeEvidence purgeEvidence,
-            int sourcesNeeded) {
+            int sourcesNeeded,
+            @Nullable Spooler spooler) {
 
         /// Creates the context for a `Pull`, which neither searches for differing partitions nor removes purged
         /// keys. If a partition moves meanwhile, it counts as incomplete, and the other partitions continue.
@@ -34,7 +37,25 @@ public sealed interface ExchangePhase permits Comparison, ClockCatchUp, KeyCatch
                 NodeId self, NodeId peer, ExchangeSettings settings, RequestSender requests, Budget budget) {
             FetchedObjects stores = new FetchedObjects(self, requests, true);
             SyncTimes agreements = new SyncTimes(settings.compareAllMillis());
-            return new Context(self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0);
+            return new Context(
+                    self, peer, settings, requests, stores, budget, agreements, new PurgeEvidence(), 0, null);
+        }
+
+        /// Returns this context for a pull over a link.
+        public Context spooling(Spooler with) {
+            return settings.safeguards().has(Safeguard.SPOOL_UNTIL_WHOLE)
+                    ? new Context(
+                            self,
+                            peer,
+                            settings,
+                            requests,
+                            stores,
+                            budget,
+                            agreements,
+                            purgeEvidence,
+                            sourcesNeeded,
+                            with)
+                    : this;
         }
 
         /// Handles a reply from a replica of this node.

@@ -6,6 +6,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.leaderless.version.ActorId;
@@ -16,9 +17,11 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -45,6 +48,11 @@ final class FetchedObjects {
 
     private final ArrayDeque<ReplicaRequest> unsent = new ArrayDeque<>();
     private boolean isOverloaded;
+
+    /// The last pages of the spools that are being merged. They are sent again at the next tick.
+    private final List<ReplicaRequest> postponed = new ArrayList<>(0);
+
+    private final TreeSet<Key> refusedCollections = new TreeSet<>();
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
     private long deadlineNanos;
     private @Nullable Refusal refusal;
@@ -115,6 +123,24 @@ final class FetchedObjects {
                 out);
     }
 
+    /// See [ReplicaRequest.SpoolRows].
+    record SpoolPage(Key key, Spool.Id spool, int index, RowDelta rows) {}
+
+    /// @param local the state of the replica before the page was requested
+    void spool(SpoolPage page, ReplicaClock local, Now now, Outputs<?> out) {
+        Routing routing = routing(local.partition(), local.epoch());
+        submit(
+                new ReplicaRequest.SpoolRows(
+                        routing, page.key(), page.spool(), page.index(), page.rows(), local.purgeEpoch()),
+                now,
+                out);
+    }
+
+    /// Returns the collections of which a [SpoolPage] was not stored.
+    Set<Key> refusedCollections() {
+        return refusedCollections;
+    }
+
     /// Events of a key that other nodes know to be purged.
     record PurgedEvents(int partition, long epoch, Key key, List<Dot> dots) {}
 
@@ -161,6 +187,8 @@ final class FetchedObjects {
     /// Retries the requests that an overloaded lane has rejected.
     void tick(Outputs<?> out) {
         isOverloaded = false;
+        unsent.addAll(postponed);
+        postponed.clear();
         sendNext(out);
     }
 
@@ -177,6 +205,12 @@ final class FetchedObjects {
             unsent.add(request);
         } else {
             deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
+            if (reply instanceof ReplicaReply.Postponed) {
+                postponed.add(request);
+            } else if (request instanceof ReplicaRequest.SpoolRows page && !(reply instanceof ReplicaReply.Stored)) {
+                refusedCollections.add(page.key());
+                incompletePartitions.add(page.routing().partition());
+            }
             recordResult(request.routing().partition(), reply);
             sendNext(out);
         }
@@ -213,7 +247,7 @@ final class FetchedObjects {
     }
 
     boolean isDone() {
-        return pendingRequests.isEmpty() && unsent.isEmpty();
+        return pendingRequests.isEmpty() && unsent.isEmpty() && postponed.isEmpty();
     }
 
     /// Returns why an object could not be stored, or null if nothing has failed so far.

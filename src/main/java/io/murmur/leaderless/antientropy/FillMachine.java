@@ -287,7 +287,8 @@ public final class FillMachine implements ClusterMachine<FillMachine.Input, Exch
                 budget,
                 new SyncTimes(settings.compareAllMillis()),
                 progress.purgeEvidence,
-                requiredSources);
+                requiredSources,
+                null);
         Fill fill = new Fill(context, task, cluster);
         running.put(partition, fill);
         fill.begin(now, out);

@@ -183,8 +183,11 @@ final class KeyCatchUp implements ExchangePhase {
             }
             bytes += object.object().encoded().length;
             wantedItems.remove(MerkleTree.itemOf(object.key().hash(), ObjectDigest.contentOf(object.object())));
-            context.stores()
-                    .merge(object, context.hasLostNoData() ? epochs : epochs.withOutdatedPurgeEpoch(), now, out);
+            Spooler spooler = context.spooler();
+            if (spooler == null || !spooler.isNewPart(object)) {
+                context.stores()
+                        .merge(object, context.hasLostNoData() ? epochs : epochs.withOutdatedPurgeEpoch(), now, out);
+            }
         }
         context.budget().spend(bytes);
         if (!objects.isEmpty()) {

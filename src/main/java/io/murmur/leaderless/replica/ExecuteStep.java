@@ -149,7 +149,11 @@ final class ExecuteStep {
                         && !collection.wholeWrites().awaitsOnlyLostRows()) {
                     continue;
                 }
-                if (request.needsWholeWrites() && collection.wholeWrites().awaitsRows()) {
+                if (collection.local().spools().isMerging()
+                        && collection.wholeWrites().awaitsRows()) {
+                    return new ReplicaReply.Postponed(correlation);
+                } else if (request.needsWholeWrites()
+                        && collection.wholeWrites().awaitsRows()) {
                     return new ReplicaReply.NeedsRows(correlation);
                 } else if (collection.wholeWrites().hasPartOfWrite()) {
                     return new ReplicaReply.Refused(correlation, Refusal.BEHIND);

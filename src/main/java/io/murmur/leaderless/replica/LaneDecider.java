@@ -188,6 +188,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
         private final PurgeStep purge;
         private final EvictStep evict;
         private final RowsStep rows;
+        private final SpoolStep spools;
 
         Steps(BatchDraft draft, LaneCommand.Handle handle, Now now) {
             this.draft = draft;
@@ -198,6 +199,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             this.purge = new PurgeStep(draft, collections, namespaces, handle.cluster(), limits, safeguards);
             this.evict = new EvictStep(draft, namespaces, handle.cluster(), limits, safeguards);
             this.rows = new RowsStep(draft, collections, merge, execution);
+            this.spools = new SpoolStep(rows);
             draft.listen(collections::onChanged);
         }
 
@@ -216,8 +218,12 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                             loaded.from(), new ReplicaReply.ClockHeld(routing.correlation(), draft.clockOf(replica)));
                 case ReplicaRequest.ReadRows request -> rows.read(replica, loaded, request);
                 case ReplicaRequest.MergeRows request -> rows.merge(replica, loaded, request, isReplica);
-                case ReplicaRequest.MaintainRows request ->
-                    collections.of(replica, request.key(), loaded.object()).allowFreeing();
+                case ReplicaRequest.SpoolRows request -> spools.decide(replica, loaded, request);
+                case ReplicaRequest.MaintainRows request -> {
+                    LargeCollection collection = collections.of(replica, request.key(), loaded.object());
+                    collection.allowFreeing();
+                    spools.proceed(replica, collection);
+                }
                 case ReplicaRequest.Evict request -> evict.decide(replica, loaded, request, now);
                 case ReplicaRequest.Recall request -> recall(draft, replica, loaded, request);
                 case ReplicaRequest.Merge request -> merge.decide(replica, loaded, request, isReplica, now);
@@ -278,7 +284,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
             case ReplicaRequest.Recall recall -> isJoining || mayBeFallback(recall.key(), partition, cluster);
             case ReplicaRequest.Merge merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
             case ReplicaRequest.MergeChange change -> isJoining || mayBeFallback(change.key(), partition, cluster);
-            case ReplicaRequest.Evict _, ReplicaRequest.ReadClock _ -> false;
+            case ReplicaRequest.Evict _, ReplicaRequest.ReadClock _, ReplicaRequest.SpoolRows _ -> false;
             case ReplicaRequest.ExecuteWrite change -> mayBeFallback(change.key(), partition, cluster);
             case ReplicaRequest.ReadRows read -> isJoining || mayBeFallback(read.key(), partition, cluster);
             case ReplicaRequest.MergeRows merge -> isJoining || mayBeFallback(merge.key(), partition, cluster);
@@ -316,6 +322,7 @@ public final class LaneDecider implements Decider<LaneState, LaneCommand, Record
                     ReplicaRequest.Joined _ -> handle.hasRefusal(Refusal.DISK_FULL) ? Refusal.DISK_FULL : null;
             case ReplicaRequest.Recall _,
                     ReplicaRequest.ReadRows _,
+                    ReplicaRequest.SpoolRows _,
                     ReplicaRequest.ReadClock _,
                     ReplicaRequest.PurgeVote _,
                     ReplicaRequest.VoidVote _,

@@ -179,7 +179,7 @@ final class MergeStep {
             all.add(merged);
             freedBytes += Math.max(
                     0, merged.row().before().valueBytes() - merged.row().after().valueBytes());
-            if (freedBytes > FREED_BYTES_MAX) {
+            if (hasFreedTooMuch()) {
                 break;
             }
         }
@@ -216,6 +216,11 @@ final class MergeStep {
                     partition, List.copyOf(dots), namespaces.of(request.key()).synced());
         }
         return isWhole ? null : Refusal.BEHIND;
+    }
+
+    /// Returns whether [#mergeRows] has reached the limit of this batch.
+    boolean hasFreedTooMuch() {
+        return freedBytes > FREED_BYTES_MAX;
     }
 
     /// A merge that has not been recorded yet.

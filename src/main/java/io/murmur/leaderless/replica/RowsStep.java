@@ -11,6 +11,7 @@ import io.murmur.leaderless.value.OmittedElements;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Refusal;
 import io.murmur.machine.Safeguard;
+import org.jspecify.annotations.Nullable;
 
 /// Decides the requests with which replicas compare and exchange the rows of a large collection.
 record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge, ExecuteStep.Context context) {
@@ -50,26 +51,39 @@ record RowsStep(BatchDraft draft, LargeCollections collections, MergeStep merge,
     /// catch up with a busy collection. Its version then shows that it is not complete.
     void merge(ReplicaDraft replica, Loaded loaded, ReplicaRequest.MergeRows request, boolean isReplica) {
         LargeCollection collection = collections.of(replica, request.key(), loaded.object());
-        RowDelta delta = request.delta();
-        separateWrites(collection);
-        StoredObject head = OmittedElements.expand(delta.head(), collection.objectOf(request.key()));
-        Refusal refusal =
-                head == null ? Refusal.BEHIND : merge.mergeRows(replica, request, head, isReplica, context.now());
+        Refusal refusal = mergePage(replica, collection, request, isReplica);
         if (refusal != null) {
             draft.refuse(loaded, refusal);
             return;
         }
-        boolean hasBase = collection.version().complete().dominates(delta.base())
-                || !context.rules().safeguards().has(Safeguard.ROWS_NEED_BASE);
-        if (hasBase && !delta.hasMore()) {
-            collection.local().markComplete(delta.reached());
-        }
-        separateWrites(collection);
+
         long correlation = request.routing().correlation();
         draft.replyAfterDurable(
                 loaded.from(),
                 context.batch().hasRefusal(Refusal.BOOTSTRAPPING)
                         ? new ReplicaReply.Refused(correlation, Refusal.BOOTSTRAPPING)
                         : new ReplicaReply.RowsHeld(correlation, request.step(), collection.version(), false, null));
+    }
+
+    /// Like [#merge], but without a reply. Returns why the page was not merged, or null.
+    @Nullable
+    Refusal mergePage(
+            ReplicaDraft replica, LargeCollection collection, ReplicaRequest.MergeRows request, boolean isReplica) {
+        RowDelta delta = request.delta();
+        separateWrites(collection);
+        StoredObject head = OmittedElements.expand(delta.head(), collection.objectOf(request.key()));
+        Refusal refusal =
+                head == null ? Refusal.BEHIND : merge.mergeRows(replica, request, head, isReplica, context.now());
+        if (refusal != null) {
+            return refusal;
+        }
+
+        boolean hasBase = collection.version().complete().dominates(delta.base())
+                || !context.rules().safeguards().has(Safeguard.ROWS_NEED_BASE);
+        if (hasBase && !delta.hasMore()) {
+            collection.local().markComplete(delta.reached());
+        }
+        separateWrites(collection);
+        return null;
     }
 }

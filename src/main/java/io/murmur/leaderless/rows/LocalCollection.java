@@ -70,6 +70,7 @@ public final class LocalCollection {
     private final StagedTree staged;
     private final HeldSums heldSums;
     private final PartialWrites partial;
+    private final Spools spools;
     private final Set<Value> changedNames = new LinkedHashSet<>();
     private final byte[] savedSummary;
     private final PendingWork savedWork;
@@ -118,6 +119,7 @@ public final class LocalCollection {
         }
         this.savedSummary = saved;
         this.savedWork = work;
+        this.spools = new Spools(rows, owner, work != PendingWork.NONE || hasLostSummary);
     }
 
     /// Returns whether the partition may have a large collection.
@@ -216,6 +218,10 @@ public final class LocalCollection {
     /// Returns a row with the sums that were [held][#holdSums] for a delete in `head`.
     public StoredObject withHeldSums(StoredObject head, StoredObject row) {
         return heldSums.addDeleted(head, row);
+    }
+
+    public Spools spools() {
+        return spools;
     }
 
     HeldSums heldSums() {
@@ -552,7 +558,7 @@ public final class LocalCollection {
         // A hidden write can become complete without a change of this collection, when the partition clock
         // advances. So the lane must check again later.
         PendingWork idle = otherWork == PendingWork.NONE && partial.hiddenCount() > 0 ? PendingWork.LATER : otherWork;
-        work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : idle;
+        work = isRebuilding() || swept != null || tree.hasOldPages() ? PendingWork.NOW : idle.or(spools.work());
         boolean isPending = work != PendingWork.NONE;
         if (work != savedWork || hasLostSummary) {
             byte[] marker = rows.beginKey(LocalRows.PENDING).toByteArray();

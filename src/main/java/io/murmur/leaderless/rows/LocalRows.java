@@ -20,6 +20,7 @@ final class LocalRows {
     static final int SUM = 3;
     static final int HELD_SUMS = 4;
     static final int DELETED_SUMS = 5;
+    static final int SPOOL = 6;
     static final int VALUE_EVENT = LocalRow.INDEXED + 1;
     static final int REMOVAL_EVENT = LocalRow.INDEXED + 2;
     static final int PENDING = LocalRow.INDEXED + 3;

@@ -14,6 +14,11 @@ public enum PendingWork {
         this.code = code;
     }
 
+    /// Returns the more urgent of the two.
+    PendingWork or(PendingWork other) {
+        return this == NONE || other == NOW ? other : this;
+    }
+
     static PendingWork ofCode(int code) {
         return code == NOW.code ? NOW : code == LATER.code ? LATER : NONE;
     }

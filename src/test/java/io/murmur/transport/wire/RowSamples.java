@@ -1,5 +1,6 @@
 package io.murmur.transport.wire;
 
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -8,6 +9,7 @@ import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Part;
@@ -59,6 +61,10 @@ final class RowSamples {
         named.put(
                 "merge-rows",
                 new ReplicaRequest.MergeRows(routing, key, 2, delta.omitting(rows), ReplicaRequest.Merge.UNASKED));
+        var spool = new Spool.Id(new ClusterId(5, 6), WRITER.node(), 8);
+        named.put(
+                "spool-rows",
+                new ReplicaRequest.SpoolRows(routing, key, spool, 3, delta, ReplicaRequest.Merge.UNASKED));
         named.put("rows-held", new ReplicaReply.RowsHeld(routing.correlation(), 1, version, true, delta));
         named.put(
                 "list-elements", new SyncRequest.ListElements(routing.correlation(), routing.partition(), key, common));

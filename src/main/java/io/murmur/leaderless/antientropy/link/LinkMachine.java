@@ -7,6 +7,7 @@ import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.ExchangePhase;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.antientropy.LinkSpools;
 import io.murmur.leaderless.antientropy.Pull;
 import io.murmur.leaderless.antientropy.RequestSender;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
@@ -46,6 +47,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
 
     private static final class Link {
         private final Announcements announcements;
+        private final LinkSpools spools;
 
         /// The partitions that this node must fetch without an announcement.
         private final NavigableSet<Integer> unfetched = new TreeSet<>();
@@ -58,7 +60,8 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         private long nextFetchNanos;
         private long nextComparisonNanos;
 
-        Link(Announcements announcements, long nowNanos, long nextComparisonNanos) {
+        Link(Announcements announcements, LinkSpools spools, long nowNanos, long nextComparisonNanos) {
+            this.spools = spools;
             this.announcements = announcements;
             this.nextFetchNanos = nowNanos;
             this.nextComparisonNanos = nextComparisonNanos;
@@ -145,6 +148,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                     linked.id(),
                     _ -> new Link(
                             new Announcements(correlations, settings.resendMillis()),
+                            new LinkSpools(linked.id()),
                             now.nanos(),
                             now.nanosAfterMillis(settings.compareMillis())));
             gateways.stream()
@@ -266,7 +270,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             fetches.forEach(fetch -> fetch.heldPartitions().forEach(held::set));
             for (Fetch fetch : fetches) {
                 if (fetch.mayStart()) {
-                    fetch.start(held, peer -> newContext(cluster.self(), peer), cluster, now, out);
+                    fetch.start(held, peer -> newContext(cluster, peer), cluster, now, out);
                 }
             }
         }
@@ -284,9 +288,11 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         }
     }
 
-    private ExchangePhase.Context newContext(NodeId self, NodeId peer) {
+    private ExchangePhase.Context newContext(ClusterState cluster, NodeId peer) {
         ExchangeSettings pulls = settings.pulls();
         var requests = new RequestSender(pulls.retryMillis(), pulls.attemptsMax(), dialogues.open());
-        return ExchangePhase.Context.forSinglePhase(self, peer, pulls, requests, budget);
+        Link link = linkOf(Objects.requireNonNull(cluster.linked().clusterOf(peer)));
+        return ExchangePhase.Context.forSinglePhase(cluster.self(), peer, pulls, requests, budget)
+                .spooling(link.spools.newSpooler(cluster));
     }
 }

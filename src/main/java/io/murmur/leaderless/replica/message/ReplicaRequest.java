@@ -3,6 +3,7 @@ package io.murmur.leaderless.replica.message;
 import io.murmur.leaderless.rows.ElementRows;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.CausalPast;
 import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ObjectDigest;
@@ -147,6 +148,15 @@ public sealed interface ReplicaRequest extends Message {
     /// @param step a number that the reply repeats
     /// @param askedAt as in [Merge]
     record MergeRows(Routing routing, Key key, int step, RowDelta delta, long askedAt) implements KeyChange {}
+
+    /// Asks the replica to add a page to a [Spool], and to merge the spool if no more pages follow. The reply is
+    /// [ReplicaReply.Postponed] while the replica merges. Repeating the request then asks for the result.
+    ///
+    /// @param index the number of earlier pages
+    /// @param page the last one may be empty
+    /// @param askedAt as in [Merge]
+    record SpoolRows(Routing routing, Key key, Spool.Id spool, int index, RowDelta page, long askedAt)
+            implements KeyChange {}
 
     /// Asks which events of the partition the replica has. The reply is a [ReplicaReply.ClockHeld].
     record ReadClock(Routing routing) implements Change {}

@@ -8,6 +8,7 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowVersion;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
@@ -55,11 +56,35 @@ final class RowBodies {
                 Fields.readAmount(in),
                 readDelta(in),
                 ReplicaRequest.Merge.UNASKED);
-        if (merge.delta().rows().keySet().stream()
-                .anyMatch(row -> !row.isElementRow() || !row.owner().equals(merge.key()))) {
+        checkOwner(merge.delta(), merge.key());
+        return merge;
+    }
+
+    private static void checkOwner(RowDelta delta, Key owner) {
+        if (delta.rows().keySet().stream()
+                .anyMatch(row -> !row.isElementRow() || !row.owner().equals(owner))) {
             throw new MalformedBytes("a row belongs to another collection");
         }
-        return merge;
+    }
+
+    static void writeSpoolRows(ReplicaRequest.SpoolRows spool, BytesWriter out) {
+        Fields.writeRouting(spool.routing(), out);
+        Fields.writeKey(spool.key(), out);
+        spool.spool().writeTo(out);
+        Fields.writeAmount(spool.index(), out);
+        writeDelta(spool.page(), out);
+    }
+
+    static ReplicaRequest.SpoolRows readSpoolRows(BytesReader in) {
+        var spool = new ReplicaRequest.SpoolRows(
+                Fields.readRouting(in),
+                Fields.readKey(in),
+                Spool.Id.readFrom(in),
+                Fields.readAmount(in),
+                readDelta(in),
+                ReplicaRequest.Merge.UNASKED);
+        checkOwner(spool.page(), spool.key());
+        return spool;
     }
 
     static void writeRowsHeld(ReplicaReply.RowsHeld held, BytesWriter out) {

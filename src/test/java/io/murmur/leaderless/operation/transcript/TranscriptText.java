@@ -176,6 +176,7 @@ final class TranscriptText {
                 (write.firstRound() == null ? "execute " : "complete ") + write.key() + mutation(write.mutation());
             case ReplicaRequest.ReadRows _ -> "read rows";
             case ReplicaRequest.MergeRows _ -> "merge rows";
+            case ReplicaRequest.SpoolRows _ -> "spool rows";
             case ReplicaRequest.MaintainRows _ -> "maintain rows";
             case ReplicaRequest.Joined _ -> "joined";
             case ReplicaRequest.Count _ -> "count";

@@ -1,0 +1,348 @@
+package io.murmur.sim;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.murmur.cluster.namespace.ConflictRule;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.value.StoredObject;
+import io.murmur.machine.Key;
+import io.murmur.machine.Safeguard;
+import io.murmur.machine.Safeguards;
+import io.murmur.resp.Request;
+import io.murmur.sim.LinkedCollections.Type;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/// Interrupts a link while the commands on one large collection cross it from east to west.
+class SpoolSimulationTest {
+
+    private static final List<String> GROUPS = List.of("a", "b", "c", "d");
+
+    /// What east does to a key that has the groups a and b. Each inner list is one command or transaction.
+    enum Change {
+        ADDITION(Type.HASH, type -> List.of(addAll(type))),
+        MEMBERS(Type.SET, type -> List.of(addAll(type))),
+        SCORES(Type.SORTED_SET, type -> List.of(addAll(type))),
+        REMOVAL(Type.HASH, type -> List.of(List.of(type.remove("a"), type.add("c", 2), type.remove("b")))),
+        REPLACEMENT(
+                Type.HASH,
+                type -> List.of(Stream.concat(Stream.of(type.delete()), addAll(type).stream())
+                        .toList())),
+        COUNTERS(
+                Type.HASH,
+                type -> List.of(GROUPS.stream()
+                        .flatMap(group -> LinkedCollections.namesOf(group).stream())
+                        .map(name -> Request.of("HINCRBY", type.key().toString(), name, "5"))
+                        .toList())),
+        BACKLOG(
+                Type.HASH,
+                type -> Stream.of(
+                                type.add("c", 2),
+                                type.add("a", 3),
+                                type.remove("b"),
+                                type.add("d", 4),
+                                type.add("c", 5))
+                        .map(List::of)
+                        .toList());
+
+        private final Type type;
+        private final Function<Type, List<List<Request>>> commands;
+
+        Change(Type type, Function<Type, List<List<Request>>> commands) {
+            this.type = type;
+            this.commands = commands;
+        }
+
+        private static List<Request> addAll(Type type) {
+            return GROUPS.stream().map(group -> type.add(group, 2)).toList();
+        }
+    }
+
+    /// Two linked regions. East has made a change during a cut, which has just been healed.
+    private static final class Regions {
+        private final World world;
+        private final SimRegion east;
+        private final SimRegion west;
+        private final LinkedCollections clients;
+        private final List<String> violations = new ArrayList<>();
+        private final Type type;
+
+        /// The contents of the key before the change, and after each of its commands.
+        private final List<Map<String, String>> states = new ArrayList<>();
+
+        Regions(long seed, Change change, boolean isPassive, Safeguards safeguards) {
+            world = new World(seed);
+            type = change.type;
+            clients = new LinkedCollections(world, violations, new Verdicts());
+            List<SimRegion> all = new ArrayList<>();
+            var shape = new ScriptedCluster.Shape(isPassive, ConflictRule.SIBLINGS, true, false, false);
+            east = new SimRegion(world, all, shape, 1, false, safeguards);
+            west = new SimRegion(world, all, shape, 1, false, safeguards);
+            all.forEach(LinkedCollections::useSmallPages);
+            pass(ScriptedCluster.DETECTION_MILLIS);
+            east.link(west);
+            west.link(east);
+            await(() -> east.isSettled() && west.isSettled());
+            pass(1_000);
+
+            write(east, List.of(type.add("a", 1), type.add("b", 1)));
+            states.add(read(east, 0));
+            awaitEverywhere(states.getFirst());
+            cut();
+            for (List<Request> commands : change.commands.apply(type)) {
+                write(east, commands);
+                states.add(read(east, 0));
+            }
+            heal();
+        }
+
+        void pass(long millis) {
+            world.runUntil(world.nanos() + millis * World.MILLI);
+        }
+
+        void await(BooleanSupplier condition) {
+            world.runUntil(world.nanos() + 20_000 * World.MILLI, condition);
+            assertTrue(condition.getAsBoolean(), "the condition was not reached");
+        }
+
+        void cut() {
+            east.cutTo(west);
+            west.cutTo(east);
+        }
+
+        void heal() {
+            east.heal();
+            west.heal();
+        }
+
+        /// Runs until east has sent further pages.
+        void awaitPages(int pages) {
+            Verdicts sent = east.cluster().shared().history().verdicts();
+            long end = sent.get("links.DeltasSent") + pages;
+            await(() -> sent.get("links.DeltasSent") >= end || hasChanged(0));
+        }
+
+        /// Returns whether a node of west has begun to merge the change.
+        boolean hasChanged(int node) {
+            Key key = type.key();
+            return west.cluster()
+                    .storedAt(node, key)
+                    .context()
+                    .dominates(east.cluster().storedAt(0, key).context());
+        }
+
+        void write(SimRegion region, List<Request> commands) {
+            var outcome = new AtomicReference<Outcome>();
+            clients.write(region, 0, type.key(), commands, outcome::set);
+            await(() -> outcome.get() != null);
+            assertInstanceOf(Outcome.Executed.class, outcome.get());
+        }
+
+        @Nullable
+        Map<String, String> tryRead(SimRegion region, int node) {
+            List<@Nullable Map<String, String>> replies = new ArrayList<>();
+            clients.read(region, node, type.key(), replies::add);
+            await(() -> !replies.isEmpty());
+            return replies.getFirst();
+        }
+
+        Map<String, String> read(SimRegion region, int node) {
+            Map<String, String> groups = tryRead(region, node);
+            assertNotNull(groups, () -> region.name() + " cannot read at node " + node);
+            assertEquals(List.of(), violations);
+            return groups;
+        }
+
+        void awaitEverywhere(Map<String, String> groups) {
+            for (int node = 0; node < west.cluster().size(); node++) {
+                for (int attempt = 0; attempt < 200 && !groups.equals(tryRead(west, node)); attempt++) {
+                    pass(50);
+                }
+                assertEquals(groups, read(west, node));
+            }
+        }
+
+        /// Checks that each running node of west shows a state that east has had.
+        void assertWhole() {
+            IntStream.range(0, west.cluster().size())
+                    .filter(west.cluster()::isAlive)
+                    .mapToObj(node -> read(west, node))
+                    .forEach(groups -> assertTrue(states.contains(groups), () -> groups + " is none of " + states));
+        }
+
+        boolean hasSpools() {
+            return west.cluster().nodes().stream()
+                    .map(node -> new SimRowStore(node.disk(), _ -> StoredObject.ABSENT))
+                    .anyMatch(store -> !new LocalCollection(store, 0, type.key())
+                            .spools()
+                            .all()
+                            .isEmpty());
+        }
+
+        int gateway() {
+            return west.cluster().firstReplicaOf(type.key());
+        }
+    }
+
+    /// The link carries two pages at a time, so the transfer also has to continue where it was cut.
+    @ParameterizedTest
+    @EnumSource
+    void showsWholeCommandsDuringEveryCut(Change change) {
+        for (boolean isPassive : List.of(false, true)) {
+            var regions = new Regions(change.ordinal(), change, isPassive, Safeguards.ALL);
+            int cuts = 0;
+            while (!regions.read(regions.west, cuts % 3).equals(regions.states.getLast())) {
+                assertTrue(++cuts < 20, "the transfer makes no progress");
+                regions.heal();
+                regions.awaitPages(2);
+                regions.cut();
+                regions.pass(700);
+                regions.assertWhole();
+            }
+
+            assertTrue(cuts > 2, "the change has needed too few pages");
+            regions.awaitEverywhere(regions.states.getLast());
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unlinkingDiscardsWhatWasIncomplete(boolean isPassive) {
+        var regions = new Regions(1, Change.REPLACEMENT, isPassive, Safeguards.ALL);
+        regions.awaitPages(3);
+        regions.cut();
+        regions.pass(500);
+        assertTrue(regions.hasSpools());
+
+        regions.west.unlink(regions.east);
+        regions.pass(2_000);
+
+        assertFalse(regions.hasSpools());
+        regions.awaitEverywhere(regions.states.getFirst());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void keepsLocalWritesThatAreMadeMeanwhile(boolean isPassive) {
+        var regions = new Regions(2, Change.REPLACEMENT, isPassive, Safeguards.ALL);
+        regions.awaitPages(3);
+        regions.cut();
+
+        regions.write(regions.west, List.of(regions.type.add("local", 7), regions.type.remove("a")));
+
+        regions.awaitEverywhere(Map.of("b", "1", "local", "7"));
+        regions.heal();
+        regions.awaitEverywhere(Map.of("a", "2", "b", "2", "c", "2", "d", "2", "local", "7"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anotherGatewayRepeatsTheTransfer(boolean isPassive) {
+        var regions = new Regions(3, Change.BACKLOG, isPassive, Safeguards.ALL);
+        int gateway = regions.gateway();
+        regions.awaitPages(3);
+
+        regions.west.cluster().stop(gateway, false);
+        regions.await(() -> regions.hasChanged((gateway + 1) % 3));
+        regions.west.cluster().start(gateway);
+
+        regions.awaitEverywhere(regions.states.getLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void finishesMergingAfterACrashWithoutTheLink(boolean isPassive) {
+        var regions = new Regions(4, Change.REPLACEMENT, isPassive, Safeguards.ALL);
+        regions.await(() -> regions.hasChanged(regions.gateway()));
+        regions.cut();
+        IntStream.range(0, 3).forEach(node -> regions.west.cluster().stop(node, false));
+        assertTrue(regions.hasSpools());
+
+        IntStream.range(0, 3).forEach(regions.west.cluster()::start);
+        regions.pass(2_000);
+
+        regions.awaitEverywhere(regions.states.getLast());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void otherReplicasFinishWithoutGatewayAndLink(boolean isPassive) {
+        Regions regions = loseGatewayWhileMerging(isPassive, Safeguards.ALL);
+
+        for (int node = 0; node < 3; node++) {
+            if (regions.west.cluster().isAlive(node)) {
+                assertEquals(regions.states.getLast(), regions.read(regions.west, node));
+            }
+        }
+    }
+
+    @Test
+    void detectsThatOnlyTheGatewaySpools() {
+        Regions regions = loseGatewayWhileMerging(false, Safeguards.without(Safeguard.SPOOL_ON_ALL_REPLICAS));
+
+        assertNull(regions.tryRead(regions.west, 0));
+    }
+
+    private static Regions loseGatewayWhileMerging(boolean isPassive, Safeguards safeguards) {
+        var regions = new Regions(5, Change.REPLACEMENT, isPassive, safeguards);
+        int gateway = regions.gateway();
+        regions.await(() -> regions.hasChanged((gateway + 1) % 3) || regions.hasChanged((gateway + 2) % 3));
+        regions.cut();
+        regions.west.cluster().stop(gateway, false);
+        regions.pass(3_000);
+        return regions;
+    }
+
+    /// Without spools, a region behaves like one that runs 0.7.
+    @Test
+    void unlinkingMakesAPartialWriteOfAnEarlierReleaseReadable() {
+        var regions = new Regions(6, Change.ADDITION, false, Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE));
+        regions.await(() -> regions.hasChanged(regions.gateway()));
+        regions.cut();
+        regions.pass(2_000);
+        assertNull(regions.tryRead(regions.west, 0));
+
+        regions.west.unlink(regions.east);
+        regions.pass(2_000);
+
+        IntStream.range(0, 3).forEach(node -> assertNotNull(regions.tryRead(regions.west, node)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aCollectionThatKeepsChangingArrives(boolean isPassive) {
+        var regions = new Regions(7, Change.BACKLOG, isPassive, Safeguards.ALL);
+        Key key = regions.type.key();
+
+        for (int write = 0; write < 200; write++) {
+            regions.clients.write(
+                    regions.east,
+                    write % 3,
+                    key,
+                    List.of(Request.of("HSET", key.toString(), "d:" + write % LinkedCollections.GROUP_SIZE, "4")),
+                    _ -> {});
+            regions.pass(20);
+        }
+
+        assertNotEquals(regions.states.getFirst(), regions.states.getLast());
+        assertEquals(regions.states.getLast(), regions.read(regions.west, 0));
+    }
+}
