@@ -215,7 +215,10 @@ final class VerifyCommandTest {
     }
 
     private void linkWest(Map<NodeId, String> nodes) {
-        view.link(new LinkStatus("west", "redis://west:7378", "1", LinkStatus.UP, null, 0, 0, 0, 0, 0, 0, null), nodes);
+        view.link(
+                new LinkStatus(
+                        "west", "redis://west:7378", "1", LinkStatus.UP, null, 0, 0, 0, 0, 0, 0, null, null, List.of()),
+                nodes);
     }
 
     /// The link counts as up, as in the first seconds of a cut in one direction.

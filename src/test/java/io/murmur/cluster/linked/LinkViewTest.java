@@ -158,7 +158,7 @@ final class LinkViewTest {
                                     new ClusterState.Member(node.incarnation, node.boot, node.serves)))
                             .toList(),
                     List.of(),
-                    new Links(links, List.of(), List.of(), false),
+                    new Links(links, List.of(), List.of(), false, Links.Origin.NONE),
                     List.of());
         }
 
