@@ -121,8 +121,6 @@ public record LinkHealth(
             return LinkFault.ofRegions(
                     Cause.WENT_BACK,
                     "this region has " + LOST_WRITES + ". Run murmur rebuild-region --from " + link.name() + " here");
-        } else if (failure != null) {
-            return outgoingFault(failure);
         } else if (peer != null
                 && (admission.hasGoneBack() || !admission.refused().isEmpty())) {
             Link back = peer.links().to(own.cluster());
@@ -131,7 +129,7 @@ public record LinkHealth(
                     link.name() + " has " + LOST_WRITES + ". Run murmur rebuild-region --from "
                             + (back == null ? "NAME" : back.name()) + " there");
         }
-        return handshakeFault();
+        return failure != null ? outgoingFault(failure) : handshakeFault();
     }
 
     private LinkFault outgoingFault(RegionHeartbeat.Failure failed) {

@@ -47,6 +47,9 @@ public final class LinkView {
         /// Why the last contact failed, or null if it brought `greeting`.
         private RegionHeartbeat.@Nullable Failure failure = NOT_CONNECTED;
 
+        /// The greeting of the last contact, if it was from an earlier epoch. Its region may have gone back in time.
+        private @Nullable Greeting outdated;
+
         /// When the contacts began to fail, or null if the last one has succeeded.
         private @Nullable Now failingSince;
 
@@ -93,18 +96,20 @@ public final class LinkView {
                 && last.greeting.map().epoch() > peer.map().epoch()) {
             onFailure(
                     link.cluster(),
-                    LinkFault.Cause.WENT_BACK,
-                    "the node that answers at " + link.address() + " has an outdated view of its cluster. If "
-                            + link.name() + " was restored or rolled back, run murmur rebuild-region there");
+                    LinkFault.Cause.SETTINGS,
+                    "the node that answers at " + link.address() + " has an outdated view of its cluster");
+            last.outdated = peer;
         } else {
             last.greeting = peer;
             last.failure = null;
+            last.outdated = null;
         }
     }
 
     public void onFailure(ClusterId cluster, LinkFault.Cause cause, String reason) {
         of(cluster).failure = new RegionHeartbeat.Failure(cause, reason);
         of(cluster).reply = null;
+        of(cluster).outdated = null;
     }
 
     /// Records a heartbeat that has come over the other cluster's connections.
@@ -221,7 +226,7 @@ public final class LinkView {
                 objection,
                 usesHeartbeats,
                 peer == null || last.failure != null || objection != null
-                        ? RemoteNodes.Admission.NONE
+                        ? last.nodes.admitNone(last.outdated)
                         : last.nodes.admit(peer, now),
                 last.nodes.heartbeats(now),
                 failingSince != null && last.nodes.isHeardAfter(failingSince.nanosAfterMillis(IN_FLIGHT_MILLIS)),

@@ -45,9 +45,7 @@ final class RemoteNodes {
     /// @param admitted the latest heartbeat of each admitted process
     /// @param refused the serving members that have lost writes
     /// @param hasGoneBack whether a member says that its region has lost writes
-    record Admission(SortedMap<NodeId, RegionHeartbeat> admitted, List<Greeting.Node> refused, boolean hasGoneBack) {
-        static final Admission NONE = new Admission(Collections.emptySortedMap(), List.of(), false);
-    }
+    record Admission(SortedMap<NodeId, RegionHeartbeat> admitted, List<Greeting.Node> refused, boolean hasGoneBack) {}
 
     /// @param first when the first of this process's heartbeats has arrived
     private record Arrival(RegionHeartbeat heartbeat, Now first, Now last) {}
@@ -103,10 +101,7 @@ final class RemoteNodes {
     Admission admit(Greeting peer, Now now) {
         boolean hasGoneBack = heartbeats(now).stream()
                 .anyMatch(heartbeat -> heartbeat.hasGoneBack() && peer.names(heartbeat.sender()));
-        List<Greeting.Node> refused = peer.nodes().stream()
-                .filter(node ->
-                        isReplacedWithoutSource(node, peer) || (node.state().isReachable() && isRolledBack(node)))
-                .toList();
+        List<Greeting.Node> refused = refusedIn(peer);
         if (hasGoneBack || peer.hasGoneBack() || !refused.isEmpty()) {
             return new Admission(Collections.emptySortedMap(), refused, hasGoneBack || peer.hasGoneBack());
         }
@@ -124,6 +119,23 @@ final class RemoteNodes {
             }
         }
         return new Admission(admitted, List.of(), false);
+    }
+
+    /// Returns the result for a link that cannot be used.
+    ///
+    /// @param outdated a current greeting that is from an earlier epoch, or null
+    Admission admitNone(@Nullable Greeting outdated) {
+        return new Admission(
+                Collections.emptySortedMap(),
+                outdated == null ? List.of() : refusedIn(outdated),
+                outdated != null && outdated.hasGoneBack());
+    }
+
+    private List<Greeting.Node> refusedIn(Greeting peer) {
+        return peer.nodes().stream()
+                .filter(node ->
+                        isReplacedWithoutSource(node, peer) || (node.state().isReachable() && isRolledBack(node)))
+                .toList();
     }
 
     private PeerProgress seenOf(Greeting.Node node) {

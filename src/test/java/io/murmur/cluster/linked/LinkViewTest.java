@@ -283,6 +283,22 @@ final class LinkViewTest {
     }
 
     @Test
+    void regionThatWentBackToAnEarlierEpochLearnsWhy() {
+        Region east = new Region(1, 1);
+        Region west = new Region(2, 1);
+        settle(east, west);
+        Region restored = west.copy();
+        west.write();
+        west.epoch++;
+        step(east, west);
+
+        settle(east, restored);
+
+        assertFault(Direction.BOTH, Cause.WENT_BACK, "west has lost writes", east.nodes.getFirst());
+        assertFault(Direction.BOTH, Cause.WENT_BACK, "this region has lost writes", restored.nodes.getFirst());
+    }
+
+    @Test
     void snapshotThatHasLostNothingIsAdmitted() {
         Region east = new Region(1, 1);
         Region west = new Region(2, 1);
