@@ -757,6 +757,9 @@ public enum Safeguard {
     VOTES_OF_SAME_LINKS,
     /// A replica that lacks data fetches nothing over a link. Protects: G7.
     LINK_NEEDS_COMPLETE_DATA,
+    /// A page that arrives with an announcement completes a partition only if the replica has the events that the
+    /// sender has assumed. Protects: G2 in a session that moves.
+    OFFER_NEEDS_CLOCK,
     /// No data crosses a link whose other region has lost writes that it had sent or confirmed. Protects: G7.
     REFUSE_REGION_THAT_WENT_BACK,
     /// Each message of a link shows its sender's progress, which may be ahead of its last heartbeat. Protects: G7.

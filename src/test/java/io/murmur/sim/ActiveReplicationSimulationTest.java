@@ -363,6 +363,7 @@ class ActiveReplicationSimulationTest {
                     VOID_ASKS_LINKED,
                     VOTES_OF_SAME_LINKS,
                     LINK_NEEDS_COMPLETE_DATA,
+                    OFFER_NEEDS_CLOCK,
                     REFUSE_REGION_THAT_WENT_BACK,
                     LINK_MESSAGES_SHOW_PROGRESS,
                     GATEWAY_NEEDS_LINK,

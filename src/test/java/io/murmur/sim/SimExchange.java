@@ -157,7 +157,11 @@ final class SimExchange implements Holdings {
         this.links = shell.links() == null
                 ? null
                 : new LinkMachine(
-                        new LinkSettings(400, 3_000, settings.withSettleMillis(0)), dialogues, shell::isSource);
+                        shell.links().hasWan()
+                                ? LinkSettings.of(ExchangeSettings.DEFAULT)
+                                : new LinkSettings(400, 3_000, settings.withSettleMillis(0)),
+                        dialogues,
+                        shell::isSource);
         this.responder = new Responder(cluster.safeguards());
         this.surveyor = new LaneSurveyor(
                 this::living,
@@ -302,6 +306,8 @@ final class SimExchange implements Holdings {
                 pull(new PullInput.Notified(from, telling));
                 link(new LinkInput.Notified(from, telling));
             }
+            case SyncMessage.Offered offered ->
+                link(new LinkInput.Offered(from, offered, Deltas.expand(offered.deltas(), this)));
             case SyncMessage.PullEnded ended -> link(new LinkInput.Confirmed(from, ended));
             case SyncMessage.Pulled pulled -> pull(new PullInput.Confirmed(from, pulled));
             case SyncReply reply -> {
@@ -357,7 +363,9 @@ final class SimExchange implements Holdings {
     }
 
     private void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer finding) {
-        shell.send(to, responder.answer(request, finding, this), -1);
+        SyncReply reply = responder.answer(request, finding, this);
+        shell.send(to, reply, -1);
+        link(new LinkInput.Served(to, request, reply));
     }
 
     /// A request whose reply is assembled from several lanes.

@@ -155,7 +155,7 @@ final class SimLinks {
                         .shared()
                         .history()
                         .judged("links." + message.getClass().getSimpleName());
-                world.after(region.delayNanos(random), () -> relay(other, relay, target, relayed));
+                world.after(region.transitNanos(relayed, random), () -> relay(other, relay, target, relayed));
             }
         }
     }
@@ -184,6 +184,10 @@ final class SimLinks {
         Relayed.Stamp stamp = Objects.requireNonNull(relayed.stamp());
         view.onProgress(relayed.sender(), stamp.boot(), stamp.progress());
         return relayed.message();
+    }
+
+    boolean hasWan() {
+        return region.hasWan();
     }
 
     void onCopied() {

@@ -7,6 +7,7 @@ import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
+import io.murmur.transport.wire.message.Relayed;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
@@ -34,6 +35,7 @@ final class SimRegion {
     private final ScriptedCluster cluster;
     private Links links = Links.NONE;
     private boolean isLost;
+    private @Nullable SimWan wan;
 
     /// Starts a region, and adds it to `all`.
     SimRegion(
@@ -104,6 +106,24 @@ final class SimRegion {
 
     long delayNanos(SplittableRandom jitter) {
         return delayNanos + jitter.nextLong(delayNanos / 4);
+    }
+
+    /// Sends the messages of this region through a network with a bandwidth. The nodes restart with the timeouts and
+    /// page sizes of real links.
+    void use(SimWan network) {
+        wan = network;
+        for (int node = 0; node < cluster.size(); node++) {
+            cluster.stop(node, true);
+            cluster.start(node);
+        }
+    }
+
+    boolean hasWan() {
+        return wan != null;
+    }
+
+    long transitNanos(Relayed relayed, SplittableRandom jitter) {
+        return wan == null ? delayNanos(jitter) : wan.transitNanos(relayed);
     }
 
     /// Returns whether the connections that this region opens to another one work.

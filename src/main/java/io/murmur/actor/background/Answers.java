@@ -59,7 +59,8 @@ public final class Answers {
     /// Builds and sends the reply to `request`.
     ///
     /// @param surveyResult the result of the survey, or null if the request needed none
-    void answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
+    /// @return the reply
+    SyncReply answer(NodeId to, SyncRequest request, @Nullable SurveyAnswer surveyResult) {
         Holdings holdings = request instanceof SyncRequest.SendMissing || request instanceof SyncRequest.SendDeltas
                 ? sources.missed()
                 : sources.holdings();
@@ -70,5 +71,6 @@ public final class Answers {
                     .forEach(key -> restoring.onRowDamaged(page.partition(), key));
         }
         context.outbox().send(to, answer);
+        return answer;
     }
 }

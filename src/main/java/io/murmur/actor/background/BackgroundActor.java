@@ -159,7 +159,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             }
             case Command.NoticeReceived(var notice) -> dispatch(notice);
             case LanesAnswered(var from, var request, var surveyResult) ->
-                jobs.answers().answer(from, request, surveyResult);
+                jobs.links().onServed(from, request, jobs.answers().answer(from, request, surveyResult));
             case Command.Verify(var plan, var report) -> jobs.audits().verify(plan, report);
             case Command.Explain(var key, var plan, var report) -> jobs.audits().explain(key, plan, report);
             case TickDue _ -> {
@@ -181,6 +181,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                 jobs.pulls().onUnpushed(from, unpushed);
                 jobs.links().onUnpushed(from, unpushed);
             }
+            case SyncMessage.Offered offered -> jobs.links().onOffered(from, offered);
             case SyncMessage.PullEnded ended -> jobs.links().onPullEnded(from, ended);
             case SyncMessage.Pulled pulled -> jobs.pulls().onPulled(from, pulled);
             case SyncReply reply -> {

@@ -8,6 +8,7 @@ import io.murmur.leaderless.antientropy.link.LinkMachine;
 import io.murmur.leaderless.antientropy.link.LinkNotice;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -61,13 +62,25 @@ public final class LinkPulls {
         protocol.on(new LinkInput.Notified(from, unpushed));
     }
 
+    void onOffered(NodeId from, SyncMessage.Offered offered) {
+        protocol.on(new LinkInput.Offered(from, offered, Deltas.expand(offered.deltas(), holdings)));
+    }
+
+    void onServed(NodeId to, SyncRequest request, SyncReply reply) {
+        protocol.on(new LinkInput.Served(to, request, reply));
+    }
+
     void onPullEnded(NodeId from, SyncMessage.PullEnded ended) {
         protocol.on(new LinkInput.Confirmed(from, ended));
     }
 
     void onSyncReply(NodeId from, SyncReply reply) {
-        protocol.on(new LinkInput.Answered(
-                from, reply instanceof SyncReply.DeltasSent deltas ? Deltas.expand(deltas, holdings) : reply));
+        if (!(reply instanceof SyncReply.DeltasSent deltas)) {
+            protocol.on(new LinkInput.Answered(from, reply));
+        } else if (!from.equals(context.self())) {
+            // This node asks itself for deltas only to offer them, which `onServed` has done.
+            protocol.on(new LinkInput.Answered(from, Deltas.expand(deltas, holdings)));
+        }
     }
 
     void onReplicaReply(ReplicaReply reply) {

@@ -165,6 +165,9 @@ public enum Feature {
     /// A gateway passes the pages of large collections on to the other replicas of its cluster.
     SPOOLS(20),
 
+    /// An announcement to a linked cluster can carry its first page.
+    STANDING_FETCHES(20),
+
     /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
     LINK_HEARTBEATS(20),
 

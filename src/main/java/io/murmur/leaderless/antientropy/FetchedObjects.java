@@ -37,9 +37,6 @@ final class FetchedObjects {
     /// The time without progress after which storing fails. It is long, because the lanes may wait for a slow disk.
     private static final long TIMEOUT_MILLIS = 10_000;
 
-    /// A purge epoch that no replica has.
-    private static final long OUTDATED_PURGE_EPOCH = -2;
-
     private final NodeId self;
     private final RequestSender requests;
     private final boolean skipsMoved;
@@ -81,7 +78,7 @@ final class FetchedObjects {
         /// Returns a state that makes the replica reject objects that it has seen purged. While this node lacks
         /// data, the peer may lack data too, and may still hold purged objects.
         ReplicaEpochs withOutdatedPurgeEpoch() {
-            return new ReplicaEpochs(epoch, OUTDATED_PURGE_EPOCH);
+            return new ReplicaEpochs(epoch, ReplicaClock.OUTDATED_PURGE_EPOCH);
         }
     }
 

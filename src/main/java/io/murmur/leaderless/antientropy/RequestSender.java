@@ -9,10 +9,15 @@ import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one request at a time, and retries it until a reply arrives or all attempts are used. The timeout doubles
 /// with each attempt, up to eight times its initial length, because a large reply can take long on a slow network.
+///
+/// No timeout fits a link between clusters, where a reply can wait in a queue for any time. A link keeps the order of
+/// its messages, so a timeout there only sends a *probe*, which is a request with an empty reply. If that reply
+/// arrives first, the request or its reply is lost, and the request is retried.
 public final class RequestSender {
 
     private static final int BACKOFF_FACTOR_MAX = 8;
@@ -27,12 +32,26 @@ public final class RequestSender {
     private @Nullable SyncRequest pending;
     private @Nullable String failure;
     private boolean isReplyArriving;
+    private final @Nullable NodeId linkedPeer;
+    /// The probe for the latest attempt, or null if a timeout causes a retry.
+    private @Nullable SyncRequest probe;
+
+    private boolean isProbeAnswered;
+    private long sentNanos;
+    private long nextProbeNanos;
 
     /// Creates a sender without a pending request.
     ///
     /// @param retryMillis the timeout of the first attempt
     /// @param attemptsMax the number of attempts
     public RequestSender(long retryMillis, int attemptsMax, Correlations correlations) {
+        this(retryMillis, attemptsMax, correlations, null);
+    }
+
+    /// @param linkedPeer a node of a linked cluster. Requests to it never time out while it does not answer probes,
+    ///     so the caller must give up when it becomes unreachable
+    public RequestSender(long retryMillis, int attemptsMax, Correlations correlations, @Nullable NodeId linkedPeer) {
+        this.linkedPeer = linkedPeer;
         this.retryPolicy = new RetryPolicy(retryMillis, BACKOFF_FACTOR_MAX * retryMillis, attemptsMax);
         this.correlations = correlations;
         // A placeholder without recipients, so that the field is never null.
@@ -48,12 +67,28 @@ public final class RequestSender {
         poll = new Poll(List.of(node), 1, retryPolicy);
         pending = request;
         isReplyArriving = false;
+        attempt(request, now, out);
+    }
+
+    private void attempt(SyncRequest request, Now now, Outputs<?> out) {
         poll.sendWithTimeout(request, now, out);
+        boolean isLinked = linkedPeer != null && poll.includes(linkedPeer);
+        probe = isLinked ? new SyncRequest.ShowClocks(correlations.next(), List.of()) : null;
+        isProbeAnswered = false;
+        sentNanos = now.nanos();
+        nextProbeNanos = now.nanosAfterMillis(retryPolicy.initialMillis());
+    }
+
+    /// Returns how long to wait for a probe, or after its reply. The longer a reply has taken, the larger it may be.
+    private long probeMillis(Now now) {
+        long waitedMillis = TimeUnit.NANOSECONDS.toMillis(now.nanos() - sentNanos);
+        return Math.clamp(waitedMillis / 2, retryPolicy.initialMillis(), retryPolicy.millisMax());
     }
 
     /// Returns whether `reply` belongs to the pending request. If so, the request is no longer pending.
     public boolean acceptReply(NodeId from, SyncReply reply) {
         boolean matches = pending != null && poll.includes(from) && pending.correlation() == reply.correlation();
+        isProbeAnswered |= probe != null && probe.correlation() == reply.correlation();
         if (reply instanceof SyncReply.Arriving) {
             isReplyArriving |= matches;
             return false;
@@ -66,7 +101,10 @@ public final class RequestSender {
 
     public void tick(Now now, Outputs<?> out) {
         if (pending != null && isRetryDue(now)) {
-            poll.sendWithTimeout(pending, now, out);
+            attempt(pending, now, out);
+        } else if (pending != null && probe != null && linkedPeer != null && now.hasReached(nextProbeNanos)) {
+            nextProbeNanos = now.nanosAfterMillis(probeMillis(now));
+            out.send(linkedPeer, probe);
         }
     }
 
@@ -75,7 +113,12 @@ public final class RequestSender {
             isReplyArriving = false;
             poll.postponeRetry(now, ARRIVING_MILLIS);
         }
-        return poll.tick(now);
+        if (probe != null && isProbeAnswered) {
+            // Between the node that relays it and this one, a large reply can fall behind the probe's.
+            probe = null;
+            poll.postponeRetry(now, probeMillis(now));
+        }
+        return probe == null && poll.tick(now);
     }
 
     /// Marks the exchange as failed.

@@ -30,6 +30,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Random;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -111,6 +112,11 @@ final class SyncSamples {
                         new SyncReply.MissingSent(
                                 CORRELATION, objects, List.of(new SyncReply.Looked(255, 0, other, true, false))),
                         omissions));
+        named.put(
+                "link-page-offered",
+                new SyncMessage.Offered(
+                        List.of(3, 255), List.of(new ReplicaClock(255, 7, 0, 0, other)), (SyncReply.DeltasSent)
+                                Objects.requireNonNull(named.get("link-deltas-sent"))));
         named.put("link-pull-ended", new SyncMessage.PullEnded(CORRELATION, List.of(3, 255)));
         named.put(
                 "link-relayed",
@@ -158,7 +164,7 @@ final class SyncSamples {
     /// @param object creates random objects
     Message next(Supplier<StoredObject> object) {
         long correlation = random.nextLong();
-        return switch (random.nextInt(27)) {
+        return switch (random.nextInt(28)) {
             case 0 -> new SyncMessage.Announced(correlation, random.nextLong(), random.nextLong());
             case 1 -> new SyncRequest.DescribeHoldings(correlation, scope(), random.nextInt(100));
             case 2 -> new SyncRequest.ShowClocks(correlation, partitions());
@@ -189,6 +195,7 @@ final class SyncSamples {
             case 23 -> new SyncRequest.SendDeltas(new SyncRequest.SendMissing(correlation, known(), amount()));
             case 24 -> deltas(correlation, objects(object));
             case 25 -> new SyncMessage.PullEnded(correlation, partitions());
+            case 27 -> new SyncMessage.Offered(partitions(), known(), deltas(correlation, objects(object)));
             case 26 ->
                 new Relayed(
                         new NodeId(random.nextLong()),

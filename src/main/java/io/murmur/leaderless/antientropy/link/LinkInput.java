@@ -2,6 +2,7 @@ package io.murmur.leaderless.antientropy.link;
 
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.NodeId;
 import java.util.List;
@@ -19,6 +20,14 @@ public sealed interface LinkInput {
 
     /// A node of a linked cluster has writes for this one.
     record Notified(NodeId from, SyncMessage.Unpushed unpushed) implements LinkInput {}
+
+    /// A node of a linked cluster has writes for this one, and has sent their first page.
+    ///
+    /// @param page that page, with its deltas expanded
+    record Offered(NodeId from, SyncMessage.Offered offered, SyncReply.MissingSent page) implements LinkInput {}
+
+    /// This node has replied to a request of any node, which may be this node.
+    record Served(NodeId to, SyncRequest request, SyncReply reply) implements LinkInput {}
 
     /// A node of a linked cluster has finished a pull from this one.
     record Confirmed(NodeId from, SyncMessage.PullEnded ended) implements LinkInput {}

@@ -8,19 +8,23 @@ import io.murmur.leaderless.antientropy.ExchangeNotice;
 import io.murmur.leaderless.antientropy.ExchangePhase;
 import io.murmur.leaderless.antientropy.ExchangeSettings;
 import io.murmur.leaderless.antientropy.LinkSpools;
-import io.murmur.leaderless.antientropy.Pull;
 import io.murmur.leaderless.antientropy.RequestSender;
+import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
+import io.murmur.leaderless.antientropy.message.SyncReply;
+import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.pull.Fetch;
+import io.murmur.leaderless.antientropy.pull.FetchQueue;
+import io.murmur.leaderless.antientropy.pull.Offer;
 import io.murmur.machine.Budget;
+import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.DialogueTable;
-import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -28,13 +32,14 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.BiConsumer;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// The state machine that exchanges writes with linked clusters, for the partitions whose gateway is this node. It
-/// announces this cluster's writes, and fetches the writes that linked clusters announce. Not thread-safe.
+/// announces this cluster's writes, and fetches the writes that linked clusters announce. It fetches them even if it
+/// is not the gateway, so the clusters need not agree on who is. Not thread-safe.
 ///
 /// The state is not persistent. A node that becomes a gateway announces and fetches the partition once, because it
 /// does not know what the previous gateway has left undone. Each gateway also compares its partitions with the
@@ -46,25 +51,22 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
     private static final int FETCHES_MAX = 256;
 
     private static final class Link {
-        private final Announcements announcements;
+        private final Outbound outbound;
+        private final PageSize pageSize;
         private final LinkSpools spools;
-
-        /// The partitions that this node must fetch without an announcement.
+        /// The partitions that this node has not fetched since it became their gateway, or since a cut.
         private final NavigableSet<Integer> unfetched = new TreeSet<>();
 
         private final NavigableSet<Integer> uncompared = new TreeSet<>();
-        /// The partitions that this node has not announced, or not fetched, with success since the link came up.
-        private final BitSet unconfirmed = new BitSet();
-
-        private final BitSet unreceived = new BitSet();
         private long nextFetchNanos;
         private long nextComparisonNanos;
 
-        Link(Announcements announcements, LinkSpools spools, long nowNanos, long nextComparisonNanos) {
-            this.spools = spools;
-            this.announcements = announcements;
-            this.nextFetchNanos = nowNanos;
-            this.nextComparisonNanos = nextComparisonNanos;
+        Link(Outbound outbound, LinkSpools spools, LinkSettings settings, Now now) {
+ this.spools = spools;
+            this.outbound = outbound;
+            this.pageSize = new PageSize(settings.pulls().pageBytes());
+            this.nextFetchNanos = now.nanos();
+            this.nextComparisonNanos = now.nanosAfterMillis(settings.compareMillis());
         }
     }
 
@@ -74,8 +76,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
     private final BooleanSupplier hasCompleteData;
     private final Budget budget;
     private final Map<ClusterId, Link> links = new LinkedHashMap<>();
-    private final List<Fetch> fetches = new ArrayList<>();
-
+    private final FetchQueue fetches = new FetchQueue(FETCHES_MAX, this::newContext);
     /// The partitions whose gateway this node is.
     private final BitSet gateways = new BitSet();
 
@@ -98,35 +99,38 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         }
         follow(cluster, now);
         if (!hasCompleteData.getAsBoolean() && settings.pulls().safeguards().has(Safeguard.LINK_NEEDS_COMPLETE_DATA)) {
-            fetches.clear();
+            fetches.removeIf(_ -> true);
             return;
         }
+        var step = new FetchStep(cluster, now, out);
         switch (input) {
-            case LinkInput.Changed(var partitions) -> onChanged(partitions, cluster, now, out);
-            case LinkInput.Notified(var from, var unpushed) -> onNotified(from, unpushed, cluster);
-            case LinkInput.Confirmed(var from, var ended) -> onConfirmed(from, ended, cluster, now, out);
-            case LinkInput.Answered(var from, var reply) -> {
-                stepAll((pull, to) -> pull.onReply(from, reply, now, to), cluster, out);
-                if (firstCopy != null) {
-                    firstCopy.onReply(from, reply, cluster);
-                }
+            case LinkInput.Changed(var partitions) -> onChanged(partitions, now);
+            case LinkInput.Notified(var from, var unpushed) -> onNotified(from, unpushed, null, cluster);
+            case LinkInput.Offered(var from, var offered, var page) -> onOffered(from, offered, page, cluster);
+            case LinkInput.Confirmed(var from, var ended) ->
+                links.values().forEach(link -> link.outbound.onEnded(from, ended, now));
+            case LinkInput.Answered(var from, var reply) -> onAnswered(from, reply, step);
+            case LinkInput.Served(var to, var request, var reply) -> onServed(to, request, reply, cluster, out);
+            case LinkInput.Stored(var reply) -> fetches.onStored(reply, now, step);
+            case LinkInput.Ticked(var freeing) -> {
+                fetches.tick(now, step);
+                tick(freeing, cluster, now, out);
             }
-            case LinkInput.Stored(var reply) -> stepAll((pull, to) -> pull.onStored(reply, now, to), cluster, out);
-            case LinkInput.Ticked(var freeing) -> tick(freeing, cluster, now, out);
         }
-        advanceFetches(cluster, now, out);
+        links.values().forEach(link -> link.outbound.send(cluster, now, out));
+        fetches.advance(step, cluster, now, step);
     }
 
     /// Returns the age of the oldest write of this node's partitions that a linked cluster may lack, or 0.
     public long behindMillis(ClusterId linked, Now now) {
         Link link = links.get(linked);
-        return link == null ? 0 : link.announcements.behindMillis(now);
+        return link == null ? 0 : TimeUnit.NANOSECONDS.toMillis(link.outbound.behindNanos(now));
     }
 
     /// Returns whether the first announcements or fetches since a start, a cut or a change of gateway are unfinished.
     public boolean isCatchingUp(ClusterId linked) {
         Link link = links.get(linked);
-        return link == null || link.unconfirmed.intersects(gateways) || link.unreceived.intersects(gateways);
+        return link == null || link.outbound.isCatchingUp() || !link.unfetched.isEmpty();
     }
 
     /// Adapts to new links and to new gateways.
@@ -145,73 +149,87 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         for (LinkedCluster linked : cluster.linked().all()) {
             boolean isNew = !links.containsKey(linked.id());
             Link link = links.computeIfAbsent(
-                    linked.id(),
-                    _ -> new Link(
-                            new Announcements(correlations, settings.resendMillis()),
-                            new LinkSpools(linked.id()),
-                            now.nanos(),
-                            now.nanosAfterMillis(settings.compareMillis())));
-            gateways.stream()
-                    .filter(partition ->
-                            isNew || !before.get(partition) || linked.downSinceMillis() != LinkedCluster.UP)
-                    .forEach(partition -> {
-                        link.unconfirmed.set(partition);
-                        link.unreceived.set(partition);
-                        link.announcements.add(partition, Math.min(now.wallMillis(), linked.behindSinceMillis()));
-                        link.unfetched.add(partition);
-                    });
+                    linked.id(), _ -> new Link(new Outbound(linked, correlations, settings), new LinkSpools(linked.id()), settings, now));
+            link.outbound.follow(linked, cluster);
+            link.unfetched.removeIf(partition -> !gateways.get(partition));
+            link.uncompared.removeIf(partition -> !gateways.get(partition));
+            gateways.stream().forEach(partition -> {
+                if (isNew || !before.get(partition)) {
+                    link.outbound.takeOver(partition, now);
+                    link.unfetched.add(partition);
+                } else if (linked.gatewayOf(partition) == null) {
+                    link.unfetched.add(partition);
+                }
+            });
         }
-        fetches.stream().filter(fetch -> !fetch.hasPeer(cluster)).forEach(Fetch::abandon);
+        fetches.stream().forEach(fetch -> fetch.checkPeer(cluster));
     }
 
-    private Link linkOf(LinkedCluster linked) {
-        return Objects.requireNonNull(links.get(linked.id()));
+    private @Nullable Link linkOf(NodeId node, ClusterState cluster) {
+        LinkedCluster linked = cluster.linked().clusterOf(node);
+        return linked == null ? null : links.get(linked.id());
     }
 
-    private void onChanged(List<Integer> partitions, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
-        for (LinkedCluster linked : cluster.linked().all()) {
-            Announcements announcements = linkOf(linked).announcements;
-            partitions.stream()
-                    .filter(gateways::get)
-                    .forEach(partition -> announcements.add(partition, now.wallMillis()));
-            announcements.send(linked, now, out);
+    private void onChanged(List<Integer> partitions, Now now) {
+        for (int partition : partitions) {
+            if (gateways.get(partition)) {
+                links.values().forEach(link -> link.outbound.add(partition, now.nanos()));
+            }
         }
     }
 
-    private void onNotified(NodeId from, SyncMessage.Unpushed unpushed, ClusterState cluster) {
-        boolean isKnown = fetches.stream().anyMatch(fetch -> fetch.isFor(from, unpushed.correlation()));
-        boolean isValid = unpushed.partitions().stream().allMatch(partition -> cluster.epochOf(partition) != 0);
-        if (!isKnown
-                && isValid
+    private void onNotified(NodeId from, SyncMessage.Unpushed unpushed, @Nullable Offer offer, ClusterState cluster) {
+        if (fetches.find(from, unpushed.correlation()) == null
+                && unpushed.partitions().stream().allMatch(partition -> cluster.epochOf(partition) != 0)
                 && cluster.linked().isConnected(from)
                 && cluster.isReachable(from)
                 && fetches.size() < FETCHES_MAX) {
-            fetches.add(new Fetch(from, cluster, unpushed.partitions(), unpushed.correlation(), false));
+            fetches.add(new Fetch(from, unpushed, Fetch.Kind.DELTAS, offer, cluster));
         }
     }
 
-    private void onConfirmed(
-            NodeId from, SyncMessage.PullEnded ended, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
-        LinkedCluster linked = cluster.linked().clusterOf(from);
-        if (linked != null) {
-            linkOf(linked).announcements.onEnded(ended, now).forEach(linkOf(linked).unconfirmed::clear);
-            linkOf(linked).announcements.send(linked, now, out);
+    private void onOffered(NodeId from, SyncMessage.Offered offered, SyncReply.MissingSent page, ClusterState cluster) {
+        links.values().forEach(link -> link.outbound.standing().onArrived(page));
+        var offer = new Offer(offered.assumed(), page, settings.pulls().safeguards());
+        onNotified(from, new SyncMessage.Unpushed(offered.correlation(), offered.partitions()), offer, cluster);
+    }
+
+    private void onAnswered(NodeId from, SyncReply reply, FetchStep step) {
+        Link source = linkOf(from, step.cluster);
+        if (source != null && reply instanceof SyncReply.MissingSent page) {
+            source.pageSize.onReply(page, step.now);
+            links.values().forEach(link -> link.outbound.standing().onArrived(page));
+        }
+        fetches.onReply(from, reply, step.now, step);
+        if (firstCopy != null) {
+            firstCopy.onReply(from, reply, step.cluster);
         }
     }
 
-    private void stepAll(
-            BiConsumer<Pull, Outputs<ExchangeNotice>> action, ClusterState cluster, Outputs<LinkNotice> out) {
-        fetches.forEach(fetch -> fetch.step(action, cluster, out));
+    private void onServed(NodeId to, SyncRequest request, SyncReply reply, ClusterState cluster, Outputs<?> out) {
+        Link requester = linkOf(to, cluster);
+        if (request instanceof SyncRequest.SendDeltas(var missing) && reply instanceof SyncReply.DeltasSent deltas) {
+            if (requester != null) {
+                requester.outbound.standing().onServed(to, missing, deltas.page());
+            } else if (to.equals(cluster.self())) {
+                links.values().forEach(link -> link.outbound.onRead(missing, deltas, out));
+            }
+        } else if (requester != null
+                && request instanceof SyncRequest.SendMissing missing
+                && reply instanceof SyncReply.MissingSent page) {
+            requester.outbound.standing().onServed(to, missing, page);
+        }
     }
 
     private void tick(Set<Integer> freeing, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
-        stepAll((pull, to) -> pull.tick(now, to), cluster, out);
         for (LinkedCluster linked : cluster.linked().all()) {
-            Link link = linkOf(linked);
-            link.announcements.tick(linked, cluster, now, out);
+            Link link = Objects.requireNonNull(links.get(linked.id()));
+            link.outbound.tick(now, out);
             if (now.hasReached(link.nextFetchNanos) && !link.unfetched.isEmpty()) {
                 link.nextFetchNanos = now.nanosAfterMillis(settings.resendMillis());
-                addFetches(link.unfetched, Integer.MAX_VALUE, false, linked, cluster);
+                NavigableSet<Integer> due = new TreeSet<>(link.unfetched);
+                fetchesFrom(linked).forEach(fetch -> fetch.unfetched().forEach(due::remove));
+                addFetches(due, Integer.MAX_VALUE, Fetch.Kind.DELTAS, linked, cluster);
             }
             if (now.hasReached(link.nextComparisonNanos)) {
                 link.nextComparisonNanos = now.nanosAfterMillis(settings.compareMillis());
@@ -219,21 +237,24 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                         .filter(partition -> !freeing.contains(partition))
                         .forEach(link.uncompared::add);
             }
-            if (fetches.stream().noneMatch(fetch -> fetch.comparesKeys() && linked.knows(fetch.peer()))) {
-                addFetches(link.uncompared, 1, true, linked, cluster);
+            if (fetchesFrom(linked).noneMatch(fetch -> fetch.kind() == Fetch.Kind.COMPARISON)) {
+                addFetches(link.uncompared, 1, Fetch.Kind.COMPARISON, linked, cluster);
             }
         }
         watchFirstCopy(cluster, now, out);
+    }
+
+    private Stream<Fetch> fetchesFrom(LinkedCluster linked) {
+        return fetches.stream().filter(fetch -> linked.knows(fetch.peer()));
     }
 
     /// Turns partitions into tasks. Those without a reachable gateway stay in the set.
     private void addFetches(
             NavigableSet<Integer> partitions,
             int tasksMax,
-            boolean comparesKeys,
+            Fetch.Kind kind,
             LinkedCluster linked,
             ClusterState cluster) {
-        partitions.removeIf(partition -> !gateways.get(partition));
         for (int tasks = 0; tasks < tasksMax && fetches.size() < FETCHES_MAX; tasks++) {
             NodeId peer = partitions.stream()
                     .flatMap(partition -> Stream.ofNullable(linked.gatewayOf(partition)))
@@ -244,10 +265,10 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             }
             List<Integer> taken = partitions.stream()
                     .filter(partition -> peer.equals(linked.gatewayOf(partition)))
-                    .limit(Announcements.PARTITIONS_MAX)
+                    .limit(Outbound.PARTITIONS_MAX)
                     .toList();
             taken.forEach(partitions::remove);
-            fetches.add(new Fetch(peer, cluster, taken, Fetch.UNANNOUNCED, comparesKeys));
+            fetches.add(new Fetch(peer, new SyncMessage.Unpushed(Fetch.UNANNOUNCED, taken), kind, null, cluster));
         }
     }
 
@@ -263,36 +284,75 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         firstCopy.tick(cluster, now, out);
     }
 
-    /// Starts the pulls that can start, oldest task first, and ends the tasks that are done.
-    private void advanceFetches(ClusterState cluster, Now now, Outputs<LinkNotice> out) {
-        if (fetches.stream().anyMatch(Fetch::mayStart)) {
-            BitSet held = new BitSet();
-            fetches.forEach(fetch -> fetch.heldPartitions().forEach(held::set));
-            for (Fetch fetch : fetches) {
-                if (fetch.mayStart()) {
-                    fetch.start(held, peer -> newContext(cluster, peer), cluster, now, out);
-                }
-            }
-        }
-        for (Iterator<Fetch> all = fetches.iterator(); all.hasNext(); ) {
-            Fetch fetch = all.next();
-            if (fetch.isDone()) {
-                all.remove();
-                List<Integer> unfetched = fetch.finish(out);
-                LinkedCluster linked = cluster.linked().clusterOf(fetch.peer());
-                if (linked != null) {
-                    linkOf(linked).unfetched.addAll(unfetched);
-                    fetch.fetched().forEach(linkOf(linked).unreceived::clear);
-                }
-            }
-        }
+    private ExchangePhase.Context newContext(NodeId peer) {
+        ExchangeSettings pulls = settings.pulls();
+        var requests = new RequestSender(pulls.retryMillis(), pulls.attemptsMax(), dialogues.open(), peer);
+        ClusterState cluster = Objects.requireNonNull(lastSeen);
+        return ExchangePhase.Context.forSinglePhase(cluster.self(), peer, pulls, requests, budget)
+                .spooling(Objects.requireNonNull(linkOf(peer, cluster)).spools.newSpooler(cluster));
     }
 
-    private ExchangePhase.Context newContext(ClusterState cluster, NodeId peer) {
-        ExchangeSettings pulls = settings.pulls();
-        var requests = new RequestSender(pulls.retryMillis(), pulls.attemptsMax(), dialogues.open());
-        Link link = linkOf(Objects.requireNonNull(cluster.linked().clusterOf(peer)));
-        return ExchangePhase.Context.forSinglePhase(cluster.self(), peer, pulls, requests, budget)
-                .spooling(link.spools.newSpooler(cluster));
+    /// Takes the outputs and the results of the fetches during one step.
+    private final class FetchStep implements Outputs<ExchangeNotice>, FetchQueue.Listener {
+
+        private final ClusterState cluster;
+        private final Now now;
+        private final Outputs<LinkNotice> out;
+
+        FetchStep(ClusterState cluster, Now now, Outputs<LinkNotice> out) {
+            this.cluster = cluster;
+            this.now = now;
+            this.out = out;
+        }
+
+        @Override
+        public void send(NodeId to, Message message, int timeoutMillis) {
+            Message adapted = switch (message) {
+                case SyncRequest.SendMissing missing -> adapt(missing, to);
+                case SyncRequest.SendDeltas(var missing) -> new SyncRequest.SendDeltas(adapt(missing, to));
+                default -> message;
+            };
+            out.send(to, adapted, timeoutMillis);
+        }
+
+        /// Gives a request the page size of its link. Each cluster has its own partition epochs, so the request must
+        /// also name those of the peer.
+        private SyncRequest.SendMissing adapt(SyncRequest.SendMissing request, NodeId peer) {
+            ClusterState other = cluster.linked().stateOf(peer);
+            Link link = linkOf(peer, cluster);
+            if (other == null || link == null) {
+                return request;
+            }
+            int extraBytes = Math.max(0, request.bytesMax() - settings.pulls().pageBytes());
+            return new SyncRequest.SendMissing(
+                    request.correlation(),
+                    request.known().stream()
+                            .map(own -> new ReplicaClock(
+                                    own.partition(), other.epochOf(own.partition()), 0, 0, own.clock()))
+                            .toList(),
+                    link.pageSize.onRequest(request.correlation(), now) + extraBytes);
+        }
+
+        @Override
+        public void publish(Message progress) {
+            // The link counts its own bytes.
+        }
+
+        @Override
+        public void onPulled(Fetch fetch, Fetch.Ended ended) {
+            out.publish(new LinkNotice.Arrived(ended.pulled()));
+            Link link = linkOf(fetch.peer(), cluster);
+            if (link != null) {
+                ended.fetched().forEach(link.unfetched::remove);
+            }
+        }
+
+        @Override
+        public boolean onIdle(Fetch fetch) {
+            if (fetch.announcement() != Fetch.UNANNOUNCED) {
+                out.send(fetch.peer(), new SyncMessage.PullEnded(fetch.announcement(), fetch.unfetched()));
+            }
+            return true;
+        }
     }
 }

@@ -9,11 +9,10 @@ import io.murmur.leaderless.antientropy.ExchangeSettings;
 /// @param pulls the settings of one pull
 public record LinkSettings(long resendMillis, long compareMillis, ExchangeSettings pulls) {
 
-    /// The timeout of a request's first attempt. Links are TCP connections, which lose messages only when they
-    /// break. A short timeout would make a slow link carry each page several times.
-    private static final long RETRY_MILLIS = 4_000;
+    /// The shortest time after which a request without a reply is probed, and then until it is retried.
+    private static final long RETRY_MILLIS = 1_000;
 
-    /// A page of this size still fits into one frame when it is relayed.
+    /// The largest page. It still fits into one frame when it is relayed.
     private static final int PAGE_BYTES = 192 * 1024;
 
     /// Derives the settings from those of anti-entropy.

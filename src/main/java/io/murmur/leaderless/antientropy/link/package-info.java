@@ -12,8 +12,22 @@
 ///          <------------- PullEnded(number)   and lets its local replicas fetch them
 /// ```
 ///
+/// The last request for each partition then *stands* (`StandingFetches`). At the next write, the gateway answers it
+/// again, and sends that page with the announcement. The receiver checks that it has the events that the page assumes,
+/// and requests whatever is missing. A cluster below the feature level 20 gets only the form above.
+///
+/// ```
+///   Offered(partitions, clocks, page) ----->  runs the same pull, whose first request the page answers
+///          <------------- PullEnded(number)
+/// ```
+///
+/// No timeout makes a page cross twice. A request is retried only after a later one has been answered
+/// (`RequestSender`), and a resent announcement carries no page. Pages shrink on a slow link, which keeps its queue
+/// short (`PageSize`).
+///
 /// A gateway queues only partition numbers, not writes. If two nodes both act as the gateway, the only effect is
-/// that some writes are sent twice.
+/// that some writes are sent twice. The announcer and the fetch queue are those of
+/// [io.murmur.leaderless.antientropy.pull].
 @NullMarked
 package io.murmur.leaderless.antientropy.link;
 

@@ -7,6 +7,7 @@ import java.util.List;
 public sealed interface SyncMessage extends Message
         permits SyncMessage.Announced,
                 SyncMessage.Unpushed,
+                SyncMessage.Offered,
                 SyncMessage.Pulled,
                 SyncMessage.PullEnded,
                 SyncRequest,
@@ -30,6 +31,22 @@ public sealed interface SyncMessage extends Message
     record Unpushed(long correlation, List<Integer> partitions) implements SyncMessage {
         public Unpushed {
             partitions = List.copyOf(partitions);
+        }
+    }
+
+    /// An [Unpushed] message to a linked cluster, together with the first page that the receiver would request.
+    ///
+    /// @param assumed the clocks for which the sender has read the page. Some of `partitions` may have none
+    record Offered(List<Integer> partitions, List<ReplicaClock> assumed, SyncReply.DeltasSent deltas)
+            implements SyncMessage {
+        public Offered {
+            partitions = List.copyOf(partitions);
+            assumed = List.copyOf(assumed);
+        }
+
+        @Override
+        public long correlation() {
+            return deltas.correlation();
         }
     }
 

@@ -38,6 +38,12 @@ public sealed interface SyncReply extends SyncMessage {
             objects = List.copyOf(objects);
             replicas = List.copyOf(replicas);
         }
+
+        public long objectBytes() {
+            return objects.stream()
+                    .mapToLong(keyed -> keyed.object().encoded().length)
+                    .sum();
+        }
     }
 
     /// A page without Merkle roots, whose objects may lack siblings that the requester knows.

@@ -16,6 +16,8 @@
 /// notification is resent until it is confirmed. If the writer stops before it has announced a write, anti-entropy
 /// finds the write ([io.murmur.leaderless.antientropy]).
 ///
+/// Links between clusters use the same [Announcements] and [FetchQueue], with several pending announcements.
+///
 /// Invariant: an event is added to a clock only when it is stored on this node
 /// ([io.murmur.leaderless.antientropy.ClockCatchUp]).
 ///

@@ -125,6 +125,7 @@ public enum MessageKind {
     SEND_DELTAS(133, MEMBER, SyncRequest.SendDeltas.class, SyncBodies::writeSendDeltas, SyncBodies::readSendDeltas),
     DELTAS_SENT(134, MEMBER, SyncReply.DeltasSent.class, SyncBodies::writeDeltasSent, SyncBodies::readDeltasSent),
     PULL_ENDED(135, MEMBER, SyncMessage.PullEnded.class, SyncBodies::writePullEnded, SyncBodies::readPullEnded),
+    OFFERED(150, MEMBER, SyncMessage.Offered.class, SyncBodies::writeOffered, SyncBodies::readOffered),
     RELAYED(136, MEMBER, Relayed.class, Relayed::writeTo, Relayed::readFrom),
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),
@@ -333,6 +334,7 @@ public enum MessageKind {
     public boolean crossesLinks() {
         return switch (this) {
             case UNPUSHED,
+                    OFFERED,
                     PULL_ENDED,
                     SEND_MISSING,
                     MISSING_SENT,

@@ -212,6 +212,17 @@ final class SyncBodies {
         return new SyncReply.DeltasSent(page, omissions);
     }
 
+    static void writeOffered(SyncMessage.Offered offered, BytesWriter out) {
+        writeDeltasSent(offered.deltas(), out);
+        writePartitions(offered.partitions(), out);
+        ClockList.writeKnown(offered.assumed(), out);
+    }
+
+    static SyncMessage.Offered readOffered(BytesReader in) {
+        SyncReply.DeltasSent deltas = readDeltasSent(in);
+        return new SyncMessage.Offered(readPartitions(in), ClockList.readKnown(in), deltas);
+    }
+
     static void writePullEnded(SyncMessage.PullEnded ended, BytesWriter out) {
         writePartitions(ended.failed(), out.i64(ended.correlation()));
     }
