@@ -34,7 +34,12 @@ public final class LinkCosts implements Callable<Integer> {
     private static final int WRITES_PER_SECOND = 1_000;
     private static final int SMALL_BYTES = 100;
     private static final int LARGE_BYTES = 10 * 1024;
-    private static final long LINK_BYTES_PER_SECOND = 50_000_000 / 8;
+    private static final int MEDIUM_BYTES = 2_000;
+    private static final int SLOW_BACKLOG_MEGABYTES = 4;
+    private static final long BYTES_PER_MEGABIT = 1_000_000 / 8;
+    private static final long NOTICE_SECONDS_MAX = 30;
+    private static final int SHORT_SECONDS = 10;
+    private static final int SHORT_WARM_UP_SECONDS = 60;
     private static final int ELEMENTS = 5_000;
     private static final int WINDOWS = 11;
 
@@ -44,6 +49,7 @@ public final class LinkCosts implements Callable<Integer> {
     private static final long COMMAND_NANOS = 10_000_000;
     private static final double NANOS_PER_MILLI = 1e6;
     private static final List<String> COMMANDS = List.of("SET", "GET", "INCR", "SADD");
+    private static final List<String> WRITES = List.of("SET", "INCR", "SADD");
 
     @Option(names = "--seconds", description = "The length of each measurement (default: ${DEFAULT-VALUE}).")
     private int seconds = 20;
@@ -56,6 +62,8 @@ public final class LinkCosts implements Callable<Integer> {
 
     private enum Part {
         CATCH_UP,
+        SLOW_LINK,
+        ONE_WAY_CUT,
         COLLECTIONS,
         LOAD,
         LATENCY
@@ -63,6 +71,12 @@ public final class LinkCosts implements Callable<Integer> {
 
     @Option(names = "--parts", split = ",", description = "Some of ${COMPLETION-CANDIDATES} (default: all).")
     private Set<Part> parts = EnumSet.allOf(Part.class);
+
+    @Option(
+            names = "--short",
+            description = "Measures only the slow link, the one-way cut, the lag and the latency of writes, in about"
+                    + " three minutes. Overrides --seconds, --warm-up and --parts.")
+    private boolean isShort;
 
     @Mixin
     private final DrillOptions options = new DrillOptions("target/load-data", "load-tests/results/links.txt");
@@ -77,6 +91,11 @@ public final class LinkCosts implements Callable<Integer> {
 
     @Override
     public Integer call() throws Exception {
+        if (isShort) {
+            seconds = SHORT_SECONDS;
+            warmUpSeconds = SHORT_WARM_UP_SECONDS;
+            parts = EnumSet.of(Part.SLOW_LINK, Part.ONE_WAY_CUT, Part.LOAD, Part.LATENCY);
+        }
         String version = Machine.version(options.program().toString());
         try (LinkedFleet fleet = new LinkedFleet(
                 options.newFolder().toAbsolutePath(), options.program(), Duration.ofMillis(ROUND_TRIP_MILLIS))) {
@@ -85,7 +104,13 @@ public final class LinkCosts implements Callable<Integer> {
             fleet.regions().link();
 
             if (parts.contains(Part.CATCH_UP)) {
-                measureCatchUp(fleet);
+                measureCatchUp(fleet, megabytes, LARGE_BYTES, 50, 0.5);
+            }
+            if (parts.contains(Part.SLOW_LINK)) {
+                measureCatchUp(fleet, SLOW_BACKLOG_MEGABYTES, MEDIUM_BYTES, 1, 0.6);
+            }
+            if (parts.contains(Part.ONE_WAY_CUT)) {
+                measureOneWayCut(fleet);
             }
             if (parts.contains(Part.COLLECTIONS)) {
                 measureOneWrite(fleet, "HSET", number -> List.of("field" + number, "value-of-twenty-byte"));
@@ -133,22 +158,43 @@ public final class LinkCosts implements Callable<Integer> {
         return reply;
     }
 
-    private void measureCatchUp(LinkedFleet fleet) throws IOException, InterruptedException {
+    private void measureCatchUp(LinkedFleet fleet, int backlogMegabytes, int valueBytes, int megabits, double shareMin)
+            throws IOException, InterruptedException {
         fleet.awaitCaughtUp(LinkedFleet.EAST);
         fleet.regions().cut();
-        SteadyWriters writers = new SteadyWriters(fleet, WRITES_PER_SECOND, LARGE_BYTES);
+        SteadyWriters writers = new SteadyWriters(fleet, WRITES_PER_SECOND, valueBytes);
         try (writers) {
-            writers.awaitBytes(megabytes * 1_000_000L, LARGE_BYTES);
+            writers.awaitBytes(backlogMegabytes * 1_000_000L, valueBytes);
         }
-        fleet.regions().entrance(LinkedFleet.WEST).setRate(LINK_BYTES_PER_SECOND);
+        fleet.regions().entrance(LinkedFleet.WEST).setRate(megabits * BYTES_PER_MEGABIT);
         long startNanos = System.nanoTime();
         fleet.regions().heal();
         fleet.awaitCaughtUp(LinkedFleet.EAST);
-        double share =
-                writers.written() * LARGE_BYTES / ((System.nanoTime() - startNanos) / 1e9) / LINK_BYTES_PER_SECOND;
-        row("catching up on " + megabytes + " MB over 50 Mbit/s, as a share of that rate", share, 0.5, share >= 0.5);
+        double share = writers.written()
+                * valueBytes
+                / ((System.nanoTime() - startNanos) / 1e9)
+                / (megabits * BYTES_PER_MEGABIT);
+        row(
+                "catching up on %d MB over %d Mbit/s, as a share of that rate".formatted(backlogMegabytes, megabits),
+                share,
+                shareMin,
+                share >= shareMin);
         fleet.regions().entrance(LinkedFleet.WEST).setRate(Long.MAX_VALUE);
         fleet.awaitAgreement();
+    }
+
+    private void measureOneWayCut(LinkedFleet fleet) throws IOException, InterruptedException {
+        fleet.regions().entrance(LinkedFleet.WEST).silence();
+        long startNanos = System.nanoTime();
+        while ((fleet.isUp(LinkedFleet.EAST) || fleet.isUp(LinkedFleet.WEST))
+                && System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(NOTICE_SECONDS_MAX)) {
+            Pause.millis(100);
+        }
+        atMost(
+                "seconds until a one-way cut changes the state in both regions",
+                (System.nanoTime() - startNanos) / 1e9,
+                10);
+        fleet.regions().heal();
     }
 
     private void measureOneWrite(LinkedFleet fleet, String command, IntFunction<List<String>> element)
@@ -199,7 +245,10 @@ public final class LinkCosts implements Callable<Integer> {
         atMost(
                 "round trips until the other region reads a write, at " + rate + " writes a second",
                 medianOf(lags) / ROUND_TRIP_MILLIS,
-                3);
+                1.5);
+        if (isShort && writers.failed() == 0) {
+            return;
+        }
         atMost(
                 "bytes per `SET` beyond its key and value",
                 (double) (fleet.wanBytes() - bytesBefore) / writers.written() - SteadyWriters.KEY_BYTES - SMALL_BYTES,
@@ -222,12 +271,20 @@ public final class LinkCosts implements Callable<Integer> {
         fleet.awaitAgreement();
         fleet.separateCores();
         Map<String, Double> linked = latencies(fleet, seconds);
-        fleet.regions().cut();
-        Map<String, Double> cut = latencies(fleet, seconds);
+        Map<String, Double> cut = Map.of();
+        if (!isShort) {
+            fleet.regions().cut();
+            cut = latencies(fleet, seconds);
+        }
         fleet.unlink(LinkedFleet.EAST);
         fleet.unlink(LinkedFleet.WEST);
         Map<String, Double> unlinked = latencies(fleet, seconds);
-        for (String command : COMMANDS) {
+        double worst = 0;
+        for (String command : WRITES) {
+            worst = Math.max(worst, linked.get(command) / unlinked.get(command));
+        }
+        atMost("latency of local writes against no link, for the most affected command", worst, 1.15);
+        for (String command : isShort ? List.<String>of() : COMMANDS) {
             String title = "latency of `%s`, against %.2f ms without a link".formatted(command, unlinked.get(command));
             atMost(title + ": linked", linked.get(command) / unlinked.get(command), 1.2);
             atMost(title + ": cut", cut.get(command) / unlinked.get(command), 1.2);

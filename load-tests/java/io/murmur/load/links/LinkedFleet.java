@@ -112,11 +112,20 @@ final class LinkedFleet implements AutoCloseable {
 
     /// Returns the age of the oldest write of a region that the other one lacks. All its nodes must run.
     double behindSeconds(int region) throws IOException, InterruptedException {
+        return linkOf(region).behindSeconds();
+    }
+
+    /// Returns whether `murmur status` shows the link of a region as up. All its nodes must run.
+    boolean isUp(int region) throws IOException, InterruptedException {
+        return linkOf(region).state().equals(LinkStatus.UP);
+    }
+
+    private LinkStatus linkOf(int region) throws IOException, InterruptedException {
         List<NodeStatus> statuses = new ArrayList<>();
         for (int index = 0; index < REGION_SIZE; index++) {
             statuses.add(inspector.status(region * REGION_SIZE + index, false));
         }
-        return LinkStatus.combine(statuses).getFirst().behindSeconds();
+        return LinkStatus.combine(statuses).getFirst();
     }
 
     void awaitCaughtUp(int region) throws IOException, InterruptedException {

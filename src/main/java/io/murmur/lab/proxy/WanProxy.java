@@ -94,6 +94,11 @@ public final class WanProxy implements AutoCloseable {
         }
     }
 
+    /// Cuts the link without ending a connection, as a firewall that drops packets does. [#setCut] restores it.
+    public void silence() {
+        isCut = true;
+    }
+
     private void accept() {
         try {
             while (true) {
@@ -144,7 +149,10 @@ public final class WanProxy implements AutoCloseable {
         byte[] buffer = new byte[READ_BYTES];
         try {
             InputStream in = source.getInputStream();
-            for (int count = in.read(buffer); count > 0 && !isCut; count = in.read(buffer)) {
+            for (int count = in.read(buffer); count > 0; count = in.read(buffer)) {
+                if (isCut) {
+                    continue;
+                }
                 long queuedNanos = isLimited ? occupy(count) : 0;
                 bytes.add(count);
                 line.send(Arrays.copyOf(buffer, count), delayNanos + queuedNanos);
@@ -152,6 +160,10 @@ public final class WanProxy implements AutoCloseable {
             }
         } catch (IOException _) {
             // The connection has ended.
+        }
+        // The end of a connection does not cross a silent link either.
+        while (isCut && !sink.isClosed()) {
+            LockSupport.parkNanos(BUFFER_NANOS);
         }
         line.closeAfter(delayNanos);
     }
