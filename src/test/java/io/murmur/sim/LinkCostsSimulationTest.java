@@ -74,7 +74,8 @@ final class LinkCostsSimulationTest {
     }
 
     private void watch(Key key, SimRegion region, long millis) {
-        if (region.cluster().nodes().stream().anyMatch(node -> node.disk().object(key).isAlive())) {
+        if (region.cluster().nodes().stream()
+                .anyMatch(node -> node.disk().object(key).isAlive())) {
             lagsMillis.add(millis);
         } else {
             long step = 1 + millis / 100;
@@ -86,8 +87,9 @@ final class LinkCostsSimulationTest {
         return wans.stream().mapToLong(SimWan::objects).sum();
     }
 
-    /// Each partition gets four writes a second, as under the load of `load-tests/run links`. All regions write, so a
-    /// region could send a write back, or pass it on to one that has it. A passive write must first reach its gateway.
+    /// Each partition gets four writes a second, as under the load of `load-tests/run links`. All regions write, so
+    /// a region could send a write back, or pass it on to one that has it. A passive write first has to reach its
+    /// gateway.
     @ParameterizedTest
     @CsvSource({"2, false, 0.7", "3, false, 0.7", "2, true, 0.8"})
     void writeCrossesOnceAndAtOnce(int count, boolean isPassive, double roundTripsMax) {

@@ -58,15 +58,25 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         private final NavigableSet<Integer> unfetched = new TreeSet<>();
 
         private final NavigableSet<Integer> uncompared = new TreeSet<>();
+        private boolean isUp;
+        /// Until this time, no exchange begins while the link works for only some nodes.
+        private long settledNanos;
+
+        private boolean isComplete;
         private long nextFetchNanos;
         private long nextComparisonNanos;
 
         Link(Outbound outbound, LinkSpools spools, LinkSettings settings, Now now) {
- this.spools = spools;
+            this.spools = spools;
             this.outbound = outbound;
             this.pageSize = new PageSize(settings.pulls().pageBytes());
             this.nextFetchNanos = now.nanos();
             this.nextComparisonNanos = now.nanosAfterMillis(settings.compareMillis());
+        }
+
+        /// After a cut, the nodes connect one by one. A temporary gateway would fetch the same backlog as the next.
+        boolean isSettled(Now now) {
+            return isUp && (isComplete || now.hasReached(settledNanos));
         }
     }
 
@@ -117,7 +127,11 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                 tick(freeing, cluster, now, out);
             }
         }
-        links.values().forEach(link -> link.outbound.send(cluster, now, out));
+        for (Link link : links.values()) {
+            if (link.isSettled(now)) {
+                link.outbound.send(cluster, now, out);
+            }
+        }
         fetches.advance(step, cluster, now, step);
     }
 
@@ -149,7 +163,17 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         for (LinkedCluster linked : cluster.linked().all()) {
             boolean isNew = !links.containsKey(linked.id());
             Link link = links.computeIfAbsent(
-                    linked.id(), _ -> new Link(new Outbound(linked, correlations, settings), new LinkSpools(linked.id()), settings, now));
+                    linked.id(),
+                    _ -> new Link(
+                            new Outbound(linked, correlations, settings), new LinkSpools(linked.id()), settings, now));
+            ClusterState other = linked.state();
+            if (!link.isUp) {
+                link.settledNanos = now.nanosAfterMillis(settings.settleMillis());
+            }
+            link.isUp = linked.downSinceMillis() == LinkedCluster.UP;
+            link.isComplete = other != null
+                    && other.members().stream().allMatch(other::isReachable)
+                    && cluster.linked().cutOff().isEmpty();
             link.outbound.follow(linked, cluster);
             link.unfetched.removeIf(partition -> !gateways.get(partition));
             link.uncompared.removeIf(partition -> !gateways.get(partition));
@@ -163,6 +187,11 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             });
         }
         fetches.stream().forEach(fetch -> fetch.checkPeer(cluster));
+        // The next gateway fetches these partitions too.
+        before.andNot(gateways);
+        fetches.stream()
+                .filter(fetch -> fetch.unfetched().stream().anyMatch(before::get))
+                .forEach(Fetch::abandon);
     }
 
     private @Nullable Link linkOf(NodeId node, ClusterState cluster) {
@@ -225,6 +254,9 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         for (LinkedCluster linked : cluster.linked().all()) {
             Link link = Objects.requireNonNull(links.get(linked.id()));
             link.outbound.tick(now, out);
+            if (!link.isSettled(now)) {
+                continue;
+            }
             if (now.hasReached(link.nextFetchNanos) && !link.unfetched.isEmpty()) {
                 link.nextFetchNanos = now.nanosAfterMillis(settings.resendMillis());
                 NavigableSet<Integer> due = new TreeSet<>(link.unfetched);

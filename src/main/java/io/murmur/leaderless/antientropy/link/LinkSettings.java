@@ -15,6 +15,11 @@ public record LinkSettings(long resendMillis, long compareMillis, ExchangeSettin
     /// The largest page. It still fits into one frame when it is relayed.
     private static final int PAGE_BYTES = 192 * 1024;
 
+    /// Returns how long the nodes of both clusters may take to connect after a cut.
+    long settleMillis() {
+        return 3 * resendMillis;
+    }
+
     /// Derives the settings from those of anti-entropy.
     public static LinkSettings of(ExchangeSettings local) {
         return new LinkSettings(

@@ -142,6 +142,7 @@ final class Outbound {
     void onEnded(NodeId from, SyncMessage.PullEnded ended, Now now) {
         Announcements announcements = byGateway.get(from);
         if (announcements != null) {
+            ended.failed().forEach(standing::forget);
             announcements
                     .onEnded(ended.correlation(), ended.failed(), now)
                     .forEach((partition, _) -> catchingUp.clear(partition));

@@ -76,6 +76,11 @@ final class StandingFetches {
                 : new SyncRequest.SendMissing(announced.correlation(), known, Math.min(bytes, bytesMax));
     }
 
+    /// Ends the standing fetch of a partition that the requester could not fetch. Its next request shows what it has.
+    void forget(int partition) {
+        byPartition.remove(partition);
+    }
+
     /// Forgets the requests of unreachable nodes, which will fetch everything again when they return.
     void retainReachable(ClusterState cluster) {
         byPartition.values().removeIf(standing -> !cluster.isReachable(standing.requester()));

@@ -181,17 +181,17 @@ public final class Fetch {
     /// The partitions of a pull that has ended, and those of them that it has fetched completely.
     public record Ended(List<Integer> pulled, List<Integer> fetched) {}
 
-    /// Ends the pull if it is done. Otherwise returns null.
+    /// Ends the pull if it is done or abandoned. Otherwise returns null.
     @Nullable
     Ended endPull() {
-        if (pull == null || !pull.isDone()) {
+        if (pull == null ? pulled.isEmpty() : !pull.isDone()) {
             return null;
         }
-        var ended = new Ended(pulled.stream().boxed().toList(), pull.fetchedPartitions());
+        var ended = new Ended(pulled.stream().boxed().toList(), pull == null ? List.of() : pull.fetchedPartitions());
         ended.fetched().forEach(unfetched::remove);
         if (unfetched.isEmpty()) {
             waiting.clear();
-        } else if (kind == Kind.DELTAS && hasBrokenDelta && !pull.hasFailed()) {
+        } else if (kind == Kind.DELTAS && hasBrokenDelta && pull != null && !pull.hasFailed()) {
             kind = Kind.OBJECTS;
             ended.pulled().stream().filter(unfetched::contains).forEach(waiting::add);
         }
@@ -203,9 +203,12 @@ public final class Fetch {
     /// Gives up if the peer's process is no longer there to reply.
     public void checkPeer(ClusterState cluster) {
         if (!cluster.isReachable(peer) || cluster.processIdOf(peer) != peerProcess) {
-            waiting.clear();
-            pull = null;
-            pulled.clear();
+            abandon();
         }
+    }
+
+    public void abandon() {
+        waiting.clear();
+        pull = null;
     }
 }

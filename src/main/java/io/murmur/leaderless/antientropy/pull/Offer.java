@@ -38,14 +38,16 @@ public final class Offer {
         return any instanceof SyncReply.ClocksShown(var correlation, var clocks) && !assumed.isEmpty()
                 ? new SyncReply.ClocksShown(
                         correlation,
-                        clocks.stream().map(ReplicaClock::withOutdatedPurgeEpoch).toList())
+                        clocks.stream()
+                                .map(ReplicaClock::withOutdatedPurgeEpoch)
+                                .toList())
                 : any;
     }
 
     /// Prepares the reply to a request, and returns false if the page has nothing for it.
     ///
-    /// If this node lacks an assumed event, the page does not complete its partition, and the pull asks for the rest.
-    /// The rows of a large collection depend on the assumed clock, so their partition is then left out.
+    /// If this node lacks an assumed event, the page does not complete its partition, and the pull asks for the
+    /// rest. The rows of a large collection depend on the assumed clock, so their partition is then left out.
     boolean answer(SyncRequest.SendMissing request) {
         Map<Integer, SyncReply.Looked> lookups = new TreeMap<>();
         page.replicas().forEach(looked -> lookups.put(looked.partition(), looked));

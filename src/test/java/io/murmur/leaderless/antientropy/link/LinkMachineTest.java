@@ -197,6 +197,16 @@ final class LinkMachineTest {
         assertEquals(1_000, machine.behindMillis(OTHER, now));
     }
 
+    /// A replica may refuse an offered object that it would accept as a reply.
+    @Test
+    void failedPartitionIsAnnouncedWithoutAPage() {
+        catchUp();
+        long id = one(SyncRequest.SendDeltas.class, step(new LinkInput.Changed(List.of(0))))
+                .correlation();
+        assertEquals(List.of(), step(new LinkInput.Confirmed(REMOTE, new SyncMessage.PullEnded(id, List.of(0)))));
+        one(SyncMessage.Unpushed.class, tickAfter(250));
+    }
+
     @Test
     void clusterOfTheLastReleaseGetsPlainAnnouncements() {
         cluster = linked(true, Feature.LINKS.level(), LinkedCluster.UP);
