@@ -56,6 +56,7 @@ final class VerificationText {
         writeOutages(result);
         result.silent().forEach(node -> line(node + " did not answer"));
         result.declined().forEach((node, reason) -> line(node + " would not answer: " + reason));
+        result.missingLinks().forEach(this::line);
         List<Verification.Partition> noteworthy = result.partitions().stream()
                 .filter(VerificationText::needsDetails)
                 .toList();
@@ -135,6 +136,12 @@ final class VerificationText {
             if (advice != null && result.byVerdict().getOrDefault(result.verdict(), 0) == 0) {
                 return advice;
             }
+        }
+        if (result.verdict().equals(Verification.INCOMPLETE)
+                && result.silent().isEmpty()
+                && !result.missingLinks().isEmpty()) {
+            return "The replicas that were checked agree, but a region without a link to this one was not compared."
+                    + " Link it with murmur plan link. If it is lost, unlink it in all regions.";
         }
         return switch (result.verdict()) {
             case Verification.AGREED -> "All replicas agree.";

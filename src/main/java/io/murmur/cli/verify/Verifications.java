@@ -52,6 +52,10 @@ final class Verifications {
                 byVerdict,
                 List.copyOf(unresponsiveNodes),
                 declined,
+                parts.stream()
+                        .flatMap(part -> part.missingLinks().stream())
+                        .distinct()
+                        .toList(),
                 partitions,
                 last.cuts(),
                 mergeConsensus(parts, Verification::led),
@@ -76,6 +80,7 @@ final class Verifications {
                 last.byVerdict(),
                 last.silent(),
                 last.declined(),
+                last.missingLinks(),
                 last.partitions(),
                 last.cuts(),
                 last.led(),

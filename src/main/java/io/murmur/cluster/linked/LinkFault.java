@@ -35,6 +35,9 @@ public record LinkFault(
         MISSING_LINK
     }
 
+    /// Ends the text of a missing link if it is this region's.
+    public static final String MISSING_HERE = ", and this region is not";
+
     /// Returns a fault that concerns the regions as a whole.
     static LinkFault ofRegions(Cause cause, String text) {
         return new LinkFault(Direction.BOTH, cause, null, text);

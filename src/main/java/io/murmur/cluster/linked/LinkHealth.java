@@ -202,8 +202,7 @@ public record LinkHealth(
         for (Link third : other.links().current()) {
             if (!third.cluster().equals(own.cluster()) && !own.links().includes(third.cluster())) {
                 faults.add(LinkFault.ofRegions(
-                        Cause.MISSING_LINK,
-                        link.name() + " is linked with " + third.name() + ", and this region is not"));
+                        Cause.MISSING_LINK, link.name() + " is linked with " + third.name() + LinkFault.MISSING_HERE));
             }
         }
         for (Link third : own.links().current()) {

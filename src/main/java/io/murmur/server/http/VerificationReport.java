@@ -5,12 +5,15 @@ import io.murmur.cluster.ring.Partitions;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.audit.AuditReport;
 import io.murmur.leaderless.audit.AuditReport.Verdict;
+import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.Verification;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HexFormat;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
@@ -43,13 +46,19 @@ final class VerificationReport {
         Map<String, String> declined = new TreeMap<>();
         report.declined().forEach((node, reason) -> declined.put(names.of(node), Names.humanize(reason)));
         ConsensusVerificationReport consensusReport = new ConsensusVerificationReport(names);
+        List<String> missingLinks = view.links().stream()
+                .flatMap(link -> link.faults().stream())
+                .filter(LinkStatus.Fault::namesUnlinkedRegion)
+                .map(LinkStatus.Fault::text)
+                .toList();
+        Verdict best = missingLinks.isEmpty() ? Verdict.AGREED : Verdict.INCOMPLETE;
         return new Verification(
                 Verification.FORMAT,
                 view.identity().name(),
                 agreement.cluster().toString(),
                 Instant.now().truncatedTo(ChronoUnit.MILLIS).toString(),
                 auditResult.seconds(),
-                verdictName(worstVerdict(auditResult)),
+                verdictName(Collections.max(List.of(best, worstVerdict(auditResult)))),
                 report.finished()
                         && auditResult.consensusPartitions().stream()
                                 .allMatch(compared -> compared.comparison().isFinished()),
@@ -65,6 +74,7 @@ final class VerificationReport {
                 Stream.concat(report.silent().stream().map(names::of), unknownRegions())
                         .toList(),
                 declined,
+                missingLinks,
                 report.partitions().stream()
                         .filter(result -> includeAgreed || result.verdict() != Verdict.AGREED)
                         .map(this::describePartition)

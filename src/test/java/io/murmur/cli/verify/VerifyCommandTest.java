@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.murmur.cli.command.ErrorMessages;
+import io.murmur.cluster.linked.LinkFault;
 import io.murmur.consensus.audit.ComparedReplicas.State;
 import io.murmur.leaderless.antientropy.message.Flaw;
 import io.murmur.leaderless.audit.AuditReport;
@@ -214,10 +215,23 @@ final class VerifyCommandTest {
                 report(Verdict.INCOMPLETE, List.of(), List.of()).partitions(), silent, new TreeMap<>(), true);
     }
 
-    private void linkWest(Map<NodeId, String> nodes) {
+    private void linkWest(Map<NodeId, String> nodes, LinkStatus.Fault... faults) {
         view.link(
                 new LinkStatus(
-                        "west", "redis://west:7378", "1", LinkStatus.UP, null, 0, 0, 0, 0, 0, 0, null, null, List.of()),
+                        "west",
+                        "redis://west:7378",
+                        "1",
+                        LinkStatus.UP,
+                        null,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        0,
+                        null,
+                        null,
+                        List.of(faults)),
                 nodes);
     }
 
@@ -238,6 +252,21 @@ final class VerifyCommandTest {
         view.audit(incompleteWithout(List.of()));
         assertEquals(1, run());
         assertSays("west/* did not answer", "Another region was not compared");
+    }
+
+    @Test
+    void doesNotAgreeWithoutRegionThatItHasNoLinkWith() {
+        Map<NodeId, String> nodes = Map.of(new NodeId(77), "west/w1");
+        view.audit(report(Verdict.AGREED, List.of(), List.of()));
+        linkWest(nodes, missingLink("west is linked with north" + LinkFault.MISSING_HERE));
+        assertEquals(1, run());
+        assertSays("west is linked with north, and this region is not\n", "was not compared");
+        linkWest(nodes, missingLink("this region is linked with north, and west is not"));
+        assertEquals(0, run(), "all three regions were compared");
+    }
+
+    private static LinkStatus.Fault missingLink(String text) {
+        return LinkStatus.Fault.of(new LinkFault(LinkFault.Direction.BOTH, LinkFault.Cause.MISSING_LINK, null, text));
     }
 
     @Test

@@ -64,6 +64,11 @@ public record LinkStatus(
                     LinkFault.wordOf(fault.direction()), LinkFault.wordOf(fault.cause()), fault.node(), fault.text());
         }
 
+        /// Returns whether the fault names a third region with which this one has no link.
+        public boolean namesUnlinkedRegion() {
+            return isMissingLink() && text.endsWith(LinkFault.MISSING_HERE);
+        }
+
         private boolean isMissingLink() {
             return cause.equals(LinkFault.wordOf(LinkFault.Cause.MISSING_LINK));
         }

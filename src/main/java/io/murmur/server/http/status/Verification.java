@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 /// @param byVerdict the number of partitions with each verdict
 /// @param silent the nodes that did not reply
 /// @param declined the nodes that declined the request, each with its reason
+/// @param missingLinks one sentence for each known region that was not compared, because this one has no link with it.
+///     The verdict is then `incomplete` at best
 /// @param partitions the partitions whose verdict is not `agreed`, or all partitions if the request asked for them
 /// @param cuts the outages that the node has recorded, newest first, without their conflicting keys
 /// @param led the result for the `raft` namespaces, which the counts above do not include; null if there are no such
@@ -51,6 +53,7 @@ public record Verification(
         Map<String, Integer> byVerdict,
         List<String> silent,
         Map<String, String> declined,
+        List<String> missingLinks,
         List<Partition> partitions,
         List<OutageDocument.PeerOutage> cuts,
         @Nullable ConsensusVerification led,
@@ -71,7 +74,8 @@ public record Verification(
         silent = List.copyOf(silent);
         declined = Collections.unmodifiableMap(new TreeMap<>(declined));
         partitions = List.copyOf(partitions);
-        // Documents from older releases do not contain outages.
+        // Documents from older releases do not contain outages or missing links.
+        missingLinks = missingLinks == null ? List.of() : List.copyOf(missingLinks);
         cuts = cuts == null ? List.of() : List.copyOf(cuts);
     }
 
