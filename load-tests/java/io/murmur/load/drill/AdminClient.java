@@ -14,8 +14,10 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.URI;
 import java.net.URLConnection;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Base64;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -114,6 +116,11 @@ public record AdminClient(
         page.setConnectTimeout(Math.toIntExact(limitMillis));
         page.setReadTimeout(Math.toIntExact(limitMillis));
         page.setRequestProperty("Connection", "close");
+        if (!login.isEmpty()) {
+            byte[] user = String.join(":", login.subList(1, login.size())).getBytes(StandardCharsets.UTF_8);
+            page.setRequestProperty(
+                    "Authorization", "Basic " + Base64.getEncoder().encodeToString(user));
+        }
         try (InputStream body = page.getInputStream()) {
             return body.readAllBytes();
         }
