@@ -29,6 +29,8 @@ public final class Announcements {
     /// The pause of the partitions that the peer could not fetch.
     private static final long PAUSE_MILLIS = 250;
 
+    /// Limits the announcements to one peer.
+    ///
     /// @param partitionsMax the maximum number of partitions in one announcement
     /// @param pendingMax the maximum number of pending announcements
     public record Limits(int partitionsMax, int pendingMax, RetryPolicy resends) {}

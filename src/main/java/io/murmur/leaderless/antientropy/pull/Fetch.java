@@ -54,6 +54,8 @@ public final class Fetch {
     private long stalledNanos;
     private boolean hasBrokenDelta;
 
+    /// Creates a task that has not started.
+    ///
     /// @param offer the page that has arrived with the announcement, if any
     public Fetch(NodeId peer, SyncMessage.Unpushed announced, Kind kind, @Nullable Offer offer, ClusterState cluster) {
         this.peer = peer;
