@@ -1,18 +1,21 @@
 package io.murmur.sim;
 
+import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.engine.keyspace.Client;
+import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.execution.Program;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.rows.RowLimits;
 import io.murmur.leaderless.value.OperationId;
-import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
+import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.resp.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.function.Consumer;
@@ -33,6 +36,7 @@ final class LinkedCollections {
     private static final int GROUPS_PER_REGION = 2;
     private static final int READ_ATTEMPTS = 4;
     private static final long RETRY_MILLIS = 250;
+    private static final long TRANSFER_MILLIS = 300;
     private static final long STEP_MILLIS = 20;
     private static final int SETTLING_STEPS = 150;
 
@@ -112,8 +116,19 @@ final class LinkedCollections {
             case 0, 1, 2 -> write(region, node, type.key(), List.of(type.add(group, operations)), _ -> {});
             case 3 -> write(region, node, type.key(), List.of(type.remove(group)), _ -> {});
             case 4 -> write(region, node, type.key(), List.of(type.delete(), type.add(group, operations)), _ -> {});
-            case 5, 6, 7, 8, 9, 10, 11, 12 -> read(region, node, type.key(), _ -> {});
+            case 5 -> writeAllGroups(region);
+            case 6, 7, 8, 9, 10, 11, 12, 13 -> read(region, node, type.key(), _ -> {});
             default -> {}
+        }
+    }
+
+    /// Gives the links of a region several pages to carry.
+    private void writeAllGroups(SimRegion region) {
+        for (Type type : Type.values()) {
+            List<Request> commands = IntStream.range(0, GROUPS_PER_REGION)
+                    .mapToObj(group -> type.add(region.name() + "-" + group, operations))
+                    .toList();
+            write(region, random.nextInt(region.cluster().size()), type.key(), commands, _ -> {});
         }
     }
 
@@ -135,10 +150,12 @@ final class LinkedCollections {
 
     private Map<String, String> groupsOf(StoredObject object, String place) {
         Map<String, List<String>> values = new TreeMap<>();
-        for (Sibling element : object.siblings()) {
-            String name = String.valueOf(element.elementName());
-            values.computeIfAbsent(name.substring(0, name.indexOf(':')), _ -> new ArrayList<>())
-                    .add(String.valueOf(element.value()));
+        KeyContent content = KeyContent.of(object, ConflictRule.SIBLINGS, world.wallMillis());
+        if (content != null) {
+            Objects.requireNonNull(WriteContent.elementsOf(content.content()))
+                    .entries()
+                    .forEach((name, value) -> values.computeIfAbsent(name.toString().split(":", -1)[0], _ -> new ArrayList<>())
+                            .add(value.toString()));
         }
 
         Map<String, String> groups = new TreeMap<>();
@@ -156,6 +173,9 @@ final class LinkedCollections {
     /// Cuts all links in the middle of their transfers, and ends the faults within the regions. Then checks that each
     /// region that has its first copy can read all keys.
     void checkWithoutLinks(List<SimRegion> regions) {
+        regions.stream().filter(region -> !region.links().isCopying() && !region.links().current().isEmpty()).forEach(this::writeAllGroups);
+        world.runUntil(world.nanos() + random.nextLong(TRANSFER_MILLIS * World.MILLI));
+
         // A heal that was scheduled earlier must not end this cut.
         for (int step = 0; step < 2 * SETTLING_STEPS; step++) {
             for (SimRegion region : regions) {

@@ -6,6 +6,7 @@ import io.murmur.leaderless.replica.event.RowChange;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.PendingCollections;
+import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.RowStore;
 import io.murmur.machine.Now;
 import io.murmur.storage.failure.Remedy;
@@ -40,7 +41,7 @@ final class LaneCollections {
     private final ReplicaDependencies dependencies;
     private final RowStore store;
     private PendingCollections pending = new PendingCollections();
-    private final ArrayDeque<ReplicaRequest.MergeRows> fetched = new ArrayDeque<>();
+    private final ArrayDeque<ReplicaRequest.Change> fetched = new ArrayDeque<>();
 
     /// When the current batch began, if it has background work.
     private @Nullable Long stepBeganNanos;
@@ -92,15 +93,19 @@ final class LaneCollections {
     /// Returns whether a request waits for a later [step][#takeStep]. Each exchange has one such page at a time.
     boolean defers(ReplicaRequest.Change request, Now now) {
         if (request instanceof ReplicaRequest.MergeRows page && page.askedAt() != ReplicaRequest.Merge.UNASKED) {
-            return page.delta().rows().size() >= BULK_ROWS_MIN
-                    && !now.hasReached(servingUntilNanos)
-                    && fetched.add(page);
+            return isBulk(page.delta(), now) && fetched.add(page);
         }
-        // The lane merges a spool of several pages in steps anyway.
-        if (!(request instanceof ReplicaRequest.SpoolRows)) {
-            onServing(now);
+        if (request instanceof ReplicaRequest.SpoolRows page) {
+            // A page that another replica has passed on must keep its place, because its sender does not wait.
+            boolean isOwn = page.askedAt() != ReplicaRequest.Merge.UNASKED;
+            return isOwn && !page.page().hasMore() && isBulk(page.page(), now) && fetched.add(page);
         }
+        onServing(now);
         return false;
+    }
+
+    private boolean isBulk(RowDelta page, Now now) {
+        return page.rows().size() >= BULK_ROWS_MIN && !now.hasReached(servingUntilNanos);
     }
 
     /// Notes that the lane has requests of clients.

@@ -37,6 +37,9 @@ final class FetchedObjects {
     /// The time without progress after which storing fails. It is long, because the lanes may wait for a slow disk.
     private static final long TIMEOUT_MILLIS = 10_000;
 
+    /// The maximum number of spools that the replicas merge at a time. A lane merges only a few pages per batch.
+    private static final int MERGING_MAX = 8;
+
     private final NodeId self;
     private final RequestSender requests;
     private final boolean skipsMoved;
@@ -49,6 +52,10 @@ final class FetchedObjects {
     /// The last pages of the spools that are being merged. They are sent again at the next tick.
     private final List<ReplicaRequest> postponed = new ArrayList<>(0);
 
+    /// The last pages of the spools that wait for their turn, and the number of spools that are being merged.
+    private final ArrayDeque<ReplicaRequest> unmerged = new ArrayDeque<>(0);
+
+    private int merging;
     private final TreeSet<Key> refusedCollections = new TreeSet<>();
     private final TreeSet<Integer> incompletePartitions = new TreeSet<>();
     private long deadlineNanos;
@@ -169,11 +176,19 @@ final class FetchedObjects {
         if (isDone()) {
             deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
         }
-        unsent.add(request);
+        (endsSpool(request) ? unmerged : unsent).add(request);
         sendNext(out);
     }
 
+    private static boolean endsSpool(ReplicaRequest request) {
+        return request instanceof ReplicaRequest.SpoolRows rows && rows.index() > 0 && !rows.page().hasMore();
+    }
+
     private void sendNext(Outputs<?> out) {
+        while (merging < MERGING_MAX && !unmerged.isEmpty()) {
+            merging++;
+            unsent.add(unmerged.remove());
+        }
         while (!isOverloaded && pendingRequests.size() < IN_FLIGHT_MAX && !unsent.isEmpty()) {
             ReplicaRequest request = unsent.remove();
             pendingRequests.put(request.routing().correlation(), request);
@@ -202,16 +217,25 @@ final class FetchedObjects {
             unsent.add(request);
         } else {
             deadlineNanos = now.nanosAfterMillis(TIMEOUT_MILLIS);
-            if (reply instanceof ReplicaReply.Postponed) {
-                postponed.add(request);
-            } else if (request instanceof ReplicaRequest.SpoolRows page && !(reply instanceof ReplicaReply.Stored)) {
-                refusedCollections.add(page.key());
-                incompletePartitions.add(page.routing().partition());
+            if (request instanceof ReplicaRequest.SpoolRows page) {
+                recordSpooled(page, reply);
             }
             recordResult(request.routing().partition(), reply);
             sendNext(out);
         }
         return true;
+    }
+
+    private void recordSpooled(ReplicaRequest.SpoolRows page, ReplicaReply reply) {
+        if (reply instanceof ReplicaReply.Postponed) {
+            postponed.add(page);
+            return;
+        }
+        merging -= endsSpool(page) ? 1 : 0;
+        if (!(reply instanceof ReplicaReply.Stored)) {
+            refusedCollections.add(page.key());
+            incompletePartitions.add(page.routing().partition());
+        }
     }
 
     private void recordResult(int partition, ReplicaReply reply) {
