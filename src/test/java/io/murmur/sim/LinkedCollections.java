@@ -154,7 +154,8 @@ final class LinkedCollections {
         if (content != null) {
             Objects.requireNonNull(WriteContent.elementsOf(content.content()))
                     .entries()
-                    .forEach((name, value) -> values.computeIfAbsent(name.toString().split(":", -1)[0], _ -> new ArrayList<>())
+                    .forEach((name, value) -> values.computeIfAbsent(
+                                    name.toString().split(":", -1)[0], _ -> new ArrayList<>())
                             .add(value.toString()));
         }
 
@@ -173,7 +174,10 @@ final class LinkedCollections {
     /// Cuts all links in the middle of their transfers, and ends the faults within the regions. Then checks that each
     /// region that has its first copy can read all keys.
     void checkWithoutLinks(List<SimRegion> regions) {
-        regions.stream().filter(region -> !region.links().isCopying() && !region.links().current().isEmpty()).forEach(this::writeAllGroups);
+        regions.stream()
+                .filter(region ->
+                        !region.links().isCopying() && !region.links().current().isEmpty())
+                .forEach(this::writeAllGroups);
         world.runUntil(world.nanos() + random.nextLong(TRANSFER_MILLIS * World.MILLI));
 
         // A heal that was scheduled earlier must not end this cut.

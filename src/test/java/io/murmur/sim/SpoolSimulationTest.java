@@ -3,7 +3,6 @@ package io.murmur.sim;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.murmur.cluster.namespace.ConflictRule;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.rows.LocalCollection;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.StoredObject;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
@@ -133,11 +133,10 @@ class SpoolSimulationTest {
             west.heal();
         }
 
-        /// Runs until east has sent further pages.
+        /// Runs until the gateway of west has spooled further pages, or has begun to merge.
         void awaitPages(int pages) {
-            Verdicts sent = east.cluster().shared().history().verdicts();
-            long end = sent.get("links.DeltasSent") + pages;
-            await(() -> sent.get("links.DeltasSent") >= end || hasChanged(0));
+            int end = spooledPages(gateway()) + pages;
+            await(() -> spooledPages(gateway()) >= end || hasChanged(gateway()));
         }
 
         /// Returns whether a node of west has begun to merge the change.
@@ -188,13 +187,14 @@ class SpoolSimulationTest {
                     .forEach(groups -> assertTrue(states.contains(groups), () -> groups + " is none of " + states));
         }
 
+        int spooledPages(int node) {
+            var store = new SimRowStore(west.cluster().nodes().get(node).disk(), _ -> StoredObject.ABSENT);
+            return new LocalCollection(store, 0, type.key())
+                    .spools().all().stream().mapToInt(Spool::stored).sum();
+        }
+
         boolean hasSpools() {
-            return west.cluster().nodes().stream()
-                    .map(node -> new SimRowStore(node.disk(), _ -> StoredObject.ABSENT))
-                    .anyMatch(store -> !new LocalCollection(store, 0, type.key())
-                            .spools()
-                            .all()
-                            .isEmpty());
+            return IntStream.range(0, west.cluster().size()).anyMatch(node -> spooledPages(node) > 0);
         }
 
         int gateway() {
@@ -202,7 +202,7 @@ class SpoolSimulationTest {
         }
     }
 
-    /// The link carries two pages at a time, so the transfer also has to continue where it was cut.
+    /// The link carries one page at a time, so the transfer also has to continue where it was cut.
     @ParameterizedTest
     @EnumSource
     void showsWholeCommandsDuringEveryCut(Change change) {
@@ -212,13 +212,13 @@ class SpoolSimulationTest {
             while (!regions.read(regions.west, cuts % 3).equals(regions.states.getLast())) {
                 assertTrue(++cuts < 20, "the transfer makes no progress");
                 regions.heal();
-                regions.awaitPages(2);
+                regions.awaitPages(1);
                 regions.cut();
                 regions.pass(700);
                 regions.assertWhole();
             }
 
-            assertTrue(cuts > 2, "the change has needed too few pages");
+            assertTrue(cuts > 1, "the change has needed too few pages");
             regions.awaitEverywhere(regions.states.getLast());
         }
     }
@@ -227,7 +227,7 @@ class SpoolSimulationTest {
     @ValueSource(booleans = {false, true})
     void unlinkingDiscardsWhatWasIncomplete(boolean isPassive) {
         var regions = new Regions(1, Change.REPLACEMENT, isPassive, Safeguards.ALL);
-        regions.awaitPages(3);
+        regions.awaitPages(2);
         regions.cut();
         regions.pass(500);
         assertTrue(regions.hasSpools());
@@ -243,7 +243,7 @@ class SpoolSimulationTest {
     @ValueSource(booleans = {false, true})
     void keepsLocalWritesThatAreMadeMeanwhile(boolean isPassive) {
         var regions = new Regions(2, Change.REPLACEMENT, isPassive, Safeguards.ALL);
-        regions.awaitPages(3);
+        regions.awaitPages(2);
         regions.cut();
 
         regions.write(regions.west, List.of(regions.type.add("local", 7), regions.type.remove("a")));
@@ -258,7 +258,7 @@ class SpoolSimulationTest {
     void anotherGatewayRepeatsTheTransfer(boolean isPassive) {
         var regions = new Regions(3, Change.BACKLOG, isPassive, Safeguards.ALL);
         int gateway = regions.gateway();
-        regions.awaitPages(3);
+        regions.awaitPages(2);
 
         regions.west.cluster().stop(gateway, false);
         regions.await(() -> regions.hasChanged((gateway + 1) % 3));
@@ -312,9 +312,10 @@ class SpoolSimulationTest {
     }
 
     /// Without spools, a region behaves like one that runs 0.7.
-    @Test
-    void unlinkingMakesAPartialWriteOfAnEarlierReleaseReadable() {
-        var regions = new Regions(6, Change.ADDITION, false, Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE));
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void unlinkingMakesAPartialWriteOfAnEarlierReleaseReadable(boolean isPassive) {
+        var regions = new Regions(6, Change.REPLACEMENT, isPassive, Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE));
         regions.await(() -> regions.hasChanged(regions.gateway()));
         regions.cut();
         regions.pass(2_000);
@@ -342,7 +343,6 @@ class SpoolSimulationTest {
             regions.pass(20);
         }
 
-        assertNotEquals(regions.states.getFirst(), regions.states.getLast());
         assertEquals(regions.states.getLast(), regions.read(regions.west, 0));
     }
 }

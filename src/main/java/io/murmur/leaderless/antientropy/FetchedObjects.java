@@ -181,7 +181,9 @@ final class FetchedObjects {
     }
 
     private static boolean endsSpool(ReplicaRequest request) {
-        return request instanceof ReplicaRequest.SpoolRows rows && rows.index() > 0 && !rows.page().hasMore();
+        return request instanceof ReplicaRequest.SpoolRows rows
+                && rows.index() > 0
+                && !rows.page().hasMore();
     }
 
     private void sendNext(Outputs<?> out) {

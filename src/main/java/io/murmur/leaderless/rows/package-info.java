@@ -8,6 +8,7 @@
 /// - `ElementRows` and `RowFilter` say what a head does to its rows.
 /// - `HeadConversion` moves the elements of an oversized head into rows.
 /// - `RowVersion` and `RowDelta` are what replicas compare and send.
+/// - `Spools` holds the pages that a link has brought, until a collection is whole.
 /// - `LocalCollection` keeps what each replica derives for itself: an index of events, and a tree for the engine.
 ///
 /// Invariant: a replica's head covers the values in its rows. The reverse does not hold, because a head can arrive
