@@ -24,6 +24,7 @@ import io.murmur.cli.plan.PlanCommand;
 import io.murmur.cli.probe.ProbeCommand;
 import io.murmur.cli.process.HostNames;
 import io.murmur.cli.process.ProcessControl;
+import io.murmur.cli.rebuild.RebuildRegionCommand;
 import io.murmur.cli.recover.RecoverCommand;
 import io.murmur.cli.regions.RegionsCommand;
 import io.murmur.cli.restore.RestoreCommand;
@@ -100,6 +101,7 @@ public final class Main {
                 .addSubcommand(new ExportCommand(environment, isTerminal()))
                 .addSubcommand(new ImportCommand(environment, isTerminal(), System.in))
                 .addSubcommand(new RecoverCommand(environment))
+                .addSubcommand(new RebuildRegionCommand(environment))
                 .addSubcommand(new TestClusterCommand(context))
                 .addSubcommand(new TrainingCommand(launcher))
                 .addSubcommand(new SelfTestCommand(launcher))

@@ -772,6 +772,10 @@ public enum Safeguard {
     COPY_BEFORE_SERVING,
     /// A session from another region begins when a majority has its events. Protects: monotonic sessions.
     SESSION_WAITS_FOR_LINK,
+    /// A node of a rebuilt region ignores the members that still have their old data. Protects: G7.
+    REBUILD_FENCES_OLD_DATA,
+    /// A node that discards its data for a rebuild takes a new incarnation. Protects: no dot is used twice.
+    REBUILD_RENEWS_INCARNATION,
     /// A linked cluster converts no heads. Protects: a removal in another region is not undone.
     CONVERT_UNLINKED,
     /// A large collection that crosses a link is merged only when all its rows have arrived. Protects: it stays

@@ -79,6 +79,11 @@ final class EpochMember implements EpochHost.Member {
     }
 
     @Override
+    public boolean restartsFor(FormedCluster nextEpoch) throws IOException {
+        return nextEpoch.nameOf(context.self()) != null && context.renewal().beginIfDue(nextEpoch);
+    }
+
+    @Override
     public void applyEpoch(FormedCluster nextEpoch) throws IOException, BadSettings {
         NodeId self = context.self();
         // This node is not a member in the new epoch.

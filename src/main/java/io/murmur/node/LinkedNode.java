@@ -45,7 +45,7 @@ record LinkedNode(NodeContext context, KnownCluster known, FeatureTracker featur
                                 state.isReachable(member.node()))))
                 .toList();
         return new Greeting(
-                formed.cluster(),
+                formed.links().idOf(formed.cluster()),
                 recovery(),
                 features.own().common(),
                 formed.partitionMap(),

@@ -21,6 +21,7 @@ import io.murmur.membership.recovery.NodeReplacement;
 import io.murmur.membership.recovery.RecoveryState;
 import io.murmur.membership.recovery.SecondClusterMark;
 import io.murmur.membership.rejoin.Admission;
+import io.murmur.membership.rejoin.RegionRenewal;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.protection.ProtectionFile;
 import io.murmur.protection.SharedUsers;
@@ -372,8 +373,23 @@ public final class MurmurNode implements AutoCloseable {
         try {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             openFinished.await();
+            RegionRenewal renewal = new RegionRenewal(openDirectory.dataDirectory(), this::restart);
+            if (renewal.beginIfDue(formed)) {
+                return;
+            }
+            actors.epochs().fence().require(formed.links().origin().epoch());
             NodeContext context = new NodeContext(
-                    settings, openDirectory, users, actors, recoveries, report, metrics, tls, fatal, departure);
+                    settings,
+                    openDirectory,
+                    users,
+                    actors,
+                    recoveries,
+                    report,
+                    metrics,
+                    tls,
+                    fatal,
+                    departure,
+                    renewal);
             ServingNode node = new ServingNode(context, formed);
             servingNode = node;
             node.open(this::reportAwaitedMembers, () -> haltOnFailure("its Redis server has stopped listening"));
@@ -431,7 +447,7 @@ public final class MurmurNode implements AutoCloseable {
     }
 
     /// Stops the node so that it is restarted. This happens when its data directory has taken over the identity of
-    /// another node, when it stays in a cluster that it was about to leave, or when it must set its data aside.
+    /// another node, when it stays in a cluster that it was about to leave, or when it must give up data.
     private void restart() {
         isRestarting = true;
         // Use a thread that close() does not interrupt.

@@ -258,7 +258,7 @@ final class NodeActors {
             tls.onUnknownHost(() -> bootstrap.tell(new BootstrapActor.Command.ConnectionRefused()));
         }
         HeartbeatDispatcher heartbeatDispatcher =
-                new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs::receive);
+                new HeartbeatDispatcher(bootstrap, peerAddresses, recoveries, epochs.fence(), epochs::receive);
         heartbeats = heartbeatDispatcher;
         peers.whenTrafficSent(heartbeatDispatcher::onTrafficSent);
         listen(() -> new FrameIntake(

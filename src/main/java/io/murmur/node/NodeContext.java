@@ -5,6 +5,7 @@ import io.murmur.cluster.gossip.DatedReport;
 import io.murmur.config.settings.NodeSettings;
 import io.murmur.machine.NodeId;
 import io.murmur.membership.recovery.RecoveryState;
+import io.murmur.membership.rejoin.RegionRenewal;
 import io.murmur.membership.view.KnownCluster;
 import io.murmur.metrics.NodeMetrics;
 import io.murmur.protection.SharedUsers;
@@ -31,7 +32,8 @@ record NodeContext(
         NodeMetrics metrics,
         @Nullable ServerTls tls,
         Consumer<String> fatal,
-        Departure departure) {
+        Departure departure,
+        RegionRenewal renewal) {
 
     NodeId self() {
         return actors.self().node();

@@ -15,6 +15,7 @@ import io.murmur.membership.epochs.EpochFunctions;
 import io.murmur.membership.epochs.EpochHost;
 import io.murmur.membership.epochs.LinkPlans;
 import io.murmur.membership.epochs.Plans;
+import io.murmur.membership.epochs.RegionRebuilds;
 import io.murmur.membership.peers.FeatureTracker;
 import io.murmur.membership.peers.OwnAddress;
 import io.murmur.membership.recovery.RecoveryHandler;
@@ -87,6 +88,7 @@ final class ServingNode implements AutoCloseable {
     private final EpochMember member;
     private final EpochHost epochs;
     private final LinkPlans linkPlans;
+    private final RegionRebuilds rebuilds;
 
     private volatile @Nullable PlanService plans;
     private volatile @Nullable RecoveryService recovery;
@@ -147,6 +149,8 @@ final class ServingNode implements AutoCloseable {
                 features,
                 member);
         this.linkPlans = new LinkPlans(epochs, links::apply);
+        this.rebuilds = new RegionRebuilds(epochs, links);
+        links.whenOtherClusterAnswers(rebuilds::onOtherCluster);
         known.whenUpdated(view -> {
             BrokerHost.updateMembers(view, known.members(), context.self(), messaging.broker());
             context.recoveries().recordMembers(view, known.get().peers()::contains);
@@ -195,6 +199,7 @@ final class ServingNode implements AutoCloseable {
         plans = new Plans(
                 epochs,
                 linkPlans,
+                rebuilds,
                 member.prefixSearch(),
                 live,
                 replicas.capacities(),

@@ -251,7 +251,7 @@ public final class ConsensusGroups implements AutoCloseable {
         // If the marker exists but the group files are gone, this node may have cast votes that it has forgotten.
         boolean isFirstStart = markerFile.read() == null;
         NodeDisk disk =
-                new NodeDisk(data.identity().incarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
+                new NodeDisk(data.consensusIncarnation(), !data.isRebuilding() && isFirstStart, data.isRebuilding());
         CommandTable table = KnownCommands.TABLE;
         ShardDirectory directory =
                 new ShardDirectory(partitionsPath, settings.storage().tablesMax());

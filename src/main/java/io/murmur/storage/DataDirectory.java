@@ -67,7 +67,9 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
     private final ConcurrentMap<String, Long> writtenSequences = new ConcurrentHashMap<>();
     private final long openedChain;
     private final RandomGenerator random;
+    private final long consensusIncarnation;
     private Identity identity;
+    private StoreRenewal renewal;
     private volatile boolean rebuilding;
 
     DataDirectory(
@@ -81,6 +83,8 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         this.lock = parts.lock();
         this.identityFile = parts.identityFile();
         this.identity = parts.identity();
+        this.renewal = StoreRenewal.readFrom(path);
+        this.consensusIncarnation = renewal.consensusIncarnationOf(identity.incarnation());
         this.rebuilding = parts.rebuilding();
         this.openedChain = parts.chain();
         this.database = parts.database();
@@ -203,6 +207,38 @@ public final class DataDirectory implements AutoCloseable, DirectoryLevel {
         identityFile.write(newIdentity.encode());
         identity = newIdentity;
         return newIdentity.incarnation();
+    }
+
+    /// Returns the incarnation of the `raft` and `paxos` replicas and of the steward's promise. It differs from that of
+    /// the [#identity] after [#discardLeaderlessData], which loses none of these.
+    public long consensusIncarnation() {
+        return consensusIncarnation;
+    }
+
+    /// Returns the last rebuild of the region that the leaderless data has followed, or 0. A discard that is only
+    /// ordered does not count.
+    public synchronized long followedRebuild() {
+        return renewal.isPending() ? 0 : renewal.rebuild();
+    }
+
+    /// Records that a directory which has never held leaderless data has nothing to discard for a rebuild.
+    public synchronized void skipRebuild(long rebuild) throws IOException {
+        store(new StoreRenewal(rebuild, identity.incarnation(), consensusIncarnation, false));
+    }
+
+    /// Makes the next start discard the leaderless data, and take a new incarnation. The caller must close and reopen
+    /// the directory.
+    ///
+    /// @param rebuild identifies the rebuild of the region; not 0
+    /// @param countsAsLoss whether the directory is then rebuilt from the other nodes, as after an accepted loss
+    public synchronized void discardLeaderlessData(long rebuild, boolean countsAsLoss) throws IOException {
+        long incarnation = random.nextLong();
+        store(new StoreRenewal(rebuild, incarnation, countsAsLoss ? incarnation : consensusIncarnation, true));
+    }
+
+    private void store(StoreRenewal next) throws IOException {
+        next.writeTo(path);
+        renewal = next;
     }
 
     public Path path() {

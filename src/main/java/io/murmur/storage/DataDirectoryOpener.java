@@ -138,6 +138,10 @@ final class DataDirectoryOpener {
                             "the data directory " + directory + " has a database but no identity file" + RESTORE_ADVICE)
                     : openBlank(lock);
         }
+        // The files of a copy must match its manifest until the loss is accepted.
+        if (!Files.exists(manifest)) {
+            identity = StoreRenewal.finish(directory, identity, this::createDatabase);
+        }
         // The first start or a salvage died before its last step.
         if (!hasDatabase() && Files.exists(newDatabaseDirectory)) {
             moveIntoPlace();
@@ -159,6 +163,7 @@ final class DataDirectoryOpener {
         }
         if (Files.exists(manifest)) {
             replaceManifest(identity);
+            identity = StoreRenewal.finish(directory, identity, this::createDatabase);
         }
         return openExisting(lock, identity, acceptLoss);
     }
@@ -189,12 +194,7 @@ final class DataDirectoryOpener {
         Directories.delete(newDatabaseDirectory);
         Identity identity = new Identity(
                 DataDirectory.createNodeId(random), random.nextLong(), Identity.UNCLEAN, 0, Feature.ownLevel());
-        try (Database database = Database.open(newDatabaseDirectory, settings)) {
-            WriteOperations initialRows = new WriteOperations(64);
-            initialRows.put(Family.META, Keys.format(), DataDirectory.formatRow());
-            initialRows.put(Family.META, Keys.chain(), Committer.chainRow(0, 0));
-            database.write(initialRows.toBatch(), true);
-        }
+        createDatabase(newDatabaseDirectory);
         identityFile.write(identity.encode());
         moveIntoPlace();
         Database database = Database.open(databaseDirectory, settings);
@@ -202,6 +202,15 @@ final class DataDirectoryOpener {
         // A blank directory is reported as clean and fresh, without an accepted loss.
         return createOpened(
                 new DataDirectoryParts(directory, lock, identityFile, identity, database, 0, false), true, true, false);
+    }
+
+    private void createDatabase(Path path) throws IOException {
+        try (Database database = Database.open(path, settings)) {
+            WriteOperations initialRows = new WriteOperations(64);
+            initialRows.put(Family.META, Keys.format(), DataDirectory.formatRow());
+            initialRows.put(Family.META, Keys.chain(), Committer.chainRow(0, 0));
+            database.write(initialRows.toBatch(), true);
+        }
     }
 
     private void moveIntoPlace() throws IOException {

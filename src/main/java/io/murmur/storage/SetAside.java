@@ -40,6 +40,7 @@ public final class SetAside {
             "features",
             "keyspace-events",
             "links",
+            StoreRenewal.FILE,
             "last-backup",
             DataDirectory.OLD_COPY_MARKER,
             "superseded",

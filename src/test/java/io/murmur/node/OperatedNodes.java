@@ -77,6 +77,7 @@ public final class OperatedNodes implements AutoCloseable {
     private final List<Integer> ports;
     private final Map<Integer, MurmurNode> nodes = new ConcurrentSkipListMap<>();
     private final Map<Integer, String> configurations = new TreeMap<>();
+    private List<Integer> clientPorts = List.of();
     private final String common;
     private @Nullable FaultProxy proxy;
     private boolean acceptsLoss;
@@ -97,6 +98,13 @@ public final class OperatedNodes implements AutoCloseable {
     /// Makes all later starts behave as with `--accept-loss`.
     OperatedNodes acceptingLoss() {
         acceptsLoss = true;
+        return this;
+    }
+
+    /// Makes the plain port and the HTTP port of each node stay the same at a restart. Call this before the nodes are
+    /// configured.
+    OperatedNodes keepingPorts() throws IOException {
+        clientPorts = Ports.free(2 * NODES_MAX);
         return this;
     }
 
@@ -151,7 +159,21 @@ public final class OperatedNodes implements AutoCloseable {
                         %s
                         %s
                         """.formatted(
-                                node, data(node), port(node), entries, named, proxySettings(node), common, more));
+                                        node,
+                                        data(node),
+                                        port(node),
+                                        entries,
+                                        named,
+                                        proxySettings(node) + clientPortSettings(node),
+                                        common,
+                                        more));
+    }
+
+    private String clientPortSettings(int node) {
+        return clientPorts.isEmpty()
+                ? ""
+                : "\nmurmur.ports { single = %d, http = %d }"
+                        .formatted(clientPorts.get(2 * node - 2), clientPorts.get(2 * node - 1));
     }
 
     private String proxySettings(int node) {

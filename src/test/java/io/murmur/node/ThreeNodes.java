@@ -659,6 +659,11 @@ final class ThreeNodes {
         }
 
         @Override
+        public boolean admits(Peer sender) {
+            return true;
+        }
+
+        @Override
         public void onFrameAccepted(NodeId sender) {
             // The tests decide which nodes are reachable.
         }

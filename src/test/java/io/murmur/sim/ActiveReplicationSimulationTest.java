@@ -359,6 +359,8 @@ class ActiveReplicationSimulationTest {
                     CONVERT_UNLINKED,
                     SPOOL_UNTIL_WHOLE,
                     SPOOL_ON_ALL_REPLICAS,
+                    REBUILD_FENCES_OLD_DATA,
+                    REBUILD_RENEWS_INCARNATION,
                     PURGE_ASKS_LINKED,
                     VOID_ASKS_LINKED,
                     VOTES_OF_SAME_LINKS,

@@ -49,19 +49,26 @@ final class LinkedClients {
         INCREMENT
     }
 
-    /// A write. It is certain if it was acknowledged, unless its region was lost before `WAIT` confirmed it.
+    /// A write. It is certain if it was acknowledged, unless its region was lost or rebuilt before `WAIT` confirmed it.
     private static final class Write {
         private final SimRegion region;
+        private final int rebuilds;
         private boolean isAcknowledged;
         private boolean isEverywhere;
         private String reply = "none";
 
         Write(SimRegion region) {
             this.region = region;
+            this.rebuilds = region.rebuilds();
+        }
+
+        /// Returns whether the write was made in `other`, and no rebuild has discarded it there.
+        boolean isIn(SimRegion other) {
+            return region.equals(other) && rebuilds == region.rebuilds();
         }
 
         boolean isCertain() {
-            return isAcknowledged && (isEverywhere || !region.isLost());
+            return isAcknowledged && (isEverywhere || (!region.isLost() && isIn(region)));
         }
 
         @Override
@@ -147,7 +154,7 @@ final class LinkedClients {
     }
 
     private void submit(SimRegion region, ClientOperation operation, Consumer<Outcome> whenDone) {
-        region.cluster().submit(random.nextInt(region.cluster().size()), operation, whenDone);
+        region.submit(random.nextInt(region.cluster().size()), operation, whenDone);
     }
 
     private void create(SimRegion region, SimRegion other) {
@@ -265,9 +272,8 @@ final class LinkedClients {
         if (region.cluster().shape().isPassive() || item.kind == Kind.INCREMENT || item.kind == Kind.EXPIRING) {
             return;
         }
-        boolean isRemoved =
-                item.changes.stream().anyMatch(write -> write.isAcknowledged && write.region.equals(region));
-        boolean isWritten = (item.creation.isAcknowledged && item.creation.region.equals(region))
+        boolean isRemoved = item.changes.stream().anyMatch(write -> write.isAcknowledged && write.isIn(region));
+        boolean isWritten = (item.creation.isAcknowledged && item.creation.isIn(region))
                 || (item.isOlderThanLinks && region.all().indexOf(region) == 1);
         read(item.key, region, object -> {
             if (object != null && (isRemoved || (isWritten && item.changes.isEmpty()))) {

@@ -137,12 +137,12 @@ final class LinkedCollections {
         var program =
                 new Program(commands, commands.size() > 1, Client.forDatabase(0), List.of(), Program.Origin.PLAIN);
         var id = new OperationId(1L << 20, OperationId.firstSequenceAt(world.wallMillis()) + ++operations);
-        region.cluster().submit(node, new ClientOperation.Execute(List.of(key), program.encode(), id), whenDone);
+        region.submit(node, new ClientOperation.Execute(List.of(key), program.encode(), id), whenDone);
     }
 
     /// Reads a key and checks its groups. `whenDone` gets the value of each group, or null if the read has failed.
     void read(SimRegion region, int node, Key key, Consumer<@Nullable Map<String, String>> whenDone) {
-        region.cluster().submit(node, SimContent.queryOf(key, 0), outcome -> {
+        region.submit(node, SimContent.queryOf(key, 0), outcome -> {
             StoredObject object = SimContent.objectOf(outcome);
             whenDone.accept(object == null ? null : groupsOf(object, key + " in " + region.name()));
         });

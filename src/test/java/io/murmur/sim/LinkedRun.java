@@ -89,6 +89,9 @@ final class LinkedRun {
         } else if (!shape.moves()) {
             after(FAULTS_MILLIS / 4, () -> whenSettled(this::resetRegionLater));
         }
+        if (seed % 6 == 3 || (seed % 3 == 2 && shape.moves())) {
+            during(() -> whenSettled(this::rebuildRegion));
+        }
         for (int fault = random.nextInt(3); fault > 0; fault--) {
             during(this::breakNode);
         }
@@ -201,7 +204,16 @@ final class LinkedRun {
         });
     }
 
-    /// Puts a region back to the snapshot of this moment. It goes on serving for a while, and is then given up.
+    /// Rebuilds a region that may still be linked, while its nodes keep running.
+    private void rebuildRegion() {
+        SimRegion region = any(regions);
+        note(region.name() + " is rebuilt");
+        region.lose();
+        kept().stream().filter(_ -> random.nextBoolean()).forEach(other -> after(500, () -> other.unlink(region)));
+        region.rebuild(any(kept()), random.nextLong(1_500 * World.MILLI));
+    }
+
+    /// Puts a region back to the snapshot of this moment. It serves for a while, and is then given up or rebuilt.
     private void resetRegionLater() {
         SimRegion region = any(regions);
         Runnable reset = region.snapshot();
@@ -210,6 +222,9 @@ final class LinkedRun {
             verdicts.add("links.resets", 1);
             region.lose();
             reset.run();
+            if (random.nextBoolean()) {
+                region.rebuild(any(kept()), random.nextLong(6_000 * World.MILLI));
+            }
             kept().forEach(other ->
                     world.after((2_000 + random.nextLong(8_000)) * World.MILLI, () -> other.unlink(region)));
         });
@@ -301,7 +316,9 @@ final class LinkedRun {
             collections.checkWithoutLinks(kept());
         }
         regions.forEach(SimRegion::heal);
-        kept().forEach(region -> region.cluster().endFaults());
+        regions.stream()
+                .filter(region -> !region.isLost() || region.awaitsRebuild())
+                .forEach(region -> region.cluster().endFaults());
         pass(2_500);
     }
 

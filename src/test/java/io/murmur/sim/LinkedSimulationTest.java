@@ -36,6 +36,8 @@ class LinkedSimulationTest {
             400L,
             "links.losses",
             20L,
+            "links.rebuilds",
+            15L,
             "links.PurgeBatch",
             2_000L,
             "links.DeltasSent",

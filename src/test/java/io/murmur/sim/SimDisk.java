@@ -48,6 +48,7 @@ final class SimDisk {
         private ModelDataDirectory dataDirectory = new ModelDataDirectory();
         private DataDirectoryStarts starts = DataDirectoryStarts.NONE;
         private long chain;
+        private long rebuildEpoch;
         private boolean clean;
 
         /// The local rows of large collections. Their keys name the collection, so all partitions share one map.
@@ -58,6 +59,7 @@ final class SimDisk {
             copy.dataDirectory = dataDirectory.copy();
             copy.starts = starts;
             copy.chain = chain;
+            copy.rebuildEpoch = rebuildEpoch;
             copy.clean = clean;
             copy.local.putAll(local);
             return copy;
@@ -279,6 +281,18 @@ final class SimDisk {
             inFlight.clear();
             durable = copy.copy();
         };
+    }
+
+    /// Empties the database for the rebuild of the region in this epoch.
+    void discardFor(long rebuildEpoch) {
+        inFlight.clear();
+        durable = new Content();
+        durable.rebuildEpoch = rebuildEpoch;
+    }
+
+    /// Returns the epoch of the last rebuild that this data directory has followed, or 0.
+    long rebuildEpoch() {
+        return durable.rebuildEpoch;
     }
 
     /// Replaces the database by the backup, or by an empty one.

@@ -7,8 +7,11 @@ import io.murmur.cluster.linked.LinkFault;
 import io.murmur.cluster.linked.LinkHealth;
 import io.murmur.cluster.linked.LinkRules;
 import io.murmur.cluster.linked.LinkView;
+import io.murmur.cluster.linked.RebuildFence;
 import io.murmur.cluster.linked.RegionHeartbeat;
 import io.murmur.cluster.ring.PartitionMap;
+import io.murmur.leaderless.operation.message.Envelope;
+import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -39,6 +42,7 @@ final class SimLinks {
 
     private LinkView view;
     private Links known = Links.NONE;
+    private RebuildFence fence;
     private boolean isBroken;
 
     SimLinks(SimRegion region, SimNode node, World world, Safeguards safeguards) {
@@ -48,20 +52,53 @@ final class SimLinks {
         this.random = world.stream();
         this.safeguards = safeguards;
         this.view = new LinkView(safeguards);
+        this.fence = new RebuildFence(safeguards);
     }
 
     /// Continues with what the last process has stored.
     void restart() {
         view = node.hasLostData() ? new LinkView(safeguards) : LinkView.decode(view.encode(), safeguards);
-        known = region.links();
+        known = region.linksOf(node.disk().rebuildEpoch());
+        fence = new RebuildFence(safeguards);
+        fence.require(known.origin().epoch());
+        region.noteProcess(node.introduction().boot(), known.origin().epoch());
+        if (hasOldData()) {
+            region.teach(node);
+        }
         relays.clear();
         update();
     }
 
     /// Lets the node learn the region's latest epoch.
     void learn() {
-        known = region.links();
-        update();
+        if (!hasOldData()) {
+            known = region.links();
+            update();
+        } else if (node.isAlive()) {
+            view = new LinkView(safeguards);
+            node.discardData(region.links().origin().epoch(), !region.links().isCopying());
+        }
+    }
+
+    /// Returns whether the node has not followed the region's last rebuild yet.
+    boolean hasOldData() {
+        return node.disk().rebuildEpoch() != region.links().origin().epoch();
+    }
+
+    /// A real node cannot learn of a plan without learning of an earlier rebuild.
+    void onEpoch(long epoch) {
+        if (hasOldData() && region.isAfterRebuild(epoch)) {
+            world.after(0, this::learn);
+        }
+    }
+
+    /// Returns whether the node takes in a message of another member.
+    boolean admits(Envelope envelope) {
+        Peer sender = envelope.sender();
+        if (envelope.message() instanceof SimPeers.Heartbeat) {
+            fence.record(sender.node(), sender.incarnation(), region.rebuildEpochOf(sender.boot()));
+        }
+        return fence.admits(sender.node(), sender.incarnation());
     }
 
     Greeting greeting() {
@@ -69,7 +106,15 @@ final class SimLinks {
         List<NodeId> lost = region.cluster().shared().ids().stream()
                 .filter(node.known()::isLost)
                 .toList();
-        return new Greeting(region.id(), 0, Feature.ownLevel(), map, node.describeMembers(), lost, known, List.of())
+        return new Greeting(
+                        region.idWith(known),
+                        0,
+                        Feature.ownLevel(),
+                        map,
+                        node.describeMembers(),
+                        lost,
+                        known,
+                        List.of())
                 .withGoneBack(view.hasGoneBack());
     }
 
@@ -80,7 +125,8 @@ final class SimLinks {
     /// Returns the state of the link to a region, or null if this node does not know of that link.
     @Nullable
     LinkHealth healthOf(SimRegion other) {
-        return known.includes(other.id()) ? view.healthOf(other.id()) : null;
+        Links.Link link = known.named(other.name());
+        return link == null ? null : view.healthOf(link.cluster());
     }
 
     /// Sets whether this node's connections fail, as with a wrong password. It still accepts connections.
@@ -96,13 +142,16 @@ final class SimLinks {
 
     void poll() {
         for (SimRegion other : region.all()) {
-            Links.Link link = known.to(other.id());
+            Links.Link link = known.named(other.name());
             SimNode relay = link == null ? null : relayOf(other);
             if (link != null && relay == null) {
-                view.onFailure(other.id(), LinkFault.Cause.NETWORK, "no connection");
-            } else if (relay != null) {
-                view.onGreeting(
-                        link, greeting(), Objects.requireNonNull(relay.links()).greeting());
+                view.onFailure(link.cluster(), LinkFault.Cause.NETWORK, "no connection");
+            } else if (link != null && relay != null) {
+                Greeting peer = Objects.requireNonNull(relay.links()).greeting();
+                view.onGreeting(link, greeting(), peer);
+                if (known.equals(region.links()) && rules().isSuccessor(link, peer)) {
+                    region.decide(rules().replace(link.name(), link.address(), peer));
+                }
             }
         }
         update();
@@ -191,6 +240,8 @@ final class SimLinks {
     }
 
     void onCopied() {
-        region.decide(region.links().withCopying(false));
+        if (!hasOldData()) {
+            region.decide(region.links().withCopying(false));
+        }
     }
 }

@@ -212,6 +212,9 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         namespaces = cluster.namespacesIn(formed);
         members = formed.nodes();
         others.follow(formed);
+        if (links != null) {
+            links.onEpoch(formed.epoch());
+        }
     }
 
     @Override
@@ -406,7 +409,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
     }
 
     private void accept(Envelope envelope, int waitsMillis) {
-        if (!members.contains(envelope.sender().node())) {
+        if (!members.contains(envelope.sender().node()) || (links != null && !links.admits(envelope))) {
             return;
         }
         if (envelope.message() instanceof SimPeers.Heartbeat heartbeat) {
@@ -677,6 +680,19 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
             disk.forgetStarts();
             self = new Peer(self.node(), random.nextLong(), self.boot());
         }
+    }
+
+    /// Restarts without data, because the region was rebuilt in this epoch.
+    void discardData(long rebuildEpoch, boolean countsAsLoss) {
+        stop(true);
+        disk.discardFor(rebuildEpoch);
+        isOldCopy = false;
+        lostData |= countsAsLoss;
+        noteAbilities();
+        if (cluster.safeguards().has(Safeguard.REBUILD_RENEWS_INCARNATION)) {
+            self = new Peer(self.node(), random.nextLong(), self.boot());
+        }
+        start();
     }
 
     /// Replaces the data directory and the identity file by older copies.

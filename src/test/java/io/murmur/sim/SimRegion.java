@@ -3,16 +3,24 @@ package io.murmur.sim;
 import io.murmur.cluster.bootstrap.durable.Links;
 import io.murmur.cluster.linked.Content;
 import io.murmur.cluster.linked.Probe;
+import io.murmur.cluster.linked.RebuildRules;
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.cluster.ring.ClusterId;
+import io.murmur.leaderless.operation.message.ClientOperation;
+import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.machine.Key;
 import io.murmur.machine.Safeguards;
 import io.murmur.transport.wire.message.Relayed;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -33,8 +41,17 @@ final class SimRegion {
     private final long delayNanos;
     private final Set<SimRegion> cutOff = new LinkedHashSet<>();
     private final ScriptedCluster cluster;
+
+    /// The links before each rebuild. The number of rebuilds so far stands for the epoch of the last one.
+    private final List<Links> formerLinks = new ArrayList<>();
+
+    /// The last rebuild that each process has followed, by boot number. Real heartbeats carry the epoch.
+    private final Map<Long, Long> rebuildEpochs = new TreeMap<>();
+
+    private long mapEpochAtRebuild;
     private Links links = Links.NONE;
     private boolean isLost;
+    private boolean awaitsRebuild;
     private @Nullable SimWan wan;
 
     /// Starts a region, and adds it to `all`.
@@ -59,8 +76,44 @@ final class SimRegion {
         all.add(this);
     }
 
+    /// Returns the id under which the other regions link this one.
     ClusterId id() {
-        return id;
+        return idWith(links);
+    }
+
+    ClusterId idWith(Links known) {
+        return known.idOf(id);
+    }
+
+    /// Returns how often this region was rebuilt.
+    int rebuilds() {
+        return formerLinks.size();
+    }
+
+    /// Returns the latest links that a node can know while it has followed only this rebuild.
+    Links linksOf(long rebuildEpoch) {
+        return rebuildEpoch == rebuilds() ? links : formerLinks.get((int) rebuildEpoch);
+    }
+
+    void noteProcess(long boot, long rebuildEpoch) {
+        rebuildEpochs.put(boot, rebuildEpoch);
+    }
+
+    long rebuildEpochOf(long boot) {
+        return rebuildEpochs.getOrDefault(boot, 0L);
+    }
+
+    boolean isAfterRebuild(long mapEpoch) {
+        return mapEpoch > mapEpochAtRebuild;
+    }
+
+    /// Submits an operation to a node. Clients stay away from one that is about to discard its data.
+    void submit(int node, ClientOperation operation, Consumer<Outcome> whenDone) {
+        if (Objects.requireNonNull(cluster.nodes().get(node).links()).hasOldData()) {
+            world.after(World.MILLI, () -> whenDone.accept(new Outcome.Failed(Failure.TOO_FEW_OWNERS)));
+        } else {
+            cluster.submit(node, operation, whenDone);
+        }
     }
 
     String name() {
@@ -142,11 +195,15 @@ final class SimRegion {
     void decide(Links next) {
         if (!next.equals(links)) {
             links = next;
-            cluster.nodes()
-                    .forEach(node -> world.after(
-                            random.nextLong(LEARNING_NANOS_MAX),
-                            () -> Objects.requireNonNull(node.links()).learn()));
+            cluster.nodes().forEach(this::teach);
         }
+    }
+
+    /// Lets a node learn the latest links soon. One that has missed a rebuild may take longer, as if it were cut off.
+    void teach(SimNode node) {
+        SimLinks end = Objects.requireNonNull(node.links());
+        boolean isLate = end.hasOldData() && random.nextInt(3) == 0;
+        world.after(random.nextLong(isLate ? 10 * LEARNING_NANOS_MAX : LEARNING_NANOS_MAX), end::learn);
     }
 
     /// Returns a running node that knows the latest links, or null if the node that was tried does not.
@@ -183,8 +240,66 @@ final class SimRegion {
         } catch (PlanRefused _) {
             // A region does not answer, or a third one has not been greeted yet.
         }
-        if (!links.includes(other.id) && !isLost && !other.isLost) {
+        if (!links.includes(other.id()) && !isLost && !other.isLost) {
             world.after(RETRY_NANOS, () -> link(other));
+        }
+    }
+
+    /// Runs `murmur rebuild-region`, and links this region again in those that have unlinked it. The operator tries
+    /// again until the command succeeds. From then on, the region no longer counts as lost.
+    void rebuild(SimRegion source, long delayNanos) {
+        awaitsRebuild = true;
+        world.after(delayNanos, () -> tryRebuild(source));
+    }
+
+    boolean awaitsRebuild() {
+        return awaitsRebuild;
+    }
+
+    private void tryRebuild(SimRegion source) {
+        SimLinks own = anyNode();
+        try {
+            if (own == null || !canRebuild()) {
+                throw new PlanRefused("this region is not ready");
+            }
+            RebuildRules.Plan plan = new RebuildRules(
+                            own.greeting(), address -> probe(address).greeting())
+                    .plan(source.name(), source.name(), false, new ClusterId(random.nextLong(), id.low()));
+            if (plan.discards()) {
+                begin(plan.links());
+            }
+        } catch (PlanRefused _) {
+            world.after(RETRY_NANOS, () -> tryRebuild(source));
+        }
+    }
+
+    /// Returns whether no plan runs, no running node lacks data, and a majority of each partition's replicas runs.
+    private boolean canRebuild() {
+        return !cluster.hasPlan()
+                && members().stream().noneMatch(node -> node.isAlive() && node.hasLostData())
+                && members().stream().filter(node -> !node.isAlive()).count() <= 1;
+    }
+
+    private void begin(Links next) {
+        formerLinks.add(links);
+        mapEpochAtRebuild = members().stream()
+                .mapToLong(node -> node.known().partitionMap().epoch())
+                .max()
+                .orElseThrow();
+        isLost = false;
+        awaitsRebuild = false;
+        cluster.shared().history().judged("links.rebuilds");
+        decide(next.withOrigin(
+                new Links.Origin(next.origin().source(), next.origin().id(), rebuilds())));
+        for (SimRegion other : all) {
+            if (!other.equals(this) && !other.isLost) {
+                if (!links.includes(other.id())) {
+                    link(other);
+                }
+                if (other.links.named(name()) == null) {
+                    other.link(this);
+                }
+            }
         }
     }
 
@@ -193,11 +308,14 @@ final class SimRegion {
         isLost = true;
     }
 
+    /// Unlinks a lost region, unless that has been rebuilt meanwhile.
     void unlink(SimRegion other) {
         SimLinks own = anyNode();
-        if (own != null
+        if (!other.isLost) {
+            return;
+        } else if (own != null
                 && own.rules().known().stream()
-                        .anyMatch(greeting -> greeting.cluster().equals(other.id))) {
+                        .anyMatch(greeting -> greeting.cluster().equals(other.id()))) {
             decide(own.rules().unlink(other.name()));
         } else {
             world.after(RETRY_NANOS, () -> unlink(other));
@@ -207,6 +325,9 @@ final class SimRegion {
     /// Returns whether this region is linked with all others that are not lost, and has its copy.
     boolean isSettled() {
         return !links.isCopying()
-                && all.stream().allMatch(other -> other.equals(this) || links.includes(other.id) != other.isLost);
+                && all.stream().noneMatch(SimRegion::awaitsRebuild)
+                && members().stream()
+                        .noneMatch(node -> Objects.requireNonNull(node.links()).hasOldData())
+                && all.stream().allMatch(other -> other.equals(this) || links.includes(other.id()) != other.isLost);
     }
 }

@@ -80,6 +80,9 @@ public final class FrameIntake {
         // A greeting is a frame for whichever node listens at this address, such as a heartbeat. Its sender is not
         // verified yet, so only other frames prove that a member is alive.
         if (!decoded.header().isGreeting()) {
+            if (!routes.membership().admits(decoded.header().sender())) {
+                return;
+            }
             // The sender of a background message does not watch this node, so it would not report a one-way failure.
             if (FramedMessage.hasTraffic(decoded.messages())) {
                 routes.membership().onFrameAccepted(sender);

@@ -1,5 +1,6 @@
 package io.murmur.actor.transport;
 
+import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.transport.wire.FrameHeader;
@@ -10,6 +11,9 @@ public interface MembershipMessages {
 
     /// Receives a message that is addressed to whichever node listens at this address.
     void onGreeting(FrameHeader header, Message message);
+
+    /// Returns whether the requests and replies of a process may be delivered.
+    boolean admits(Peer sender);
 
     /// Reports that a frame with requests or replies from another member was accepted.
     void onFrameAccepted(NodeId sender);

@@ -34,7 +34,7 @@ import picocli.CommandLine.ParseResult;
 /// Runs the actions of `murmur backup` and prints their results. An action reports failure by throwing an exception.
 ///
 /// @param command the command whose output streams are used
-record BackupActions(CommandLine command) {
+public record BackupActions(CommandLine command) {
 
     private static final double BYTES_PER_MIB = 1 << 20;
 
@@ -57,7 +57,7 @@ record BackupActions(CommandLine command) {
     ///
     /// @param requiresExisting whether to fail instead of starting a new target
     /// @param isTerminal whether the output is a terminal, on which the progress line can be redrawn
-    void create(
+    public void create(
             ReadOptions readOptions, ArchiveOpener opener, String target, boolean requiresExisting, boolean isTerminal)
             throws IOException, CommandFailed, InterruptedException {
         PrintWriter out = command.getOut();

@@ -34,7 +34,12 @@ public final class ReadOptions {
 
     /// @param environment the environment variables
     public ReadOptions(Map<String, String> environment) {
-        this.nodeOptions = new NodeAddressOptions(environment);
+        this(new NodeAddressOptions(environment));
+    }
+
+    /// Creates the default options for the cluster that another command has selected.
+    public ReadOptions(NodeAddressOptions nodeOptions) {
+        this.nodeOptions = nodeOptions;
     }
 
     /// Connects to the cluster.

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Decides whether a link may be made, and whether it may be used.
@@ -57,6 +58,10 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         String conflict = conflictWith(link.name(), peer);
         if (conflict != null) {
             return conflict;
+        } else if (back == null && own.links().isRebuilt() && own.links().isCopying()) {
+            return link.name()
+                    + " has not linked this rebuilt region yet. It does so by itself if one of its links leads"
+                    + " here. Otherwise run murmur plan link and murmur plan commit there";
         } else if (back == null) {
             return link.name()
                     + " has not linked this cluster yet; run murmur plan link and murmur plan commit there. If that is"
@@ -120,10 +125,13 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         } else if (existing != null && existing.equals(sameCluster)) {
             return links.with(
                     new Link(name, address, existing.cluster(), existing.ownRecovery(), existing.peerRecovery()));
+        } else if (existing != null && isSuccessor(existing, peer)) {
+            return replace(name, address, peer);
         } else if (existing != null) {
             throw new PlanRefused("the link " + name + " leads to the cluster " + existing.cluster()
                     + ", but another cluster answers at " + address
-                    + ". If the region was rebuilt, first run murmur plan unlink " + name);
+                    + ". If that replaces the region, run murmur rebuild-region there, or first run murmur plan unlink "
+                    + name);
         } else if (sameCluster != null) {
             throw new PlanRefused("the cluster at " + address + " is already linked as " + sameCluster.name());
         } else if (links.current().size() >= Links.COUNT_MAX) {
@@ -131,8 +139,13 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         }
         String bar = barOf(name, peer, content == Content.UNUSED, probe.content() == Content.UNUSED);
         String conflict = bar != null ? bar : differenceTo(name, peer);
+        Link replaced =
+                peer.links().isRebuilt() ? linksEndedBy(peer).findFirst().orElse(null) : null;
         if (conflict != null) {
             throw new PlanRefused(conflict);
+        } else if (replaced != null) {
+            throw new PlanRefused("the cluster at " + address + " was rebuilt in place of " + replaced.name()
+                    + "; link it under that name, or first run murmur plan unlink " + replaced.name());
         }
         Probe self = new Probe(own, content);
         boolean isOwnNew = isNew(self, peer, prober);
@@ -148,6 +161,46 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         return links.isCopying() || !isOwnNew || (isPeerNew && !awaitsData) || copiesFrom(peer, own)
                 ? linked
                 : linked.withCopying(true).withSource(canNameSource(own) ? peer.cluster() : ClusterId.NONE);
+    }
+
+    /// Returns whether `peer`, which answers at the address of `link`, was rebuilt to take the place of that link's
+    /// cluster. It must have linked this cluster, and have no other data than that of this group of regions.
+    public boolean isSuccessor(Link link, Greeting peer) {
+        return peer.links().isRebuilt()
+                && !isInGroupOf(own, peer.cluster())
+                && !peer.links().includes(link.cluster())
+                && peer.links().includes(own.cluster())
+                && (copiesFrom(peer, own) || shareRegion(peer))
+                && peer.hasMajority()
+                && linksEndedBy(peer).allMatch(link::equals)
+                && conflictWith(link.name(), peer) == null
+                && !hasGoneBack(own);
+    }
+
+    /// Returns whether a region knows that it may hold values which the others have deleted.
+    static boolean hasGoneBack(Greeting region) {
+        return region.hasGoneBack()
+                || region.links().current().stream().anyMatch(link -> link.ownRecovery() != region.recovery());
+    }
+
+    private Stream<Link> linksEndedBy(Greeting peer) {
+        return own.links().current().stream()
+                .filter(link -> peer.links().ended().contains(link.cluster()));
+    }
+
+    /// Returns the links in which the [successor][#isSuccessor] has taken the place of the named cluster.
+    public Links replace(String name, String address, Greeting successor) {
+        Links unlinked = unlink(name).withCopying(own.links().isCopying());
+        return new LinkRules(own.withLinks(unlinked), known, safeguards).with(name, address, successor);
+    }
+
+    /// Returns the members of this cluster and of the linked ones. None of them is lost, even if another region still
+    /// lists it so. A rebuilt region keeps the ids of its nodes.
+    List<NodeId> livingNodes() {
+        return Stream.concat(Stream.of(own), known.stream())
+                .flatMap(region -> region.nodes().stream())
+                .map(Greeting.Node::id)
+                .toList();
     }
 
     private Links with(String name, String address, Greeting peer) {

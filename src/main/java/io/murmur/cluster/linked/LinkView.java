@@ -184,10 +184,13 @@ public final class LinkView {
         inputs.add(cutOff);
         if (!inputs.equals(lastInputs)) {
             lastInputs = inputs;
+            List<NodeId> living = rules(own).livingNodes();
             state = new LinkedClusters(
                     own.cluster(),
-                    own.links().current().stream().map(this::stateOf).toList(),
-                    new TreeSet<>(own.links().lost()),
+                    own.links().current().stream()
+                            .map(link -> stateOf(link, living))
+                            .toList(),
+                    new TreeSet<>(own.links().withoutLost(living).lost()),
                     own.links().isCopying(),
                     cutOff,
                     own.links().origin().source());
@@ -249,13 +252,15 @@ public final class LinkView {
         return members;
     }
 
-    private LinkedCluster stateOf(Link link) {
+    private LinkedCluster stateOf(Link link, List<NodeId> living) {
         Heard last = of(link.cluster());
         Greeting peer = last.greeting;
         LinkHealth health = Objects.requireNonNull(last.health);
         return new LinkedCluster(
                 link.cluster(),
-                peer == null ? null : peer.stateOf(membersOf(health)),
+                peer == null
+                        ? null
+                        : peer.withLinks(peer.links().withoutLost(living)).stateOf(membersOf(health)),
                 peer == null || peer.links().isCopying(),
                 last.downSinceMillis,
                 peer == null ? 0 : peer.level(),

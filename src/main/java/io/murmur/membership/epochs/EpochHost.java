@@ -98,6 +98,9 @@ public final class EpochHost implements EpochActor.Host {
         /// Returns the partitions that hold all keys of a namespace.
         Set<Integer> largePartitions();
 
+        /// Returns whether the node restarts instead of applying an epoch that has already been stored on disk.
+        boolean restartsFor(FormedCluster formed) throws IOException;
+
         /// Applies an epoch that has already been stored on disk.
         void applyEpoch(FormedCluster formed) throws IOException, BadSettings;
     }
@@ -148,7 +151,10 @@ public final class EpochHost implements EpochActor.Host {
         try {
             byte[] stored = file.read();
             if (stored != null) {
-                return EpochFormat.decodePromise(stored);
+                return renamed(
+                        EpochFormat.decodePromise(stored),
+                        data.consensusIncarnation(),
+                        data.identity().incarnation());
             }
         } catch (DurableFile.CorruptFile | MalformedBytes corrupt) {
             LOG.warn(
@@ -158,8 +164,17 @@ public final class EpochHost implements EpochActor.Host {
             incarnation = 0;
         }
         Promise emptyPromise = Promise.none(incarnation);
-        file.write(EpochFormat.encode(emptyPromise));
+        file.write(encode(emptyPromise));
         return emptyPromise;
+    }
+
+    /// The file names the incarnation for consensus, so that a promise outlives `murmur rebuild-region`.
+    private byte[] encode(Promise promise) {
+        return EpochFormat.encode(renamed(promise, data.identity().incarnation(), data.consensusIncarnation()));
+    }
+
+    private static Promise renamed(Promise promise, long from, long to) {
+        return promise.incarnation() == from ? new Promise(to, promise.epoch(), promise.acceptor()) : promise;
     }
 
     /// Starts the actor that takes part in deciding epochs.
@@ -394,6 +409,10 @@ public final class EpochHost implements EpochActor.Host {
         return member.isReachable(node);
     }
 
+    boolean isServing(NodeId node) {
+        return member.isServing(node);
+    }
+
     /// Returns whether a process runs under the name of a member. This includes an empty node that has yet to take
     /// that member's place.
     public boolean isRunning(FormedCluster.Member candidate) {
@@ -404,7 +423,7 @@ public final class EpochHost implements EpochActor.Host {
     @Override
     public void store(Promise promise) {
         try {
-            data.file(PROMISE_FILE).write(EpochFormat.encode(promise));
+            data.file(PROMISE_FILE).write(encode(promise));
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);
         }
@@ -418,6 +437,9 @@ public final class EpochHost implements EpochActor.Host {
             new BootstrapFile(data.file(BootstrapFile.NAME))
                     .write(new BootstrapRecord(
                             settings.place().name(), data.identity().node(), new BootstrapPhase.Member(next)));
+            if (member.restartsFor(next)) {
+                return;
+            }
             member.applyEpoch(next);
         } catch (IOException failed) {
             throw new UncheckedIOException(failed);

@@ -6,6 +6,7 @@ import io.murmur.bytes.MalformedBytes;
 import io.murmur.cluster.bootstrap.durable.FormedCluster;
 import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.features.LevelAnnouncement;
+import io.murmur.cluster.linked.RebuildFence;
 import io.murmur.cluster.membership.MemberView;
 import io.murmur.cluster.membership.MembershipView;
 import io.murmur.cluster.ring.ClusterId;
@@ -15,6 +16,7 @@ import io.murmur.consensus.steward.EpochFormat;
 import io.murmur.consensus.steward.EpochMessage;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.NodeId;
+import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import io.murmur.membership.peers.AddressBook;
 import io.murmur.membership.peers.FrameGreeter;
@@ -47,6 +49,7 @@ public final class EpochMessenger {
     private final JoinRequests ownRequests;
     private final Map<NodeId, Long> storedBytes = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> heartbeatCounts = new ConcurrentHashMap<>();
+    private final RebuildFence fence = new RebuildFence(Safeguards.ALL);
     private volatile Consumer<FormedCluster> admissionListener = _ -> {};
     private volatile @Nullable ActorRef<EpochActor.Command> actor;
     private volatile @Nullable MembershipView members;
@@ -71,6 +74,11 @@ public final class EpochMessenger {
         this.sender = sender;
         this.recoveries = recoveries;
         this.ownRequests = new JoinRequests(settings.place().address(), settings.cluster());
+    }
+
+    /// Returns the fence that this class feeds with the epochs that the other nodes report.
+    public RebuildFence fence() {
+        return fence;
     }
 
     /// Registers `listener` for the epochs that this node receives before it is a member.
@@ -159,6 +167,9 @@ public final class EpochMessenger {
         if (message instanceof EpochMessage.Known known && isFromOtherCluster(header, known)) {
             ownRequests.addCaller(known.address());
             foreignContactListener.accept(header.cluster(), known.address());
+        } else if (message instanceof EpochMessage.Known known
+                && header.cluster().equals(identity.cluster())) {
+            fence.record(header.sender().node(), header.sender().incarnation(), known.epoch());
         }
         ActorRef<EpochActor.Command> epochActor = actor;
         if (epochActor == null) {

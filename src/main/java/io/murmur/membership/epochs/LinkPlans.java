@@ -89,7 +89,7 @@ public final class LinkPlans {
     }
 
     /// A fallback node may hold a deleted value, and the other regions do not ask it before they purge.
-    private static void requireNoSloppyQuorums(FormedCluster epoch) {
+    static void requireNoSloppyQuorums(FormedCluster epoch) {
         if (!epoch.links().current().isEmpty()
                 && ClusterRules.namespacesOf(Objects.requireNonNullElse(epoch.nextRules(), epoch.rules()))
                         .hasSloppyNamespace()) {
@@ -117,8 +117,8 @@ public final class LinkPlans {
         List<String> notes = new ArrayList<>();
         for (Planning.Change change : linkChangesOf(formed.planning().draft())) {
             if (change.kind() == Planning.Kind.UNLINK) {
-                notes.add("An unlinked cluster never returns. Writes of " + change.name()
-                        + " that have not arrived are lost here, and that region must be rebuilt from an empty cluster."
+                notes.add("An unlinked cluster never returns with its data. Writes of " + change.name()
+                        + " that have not arrived are lost here, and that region needs murmur rebuild-region."
                         + (formed.links().isCopying() ? " This region has not copied all data yet." : ""));
             } else if (formed.links().named(change.name()) == null) {
                 notes.add(LinkRules.describeLocalData(ClusterRules.namespacesOf(formed.rules())));

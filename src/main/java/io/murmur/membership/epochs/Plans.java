@@ -17,6 +17,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.resp.FeedNames;
 import io.murmur.server.http.PlanService;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.RebuildDocument;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -41,6 +42,7 @@ public final class Plans implements PlanService {
 
     private final EpochHost host;
     private final LinkPlans links;
+    private final RegionRebuilds rebuilds;
     private final PrefixSearch search;
     private final ByteRate rate;
     private final Capacities capacities;
@@ -51,6 +53,7 @@ public final class Plans implements PlanService {
     public Plans(
             EpochHost host,
             LinkPlans links,
+            RegionRebuilds rebuilds,
             PrefixSearch search,
             ByteRate rate,
             Capacities capacities,
@@ -59,6 +62,7 @@ public final class Plans implements PlanService {
         this.spareDiskBytes = spareDiskBytes;
         this.host = host;
         this.links = links;
+        this.rebuilds = rebuilds;
         this.search = search;
         this.rate = rate;
     }
@@ -83,6 +87,12 @@ public final class Plans implements PlanService {
         return CompletableFuture.supplyAsync(() -> proposalOf(action, arguments), Thread::startVirtualThread)
                 .thenCompose(host::propose)
                 .thenApplyAsync(_ -> currentPlan(), Thread::startVirtualThread);
+    }
+
+    @Override
+    public CompletionStage<RebuildDocument> rebuildRegion(List<String> arguments) {
+        return CompletableFuture.supplyAsync(() -> rebuilds.rebuild(arguments), Thread::startVirtualThread)
+                .thenCompose(Function.identity());
     }
 
     private BiFunction<FormedCluster, Viewpoint, FormedCluster> proposalOf(String action, List<String> arguments) {

@@ -17,6 +17,7 @@ import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.features.LevelSupported;
+import io.murmur.cluster.linked.RebuildFence;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Message;
@@ -57,6 +58,7 @@ public final class HeartbeatDispatcher implements MembershipMessages {
     private final ActorRef<BootstrapActor.Command> bootstrap;
     private final PeerAddresses peers;
     private final RecoveryState recoveries;
+    private final RebuildFence fence;
     private final BiConsumer<FrameHeader, EpochFrame> epochReceiver;
     private final Map<NodeId, Long> lastReportNanos = new ConcurrentHashMap<>();
     private final Map<NodeId, Long> lastSentNanos = new ConcurrentHashMap<>();
@@ -76,11 +78,13 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             ActorRef<BootstrapActor.Command> bootstrap,
             PeerAddresses peers,
             RecoveryState recoveries,
+            RebuildFence fence,
             BiConsumer<FrameHeader, EpochFrame> epochReceiver) {
         this.epochReceiver = epochReceiver;
         this.peers = peers;
         this.bootstrap = bootstrap;
         this.recoveries = recoveries;
+        this.fence = fence;
     }
 
     /// Starts to pass on the messages that only a member handles. Called once the node is a member of its cluster.
@@ -112,6 +116,8 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case LinkProbe probe when probes != null -> probes.receive(header.sender(), probe);
             case LinkReply(var probe) when probes != null -> probes.record(header.sender(), probe);
             case HeartbeatExtension _ -> {}
+            // The sender may still have the data that `murmur rebuild-region` has discarded. It soon learns of that.
+            case Heartbeat _ when !admits(header.sender()) -> {}
             case BootstrapMessage.Request request -> {
                 peers.addressReported(request.from().name(), request.replyTo());
                 bootstrap.tell(new BootstrapActor.Command.RequestReceived(request));
@@ -154,6 +160,11 @@ public final class HeartbeatDispatcher implements MembershipMessages {
             case LinkOffered(var port) -> links.ensureConnected(header.sender(), port, null);
             default -> LOG.debug("There is no handler for {} yet", message);
         }
+    }
+
+    @Override
+    public boolean admits(Peer sender) {
+        return fence.admits(sender.node(), sender.incarnation());
     }
 
     /// Logs that a node runs an outdated version. This node ignores its heartbeats, so its start is never confirmed

@@ -6,6 +6,8 @@
 /// - [io.murmur.membership.rejoin.Refill] keeps a replacement from being ready while it is filled.
 /// - [io.murmur.membership.rejoin.SelfRepairReport] provides the state of self-repair for the status, the log and the
 ///   metrics.
+///
+/// [io.murmur.membership.rejoin.RegionRenewal] discards the leaderless data of a node whose region is rebuilt.
 @NullMarked
 package io.murmur.membership.rejoin;
 

@@ -64,6 +64,15 @@ record LinkDialer(LinkLogin login) {
         }
     }
 
+    /// @throws PlanRefused if the cluster cannot be asked
+    Greeting greet(String url) {
+        try (RedisConnection connection = connect(url)) {
+            return greetingOf(connection);
+        } catch (IOException | MalformedBytes failed) {
+            throw refusalOf(url, failed);
+        }
+    }
+
     private static Greeting greetingOf(RedisConnection connection) throws IOException {
         return Greeting.decode(
                 Hello.of(connection.call("KV.LINK", "HELLO", "0")).greeting());

@@ -23,6 +23,7 @@ import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
+import io.murmur.membership.epochs.RegionRebuilds;
 import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.redis.link.LinkService;
 import io.murmur.server.redis.session.IncomingLink;
@@ -37,6 +38,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -44,7 +46,7 @@ import org.slf4j.LoggerFactory;
 
 /// Keeps this node's connections to the linked clusters, turns their greetings into the state that the protocols read,
 /// and routes the messages in both directions. Thread-safe.
-public final class LinkHost implements LinkService {
+public final class LinkHost implements LinkService, RegionRebuilds.Regions {
 
     private static final Logger LOG = LoggerFactory.getLogger(LinkHost.class);
     private static final double MILLIS_PER_SECOND = 1e3;
@@ -96,6 +98,7 @@ public final class LinkHost implements LinkService {
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Thread ticker;
     private boolean isOpen;
+    private volatile BiConsumer<Link, Greeting> otherClusterListener = (_, _) -> {};
     private LinkedClusters published = LinkedClusters.NONE;
 
     // The threads of the protocols and of clients must not wait for the lock of this object, which is held while the
@@ -231,6 +234,9 @@ public final class LinkHost implements LinkService {
     private final class Results implements LinkConnection.Listener {
         @Override
         public boolean onGreeting(LinkConnection source, Greeting greeting) {
+            if (!greeting.cluster().equals(source.link().cluster())) {
+                otherClusterListener.accept(source.link(), greeting);
+            }
             return record(source, () -> view.onGreeting(source.link(), node.greeting(), greeting));
         }
 
@@ -367,6 +373,26 @@ public final class LinkHost implements LinkService {
         return own.links();
     }
 
+    /// Registers `listener` for the greetings of other clusters than the linked ones at the links' addresses.
+    public void whenOtherClusterAnswers(BiConsumer<Link, Greeting> listener) {
+        otherClusterListener = listener;
+    }
+
+    @Override
+    public LinkRules rules() {
+        return rules(node.greeting().withGoneBack(hasGoneBack));
+    }
+
+    @Override
+    public Greeting greet(String address) {
+        return dialer.greet(address);
+    }
+
+    @Override
+    public String idOf(String clusterId) {
+        return node.cluster().linked().own().toString();
+    }
+
     private synchronized LinkRules rules(Greeting own) {
         return view.rules(own);
     }
@@ -382,6 +408,7 @@ public final class LinkHost implements LinkService {
         return names;
     }
 
+    @Override
     public synchronized List<LinkStatus> status() {
         List<LinkStatus> all = new ArrayList<>();
         for (LinkedCluster linked : published.all()) {

@@ -2,6 +2,7 @@ package io.murmur.server.http;
 
 import io.murmur.cluster.plan.PlanRefused;
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.RebuildDocument;
 import io.murmur.server.http.status.StatusJson;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -15,7 +16,7 @@ import org.apache.pekko.http.javadsl.model.Query;
 import org.jspecify.annotations.Nullable;
 
 /// Handles `/plan`. A GET request returns the members of the cluster and the planned changes. A POST request executes
-/// an action of `murmur plan`.
+/// an action of `murmur plan`, or `murmur rebuild-region`.
 ///
 /// A POST request must come from the node's own machine, unless `murmur.http.remote-plans` admits it. It must also
 /// contain the cluster id, which a web page in a browser on that machine does not know.
@@ -75,14 +76,16 @@ final class PlanPage {
         } else if (action.equals("token")) {
             return textResponse(200, service.joinToken());
         }
-        return service.execute(action, arguments)
-                .thenApply(PlanPage::planResponse)
-                .exceptionally(failure -> {
-                    if (failure.getCause() instanceof PlanRefused refused) {
-                        return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
-                    }
-                    throw new CompletionException(failure);
-                });
+        CompletionStage<HttpResponse> response = action.equals(RebuildDocument.ACTION)
+                ? service.rebuildRegion(arguments)
+                        .thenApply(rebuild -> HttpRoutes.jsonResponse(200, StatusJson.write(rebuild)))
+                : service.execute(action, arguments).thenApply(PlanPage::planResponse);
+        return response.exceptionally(failure -> {
+            if (failure.getCause() instanceof PlanRefused refused) {
+                return HttpRoutes.textResponse(409, "Not done: " + refused.getMessage() + ".");
+            }
+            throw new CompletionException(failure);
+        });
     }
 
     private static HttpResponse planResponse(PlanDocument plan) {

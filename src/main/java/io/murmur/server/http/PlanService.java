@@ -1,6 +1,7 @@
 package io.murmur.server.http;
 
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.RebuildDocument;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
@@ -20,4 +21,7 @@ public interface PlanService {
     ///
     /// @param arguments the arguments of the action
     CompletionStage<PlanDocument> execute(String action, List<String> arguments);
+
+    /// Checks or begins `murmur rebuild-region`. The result fails like that of [#execute].
+    CompletionStage<RebuildDocument> rebuildRegion(List<String> arguments);
 }

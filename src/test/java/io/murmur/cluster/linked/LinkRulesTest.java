@@ -152,10 +152,16 @@ final class LinkRulesTest {
     void damagedGreetingIsReportedAsMalformed() {
         byte[] intact = linked(EAST, WEST).encode();
         assertArrayEquals(intact, Greeting.decode(intact).encode());
-        // Without its last byte, it is a greeting of 0.7.
-        for (int length = 0; length < intact.length - 1; length++) {
+        // Without the last flag and the origin of the links, it is a greeting of 0.7.
+        int lengthIn07 = intact.length - 1 - (2 * ClusterId.BYTES + 1);
+        for (int length = 0; length < intact.length; length++) {
             byte[] cut = Arrays.copyOf(intact, length);
-            assertThrows(MalformedBytes.class, () -> Greeting.decode(cut));
+            if (length == lengthIn07) {
+                assertEquals(
+                        Greeting.decode(intact).links(), Greeting.decode(cut).links());
+            } else {
+                assertThrows(MalformedBytes.class, () -> Greeting.decode(cut));
+            }
         }
         Random random = new Random(1);
         for (int round = 0; round < 20_000; round++) {

@@ -21,12 +21,15 @@ final class Regions {
     private final Map<String, Greeting> greetings = new TreeMap<>();
     private final Map<String, Content> contents = new TreeMap<>();
 
+    private int nodes;
+    private int rebuilds;
+
     Regions add(String name, Content content) {
         return add(name, content, Feature.ownLevel());
     }
 
     Regions add(String name, Content content, int level) {
-        NodeId node = new NodeId(greetings.size() + 1);
+        NodeId node = new NodeId(++nodes);
         var member = new Greeting.Node("n1", node, new ClusterState.Member(5, node.bits(), true));
         PartitionMap map = TestCluster.map(1, List.of(node));
         set(
@@ -84,6 +87,45 @@ final class Regions {
                 own,
                 greeting(own).withLinks(rules(own).link(other, other, probe(own).content(), this::probe)));
         return this;
+    }
+
+    RebuildRules.Plan planRebuild(String own, String source) {
+        var rules = new RebuildRules(greeting(own), this::greeting);
+        boolean isUp = links(own).named(source) != null && isUp(own, source);
+        return rules.plan(source, source, isUp, new ClusterId(1, ++rebuilds));
+    }
+
+    Regions rebuild(String own, String source) {
+        Greeting old = greeting(own);
+        Links links = planRebuild(own, source).links();
+        set(
+                own,
+                new Greeting(
+                        links.idOf(old.cluster()),
+                        old.recovery(),
+                        old.level(),
+                        old.map(),
+                        old.nodes(),
+                        old.lost(),
+                        links,
+                        old.terms()));
+        return fill(own, Content.UNUSED);
+    }
+
+    /// Lets `own` replace its link if the successor answers there, and returns whether it does.
+    boolean replace(String own, String other) {
+        Links.Link link = Objects.requireNonNull(links(own).named(other));
+        Greeting peer = greeting(link.address());
+        boolean isSuccessor = rules(own).isSuccessor(link, peer);
+        if (isSuccessor) {
+            set(own, greeting(own).withLinks(rules(own).replace(other, link.address(), peer)));
+        }
+        return isSuccessor;
+    }
+
+    Regions endCopy(String name) {
+        set(name, greeting(name).withLinks(links(name).withCopying(false)));
+        return fill(name, Content.KEYS);
     }
 
     Regions unlink(String own, String other) {

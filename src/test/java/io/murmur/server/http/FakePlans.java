@@ -1,6 +1,7 @@
 package io.murmur.server.http;
 
 import io.murmur.server.http.status.PlanDocument;
+import io.murmur.server.http.status.RebuildDocument;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -40,6 +41,11 @@ public final class FakePlans implements PlanService {
     public synchronized void shows(PlanDocument... next) {
         plans.clear();
         plans.addAll(List.of(next));
+    }
+
+    @Override
+    public CompletionStage<RebuildDocument> rebuildRegion(List<String> arguments) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("these plans have no regions"));
     }
 
     /// Makes all further actions fail with `cause`.

@@ -88,6 +88,17 @@ public final class StatusJson {
         return read(json, RecoveryDocument.class);
     }
 
+    public static byte[] write(RebuildDocument rebuild) {
+        return toJson(rebuild);
+    }
+
+    /// Parses a [RebuildDocument].
+    ///
+    /// @throws IOException if the JSON is not such a document; the message says why
+    public static RebuildDocument readRebuild(byte[] json) throws IOException {
+        return read(json, RebuildDocument.class);
+    }
+
     public static byte[] write(PlanDocument plan) {
         return toJson(plan);
     }

@@ -70,14 +70,15 @@ public final class SessionCommands {
         }
         ClusterSnapshot snapshot = cluster.current().snapshot();
         byte[] token = tokenCount == 1 ? request.bytesAt(tokenIndex) : null;
+        String ownId = links.idOf(snapshot.clusterId());
         String issuer = links.linkedIds().stream()
                 .filter(id -> token != null && SessionToken.isOf(id, token))
                 .findFirst()
-                .orElse(snapshot.clusterId());
+                .orElse(ownId);
         CausalSession session = token == null
                 ? new CausalSession(snapshot.partitions())
                 : SessionToken.decode(issuer, snapshot.partitions(), token);
-        if (issuer.equals(snapshot.clusterId())) {
+        if (issuer.equals(ownId)) {
             start(call, session, isLocal, isSync || (isLocal && token != null && session.localIndexes() == null));
         } else {
             // The Raft groups of another region mean nothing here.
@@ -126,8 +127,8 @@ public final class SessionCommands {
         call.answer(
                 session == null
                         ? Reply.error("this connection has no session: begin one with KV.SESSION BEGIN")
-                        : Reply.bulk(
-                                SessionToken.encode(cluster.current().snapshot().clusterId(), session)));
+                        : Reply.bulk(SessionToken.encode(
+                                links.idOf(cluster.current().snapshot().clusterId()), session)));
     }
 
     private static void end(Call call) {

@@ -17,6 +17,9 @@ public interface LinkService {
     /// Returns the receiver for a new connection.
     IncomingLink openIncoming();
 
+    /// Returns the id under which other clusters link this one. It is `clusterId` until the region is rebuilt.
+    String idOf(String clusterId);
+
     /// Returns the ids of the linked clusters.
     List<String> linkedIds();
 

@@ -111,6 +111,19 @@ final class ClusterFormatTest {
     }
 
     @Test
+    void appendsTheOriginOfLinksOnlyIfThereIsOne() {
+        FormedCluster second = PlannedCluster.history().getFirst().nextWithFunctions(Value.of("x"));
+        Links links = Links.NONE.with(new Links.Link("e", "u", CLUSTER, 1, 2)).withCopying(true);
+        String asInRelease07 = "01" + "0165" + "0175" + CLUSTER + "01" + "02" + "00" + "00" + "01";
+        assertEndsWith("14" + "00" + "0178" + "01" + asInRelease07, second.withLinks(links));
+
+        ClusterId id = new ClusterId(1, 3);
+        assertEndsWith(
+                "34" + "00" + "0178" + "01" + asInRelease07 + CLUSTER + id + "02",
+                second.withLinks(links.withOrigin(new Links.Origin(CLUSTER, id, 2))));
+    }
+
+    @Test
     void appendsTheRecordOfSelfRepairOnlyWhileItSaysSomething() {
         FormedCluster first = PlannedCluster.history().getFirst();
         Viewpoint viewpoint = new Viewpoint(_ -> false, _ -> false, Map.of(), 0x55);
