@@ -172,6 +172,35 @@ final class RebuildRegionTest {
         }
     }
 
+    @Test
+    @Full
+    void recoveredRegionReturns(@TempDir Path folder) throws Exception {
+        try (OperatedNodes east = region(folder, "east", 1);
+                OperatedNodes west = region(folder, "west", 2)) {
+            awaitReply(east, 1, "OK", "SET", "old", "1");
+            link(east, "east", west, "west");
+            awaitReply(west, 1, "OK", "SET", "raft:local", "1");
+
+            west.stop(2);
+            west.wipe(2);
+            west.start(2);
+            west.awaitSaid(2, "blank");
+            await(
+                    "the loss is known",
+                    () -> west.recover(1, "--nodes n1").output().contains("add --accept-loss"));
+            var recovered = CompletableFuture.supplyAsync(
+                    () -> west.recover(1, "--nodes n1 --accept-loss"), Thread::startVirtualThread);
+            west.restartInPlaceOfLost(2);
+            recovered.get().assertIs(0, "");
+            west.awaitInTouch(1, 2);
+            awaitReply(west, 1, "OK", "SET", "late", "1");
+
+            rebuild(west, "--from east --accept-loss --json", 1, 2).assertIs(0, "discardedKeys");
+            assertEquals("[\"1\", nil]", west.ask(2, "MGET", "old", "late"));
+            awaitReply(west, 2, "\"1\"", "GET", "raft:local");
+        }
+    }
+
     private static void sessionMoves(OperatedNodes from, OperatedNodes to) throws Exception {
         try (RawClient origin = from.connect(1);
                 RawClient moved = to.connect(1)) {

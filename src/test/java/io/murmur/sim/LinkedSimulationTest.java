@@ -65,7 +65,13 @@ class LinkedSimulationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"PURGE_ASKS_LINKED, 3", "COPY_BEFORE_SERVING, 1", "SESSION_WAITS_FOR_LINK, 2", "CONVERT_UNLINKED, 1451"
+    @CsvSource({
+        "PURGE_ASKS_LINKED, 3",
+        "COPY_BEFORE_SERVING, 1",
+        "SESSION_WAITS_FOR_LINK, 2",
+        "REBUILD_FENCES_OLD_DATA, 8",
+        "REBUILD_RENEWS_INCARNATION, 8",
+        "CONVERT_UNLINKED, 1451"
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
