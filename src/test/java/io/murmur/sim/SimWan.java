@@ -31,7 +31,7 @@ final class SimWan {
             default -> 0;
         };
         busyUntilNanos = Math.max(busyUntilNanos, world.nanos())
-                + relayed.body().length() * 1_000 * World.MILLI / bytesPerSecond;
+                + relayed.body().length() * 1_000L * World.MILLI / bytesPerSecond;
         return busyUntilNanos - world.nanos() + delayNanos;
     }
 

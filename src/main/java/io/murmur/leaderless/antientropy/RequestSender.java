@@ -9,7 +9,6 @@ import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.Poll;
 import io.murmur.machine.dialogue.RetryPolicy;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /// Sends one request at a time, and retries it until a reply arrives or all attempts are used. The timeout doubles
@@ -21,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 public final class RequestSender {
 
     private static final int BACKOFF_FACTOR_MAX = 8;
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     /// How long a retry is postponed after a part of the reply has arrived. This includes the time to decode the
     /// reply.
@@ -81,7 +81,7 @@ public final class RequestSender {
 
     /// Returns how long to wait for a probe, or after its reply. The longer a reply has taken, the larger it may be.
     private long probeMillis(Now now) {
-        long waitedMillis = TimeUnit.NANOSECONDS.toMillis(now.nanos() - sentNanos);
+        long waitedMillis = (now.nanos() - sentNanos) / NANOS_PER_MILLI;
         return Math.clamp(waitedMillis / 2, retryPolicy.initialMillis(), retryPolicy.millisMax());
     }
 

@@ -32,7 +32,6 @@ import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +48,8 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
 
     /// The maximum number of `Fetch` tasks. Further announcements are ignored, and their senders resend them later.
     private static final int FETCHES_MAX = 256;
+
+    private static final long NANOS_PER_MILLI = 1_000_000;
 
     private static final class Link {
         private final Outbound outbound;
@@ -138,7 +139,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
     /// Returns the age of the oldest write of this node's partitions that a linked cluster may lack, or 0.
     public long behindMillis(ClusterId linked, Now now) {
         Link link = links.get(linked);
-        return link == null ? 0 : TimeUnit.NANOSECONDS.toMillis(link.outbound.behindNanos(now));
+        return link == null ? 0 : link.outbound.behindNanos(now) / NANOS_PER_MILLI;
     }
 
     /// Returns whether the first announcements or fetches since a start, a cut or a change of gateway are unfinished.

@@ -12,7 +12,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.function.IntPredicate;
 
 /// Tracks the partitions in which one peer lacks writes of this node, and announces them to it. The peer is another
@@ -24,7 +23,7 @@ public final class Announcements {
 
     /// The pause after an announcement, for each one that is pending. Without it, a few writes would reach
     /// `pendingMax` at once, and later writes would wait for a whole pull.
-    private static final long SPACING_MILLIS = 4;
+    private static final long SPACING_NANOS = 4_000_000;
 
     /// The pause of the partitions that the peer could not fetch.
     private static final long PAUSE_MILLIS = 250;
@@ -62,8 +61,7 @@ public final class Announcements {
     /// Sends the new announcements that are due.
     public void send(Now now, Outputs<?> out) {
         while (pending.size() < limits.pendingMax() && !unannounced.isEmpty()) {
-            boolean isEarly = !pending.isEmpty()
-                    && now.nanos() - announcedNanos < TimeUnit.MILLISECONDS.toNanos(SPACING_MILLIS * pending.size());
+            boolean isEarly = !pending.isEmpty() && now.nanos() - announcedNanos < SPACING_NANOS * pending.size();
             if (isEarly && unannounced.size() < limits.partitionsMax()) {
                 return;
             }
