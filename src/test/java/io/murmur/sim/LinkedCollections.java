@@ -41,7 +41,7 @@ final class LinkedCollections {
     private static final int SETTLING_STEPS = 150;
 
     /// The types of the keys, each with the commands that add and remove elements.
-    enum Type {
+    enum Commands {
         HASH("HSET", "HDEL"),
         SET("SADD", "SREM"),
         SORTED_SET("ZADD", "ZREM");
@@ -49,7 +49,7 @@ final class LinkedCollections {
         private final String addition;
         private final String removal;
 
-        Type(String addition, String removal) {
+        Commands(String addition, String removal) {
             this.addition = addition;
             this.removal = removal;
         }
@@ -109,7 +109,7 @@ final class LinkedCollections {
 
     /// May start a write or a read in `region`.
     void act(SimRegion region) {
-        Type type = Type.values()[random.nextInt(Type.values().length)];
+        Commands type = Commands.values()[random.nextInt(Commands.values().length)];
         String group = region.name() + "-" + random.nextInt(GROUPS_PER_REGION);
         int node = random.nextInt(region.cluster().size());
         switch (random.nextInt(40)) {
@@ -124,7 +124,7 @@ final class LinkedCollections {
 
     /// Gives the links of a region several pages to carry.
     private void writeAllGroups(SimRegion region) {
-        for (Type type : Type.values()) {
+        for (Commands type : Commands.values()) {
             List<Request> commands = IntStream.range(0, GROUPS_PER_REGION)
                     .mapToObj(group -> type.add(region.name() + "-" + group, operations))
                     .toList();
@@ -187,7 +187,7 @@ final class LinkedCollections {
                 if (step == 0) {
                     region.cluster().endFaults();
                 } else if (step == SETTLING_STEPS && !region.links().isCopying()) {
-                    Stream.of(Type.values()).forEach(type -> checkReadable(region, type.key(), READ_ATTEMPTS));
+                    Stream.of(Commands.values()).forEach(type -> checkReadable(region, type.key(), READ_ATTEMPTS));
                 }
             }
             world.runUntil(world.nanos() + STEP_MILLIS * World.MILLI);

@@ -71,7 +71,8 @@ class LinkedSimulationTest {
         "SESSION_WAITS_FOR_LINK, 2",
         "REBUILD_FENCES_OLD_DATA, 8",
         "REBUILD_RENEWS_INCARNATION, 8",
-        "CONVERT_UNLINKED, 1451"
+        "CONVERT_UNLINKED, 1451",
+        "SPOOL_UNTIL_WHOLE, 8"
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {

@@ -16,13 +16,12 @@ import io.murmur.machine.Key;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
 import io.murmur.resp.Request;
-import io.murmur.sim.LinkedCollections.Type;
+import io.murmur.sim.LinkedCollections.Commands;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
-import java.util.function.Function;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -36,42 +35,43 @@ class SpoolSimulationTest {
 
     private static final List<String> GROUPS = List.of("a", "b", "c", "d");
 
-    /// What east does to a key that has the groups a and b. Each inner list is one command or transaction.
+    /// What east does to a key that has the groups a and b.
     enum Change {
-        ADDITION(Type.HASH, type -> List.of(addAll(type))),
-        MEMBERS(Type.SET, type -> List.of(addAll(type))),
-        SCORES(Type.SORTED_SET, type -> List.of(addAll(type))),
-        REMOVAL(Type.HASH, type -> List.of(List.of(type.remove("a"), type.add("c", 2), type.remove("b")))),
-        REPLACEMENT(
-                Type.HASH,
-                type -> List.of(Stream.concat(Stream.of(type.delete()), addAll(type).stream())
-                        .toList())),
-        COUNTERS(
-                Type.HASH,
-                type -> List.of(GROUPS.stream()
-                        .flatMap(group -> LinkedCollections.namesOf(group).stream())
-                        .map(name -> Request.of("HINCRBY", type.key().toString(), name, "5"))
-                        .toList())),
-        BACKLOG(
-                Type.HASH,
-                type -> Stream.of(
-                                type.add("c", 2),
-                                type.add("a", 3),
-                                type.remove("b"),
-                                type.add("d", 4),
-                                type.add("c", 5))
-                        .map(List::of)
-                        .toList());
+        ADDITION(Commands.HASH),
+        MEMBERS(Commands.SET),
+        SCORES(Commands.SORTED_SET),
+        REMOVAL(Commands.HASH),
+        REPLACEMENT(Commands.HASH),
+        COUNTERS(Commands.HASH),
+        BACKLOG(Commands.HASH);
 
-        private final Type type;
-        private final Function<Type, List<List<Request>>> commands;
+        private final Commands type;
 
-        Change(Type type, Function<Type, List<List<Request>>> commands) {
+        Change(Commands type) {
             this.type = type;
-            this.commands = commands;
         }
 
-        private static List<Request> addAll(Type type) {
+        /// Each inner list is one command or transaction.
+        List<List<Request>> commands() {
+            return switch (this) {
+                case ADDITION, MEMBERS, SCORES -> List.of(addAll(type));
+                case REMOVAL -> List.of(List.of(type.remove("a"), type.add("c", 2), type.remove("b")));
+                case REPLACEMENT ->
+                    List.of(Stream.concat(Stream.of(type.delete()), addAll(type).stream())
+                            .toList());
+                case COUNTERS ->
+                    List.of(GROUPS.stream()
+                            .flatMap(group -> LinkedCollections.namesOf(group).stream())
+                            .map(name -> Request.of("HINCRBY", type.key().toString(), name, "5"))
+                            .toList());
+                case BACKLOG ->
+                    Stream.of(type.add("c", 2), type.add("a", 3), type.remove("b"), type.add("d", 4), type.add("c", 5))
+                            .map(List::of)
+                            .toList();
+            };
+        }
+
+        private static List<Request> addAll(Commands type) {
             return GROUPS.stream().map(group -> type.add(group, 2)).toList();
         }
     }
@@ -83,7 +83,7 @@ class SpoolSimulationTest {
         private final SimRegion west;
         private final LinkedCollections clients;
         private final List<String> violations = new ArrayList<>();
-        private final Type type;
+        private final Commands type;
 
         /// The contents of the key before the change, and after each of its commands.
         private final List<Map<String, String>> states = new ArrayList<>();
@@ -107,7 +107,7 @@ class SpoolSimulationTest {
             states.add(read(east, 0));
             awaitEverywhere(states.getFirst());
             cut();
-            for (List<Request> commands : change.commands.apply(type)) {
+            for (List<Request> commands : change.commands()) {
                 write(east, commands);
                 states.add(read(east, 0));
             }
@@ -207,7 +207,7 @@ class SpoolSimulationTest {
     @EnumSource
     void showsWholeCommandsDuringEveryCut(Change change) {
         for (boolean isPassive : List.of(false, true)) {
-            var regions = new Regions(change.ordinal(), change, isPassive, Safeguards.ALL);
+            var regions = new Regions(change.name().hashCode(), change, isPassive, Safeguards.ALL);
             int cuts = 0;
             while (!regions.read(regions.west, cuts % 3).equals(regions.states.getLast())) {
                 assertTrue(++cuts < 20, "the transfer makes no progress");

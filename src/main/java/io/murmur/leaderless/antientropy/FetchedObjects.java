@@ -269,6 +269,10 @@ final class FetchedObjects {
         return incompletePartitions.contains(partition);
     }
 
+    void markIncomplete(int partition) {
+        incompletePartitions.add(partition);
+    }
+
     boolean isDone() {
         return pendingRequests.isEmpty() && unsent.isEmpty() && postponed.isEmpty();
     }

@@ -13,7 +13,7 @@ import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
 import java.util.List;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// What a gateway remembers of the unfinished [Spool]s of one link. It outlasts a pull, so that a transfer continues
@@ -70,6 +70,11 @@ public final class LinkSpools {
 
     private final ClusterId source;
     private final TreeMap<Integer, TreeMap<Key, Open>> byPartition = new TreeMap<>();
+
+    /// The pull that has begun last, by partition. Only that one may use the partition's spools.
+    private final TreeMap<Integer, Long> pulls = new TreeMap<>();
+
+    private long lastPull;
     private long lastNumber;
 
     /// @param source the linked cluster
@@ -79,20 +84,26 @@ public final class LinkSpools {
 
     /// Returns the part of one pull from the linked cluster.
     public Spooler newSpooler(ClusterState cluster) {
-        return new Spooler(this, cluster);
+        return new Spooler(this, ++lastPull, cluster);
     }
 
     /// Returns the spools of a partition, which the caller may modify.
-    SortedMap<Key, Open> of(int partition) {
+    NavigableMap<Key, Open> of(int partition) {
         return byPartition.computeIfAbsent(partition, _ -> new TreeMap<>());
     }
 
     Open open(NodeId gateway, Now now) {
         lastNumber = Math.max(lastNumber + 1, now.wallMillis() << NUMBER_SHIFT);
-        return new Open(new Spool.Id(source, gateway, lastNumber));
+        return new Open(new Spool.Id(source.high(), source.low(), gateway, lastNumber));
     }
 
-    void forgetIdle(int partition, Now now) {
+    boolean isUsedBy(long pull, int partition) {
+        return pulls.getOrDefault(partition, 0L) == pull;
+    }
+
+    /// Gives the spools of a partition to a pull, except for those that have been idle for too long.
+    void handOver(long pull, int partition, Now now) {
+        pulls.put(partition, pull);
         of(partition).values().removeIf(spool -> now.wallMillis() - spool.changedMillis > IDLE_MILLIS_MAX);
     }
 }

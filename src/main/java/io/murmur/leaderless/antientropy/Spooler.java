@@ -15,10 +15,11 @@ import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Now;
 import io.murmur.machine.Outputs;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.SortedMap;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 
 /// Keeps the large collections that one pull fetches over a link in [Spool]s, until no announced row is missing. The
@@ -36,6 +37,7 @@ public final class Spooler {
     static final long LOST_AFTER_MILLIS = 10_000;
 
     private final LinkSpools spools;
+    private final long pull;
     private final ClusterState cluster;
 
     /// The heads and rows of the current page, by partition and key.
@@ -46,14 +48,15 @@ public final class Spooler {
 
     private final TreeMap<Integer, Integer> repeats = new TreeMap<>();
 
-    Spooler(LinkSpools spools, ClusterState cluster) {
+    Spooler(LinkSpools spools, long pull, ClusterState cluster) {
+        this.pull = pull;
         this.spools = spools;
         this.cluster = cluster;
     }
 
     /// Returns the events that earlier pulls have left in the spools of a partition.
     PartitionClock resume(int partition, Now now) {
-        spools.forgetIdle(partition, now);
+        spools.handOver(pull, partition, now);
         PartitionClock dots = new PartitionClock();
         spools.of(partition).values().forEach(spool -> dots.addAll(spool.dots));
         return dots;
@@ -62,13 +65,13 @@ public final class Spooler {
     /// Takes an object, or a head and its rows. Returns false if it belongs to no large collection.
     boolean takes(List<KeyedObject> group, FetchedObjects stores, Now now) {
         KeyedObject head = group.getFirst();
-        SortedMap<Key, LinkSpools.Open> open = spools.of(head.partition());
+        NavigableMap<Key, LinkSpools.Open> open = spools.of(head.partition());
         if (group.size() == 1 && !head.object().hasRows() && !open.containsKey(head.key())) {
             return false;
         }
 
         // After a refused page, this pull cannot make the collection whole.
-        if (!stores.refusedCollections().contains(head.key())) {
+        if (!stores.refusedCollections().contains(head.key()) && spools.isUsedBy(pull, head.partition())) {
             open.computeIfAbsent(head.key(), _ -> spools.open(cluster.self(), now))
                     .add(group);
             Map<Key, StoredObject> rows = new LinkedHashMap<>();
@@ -83,7 +86,7 @@ public final class Spooler {
     ///
     /// @param local the local replica's clock
     /// @param known that clock, and the events that the peer has looked up
-    /// @return whether no spool of the partition is left
+    /// @return false if the pull waits for further rows of the partition
     boolean store(
             SyncReply.Looked looked,
             ReplicaClock local,
@@ -92,9 +95,15 @@ public final class Spooler {
             Now now,
             Outputs<?> out) {
         int partition = looked.partition();
-        SortedMap<Key, LinkSpools.Open> open = spools.of(partition);
+        // A stalled pull has been overtaken, and cannot tell what has become of the events that it has spooled.
+        if (!spools.isUsedBy(pull, partition)) {
+            stores.markIncomplete(partition);
+            return true;
+        }
+
+        NavigableMap<Key, LinkSpools.Open> open = spools.of(partition);
         stores.refusedCollections().forEach(open::remove);
-        Map<Key, RowDelta> pages = arrived.getOrDefault(partition, Map.of());
+        Map<Key, RowDelta> pages = arrived.getOrDefault(partition, Collections.emptyMap());
         arrived.remove(partition);
         if (looked.complete()) {
             completed.put(partition, known);
@@ -108,7 +117,7 @@ public final class Spooler {
             LinkSpools.Open spool = open.get(key);
             boolean isWhole = spool != null && looked.complete() && isWhole(spool, local.clock(), gapless, now);
             if (spool != null && (isWhole || pages.containsKey(key))) {
-                RowDelta page = pages.getOrDefault(key, new RowDelta(StoredObject.ABSENT, Map.of()));
+                RowDelta page = pages.getOrDefault(key, new RowDelta(StoredObject.ABSENT, Collections.emptyMap()));
                 VersionVector reached = isWhole ? gapless.intersect(spool.context) : VersionVector.EMPTY;
                 var numbered =
                         new RowDelta(page.head(), page.rows(), List.of(), VersionVector.EMPTY, reached, !isWhole);

@@ -1,6 +1,7 @@
 package io.murmur.leaderless.replica;
 
 import io.murmur.cluster.features.Feature;
+import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
@@ -27,7 +28,7 @@ import org.jspecify.annotations.Nullable;
 final class SpoolStep {
 
     /// A batch takes no further page from spools once it has merged this many times `RowLimits.stepRows`.
-    private static final int STEPS_PER_BATCH = 2;
+    private static final long STEPS_PER_BATCH = 2;
 
     private final BatchDraft draft;
     private final LargeCollections collections;
@@ -146,7 +147,10 @@ final class SpoolStep {
 
     private boolean isUseless(Spool spool) {
         return (spool.state() != Spool.State.RECEIVING && !isOwn(spool.id()))
-                || !cluster.linked().ids().contains(spool.id().source())
+                || !cluster.linked()
+                        .ids()
+                        .contains(new ClusterId(
+                                spool.id().sourceHigh(), spool.id().sourceLow()))
                 || context.now().wallMillis() - spool.changedMillis() > Spool.IDLE_MILLIS_MAX;
     }
 

@@ -2,8 +2,8 @@ package io.murmur.leaderless.rows;
 
 import io.murmur.bytes.BytesReader;
 import io.murmur.bytes.BytesWriter;
-import io.murmur.cluster.ring.ClusterId;
 import io.murmur.machine.NodeId;
+import java.util.List;
 
 /// The pages of one large collection that have come over a link, and wait on a replica's disk until the last one is
 /// there too. Readers, repair and purging do not see them.
@@ -16,28 +16,32 @@ public record Spool(Id id, State state, int stored, int merged, long changedMill
     /// A spool that has not changed for this long is discarded, unless it has its last page.
     public static final long IDLE_MILLIS_MAX = 3_600_000;
 
-    /// @param source the linked cluster that sends the pages
+    /// The states in the order of their stored numbers.
+    private static final List<State> STATES =
+            List.of(State.RECEIVING, State.MERGING, State.STALLED, State.MERGED, State.FAILED);
+
+    /// Identifies a spool among those of its collection.
+    ///
+    /// @param sourceHigh the first half of the id of the linked cluster that sends the pages
     /// @param gateway the node that fetches them
     /// @param number distinguishes the spools of that node
-    public record Id(ClusterId source, NodeId gateway, long number) {
+    public record Id(long sourceHigh, long sourceLow, NodeId gateway, long number) {
 
         /// Returns whether the same node fetches both spools from the same cluster.
         public boolean hasSameRouteAs(Id other) {
-            return source.equals(other.source) && gateway.equals(other.gateway);
+            return sourceHigh == other.sourceHigh && sourceLow == other.sourceLow && gateway.equals(other.gateway);
         }
 
         public void writeTo(BytesWriter out) {
-            source.writeTo(out);
-            out.i64(gateway.bits()).i64(number);
+            out.i64(sourceHigh).i64(sourceLow).i64(gateway.bits()).i64(number);
         }
 
         public static Id readFrom(BytesReader in) {
-            return new Id(ClusterId.readFrom(in), new NodeId(in.i64()), in.i64());
+            return new Id(in.i64(), in.i64(), new NodeId(in.i64()), in.i64());
         }
     }
 
-    /// A spool on a gateway stays [#MERGED] or [#FAILED] until the pull has asked for that result. The order of the
-    /// constants is part of the format.
+    /// A spool on a gateway stays [#MERGED] or [#FAILED] until the pull has asked for that result.
     public enum State {
         RECEIVING,
         /// The last page has arrived.
@@ -59,13 +63,13 @@ public record Spool(Id id, State state, int stored, int merged, long changedMill
 
     void writeTo(BytesWriter out) {
         id.writeTo(out);
-        out.u8(state.ordinal()).varint(stored).varint(merged).i64(changedMillis);
+        out.u8(STATES.indexOf(state)).varint(stored).varint(merged).i64(changedMillis);
     }
 
     static Spool readFrom(BytesReader in) {
         return new Spool(
                 Id.readFrom(in),
-                State.values()[in.u8()],
+                STATES.get(in.u8()),
                 Math.toIntExact(in.varint()),
                 Math.toIntExact(in.varint()),
                 in.i64());

@@ -58,6 +58,7 @@ final class SpoolerTest {
     private Spooler spooler = spools.newSpooler(cluster);
     private long millis;
     private boolean refusesPages;
+    private boolean isOvertaken;
 
     private record Page(List<KeyedObject> objects, PartitionClock dots, boolean isComplete) {}
 
@@ -112,6 +113,9 @@ final class SpoolerTest {
             var clock = new ReplicaClock(0, 1, 0, 0, new PartitionClock());
             pull.onReply(SELF, new SyncReply.ClocksShown(correlation, List.of(clock)), now, out);
         } else if (message instanceof SyncRequest.SendMissing(var correlation, _, _)) {
+            if (isOvertaken) {
+                spools.newSpooler(cluster).resume(0, now);
+            }
             Page page = unsent.isEmpty() ? new Page(List.of(), dots(), true) : unsent.remove();
             var looked = new SyncReply.Looked(0, 0, page.dots(), page.isComplete(), false);
             pull.onReply(PEER, new SyncReply.MissingSent(correlation, page.objects(), List.of(looked)), now, out);
@@ -215,6 +219,17 @@ final class SpoolerTest {
                         .getFirst()
                         .clock());
         assertEquals(0, sent(ReplicaRequest.SpoolRows.class).getFirst().index());
+    }
+
+    @Test
+    void aPullThatAnotherHasOvertakenNeitherEndsNorAdoptsASpool() {
+        pull(pageWithGap());
+        isOvertaken = true;
+
+        assertEquals(List.of(), pull(new Page(List.of(head(), row(3)), dots(2, 3), true)));
+
+        assertEquals(List.of(), sent(ReplicaRequest.SpoolRows.class));
+        assertEquals(dots(), adopted());
     }
 
     @Test

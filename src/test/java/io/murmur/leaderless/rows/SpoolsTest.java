@@ -3,7 +3,6 @@ package io.murmur.leaderless.rows;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.murmur.cluster.ring.ClusterId;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -22,7 +21,7 @@ import org.junit.jupiter.api.Test;
 final class SpoolsTest {
 
     private static final Key OWNER = Key.of("k");
-    private static final Spool.Id ID = new Spool.Id(new ClusterId(1, 2), new NodeId(3), 4);
+    private static final Spool.Id ID = new Spool.Id(1, 2, new NodeId(3), 4);
 
     /// The list of spools and one page, which later releases must read.
     private static final List<String> GOLDEN = List.of(

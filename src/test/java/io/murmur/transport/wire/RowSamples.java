@@ -1,6 +1,5 @@
 package io.murmur.transport.wire;
 
-import io.murmur.cluster.ring.ClusterId;
 import io.murmur.encoding.KeyType;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
@@ -61,7 +60,7 @@ final class RowSamples {
         named.put(
                 "merge-rows",
                 new ReplicaRequest.MergeRows(routing, key, 2, delta.omitting(rows), ReplicaRequest.Merge.UNASKED));
-        var spool = new Spool.Id(new ClusterId(5, 6), WRITER.node(), 8);
+        var spool = new Spool.Id(5, 6, WRITER.node(), 8);
         named.put(
                 "spool-rows",
                 new ReplicaRequest.SpoolRows(routing, key, spool, 3, delta, ReplicaRequest.Merge.UNASKED));
