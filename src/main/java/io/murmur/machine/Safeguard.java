@@ -783,6 +783,8 @@ public enum Safeguard {
     SPOOL_UNTIL_WHOLE,
     /// A gateway passes these rows on to the other replicas at once. Protects: they stay readable without the gateway.
     SPOOL_ON_ALL_REPLICAS,
+    /// A region stores the source of a move only after its target. Protects: G1 across regions.
+    MOVE_WAITS_FOR_TARGET,
     /// A backup and a reader first wait for the effects of the open batch. Protects: a backup plus the feed is exact.
     APPEND_BEFORE_FEED_IS_READ,
     /// A transaction's entries have its time in all groups. Protects: a restore to any time has whole transactions.

@@ -369,6 +369,7 @@ class ActiveReplicationSimulationTest {
                     REFUSE_REGION_THAT_WENT_BACK,
                     LINK_MESSAGES_SHOW_PROGRESS,
                     GATEWAY_NEEDS_LINK,
+                    MOVE_WAITS_FOR_TARGET,
                     UNLINKED_NEVER_RETURNS,
                     COPY_BEFORE_SERVING,
                     SESSION_WAITS_FOR_LINK,

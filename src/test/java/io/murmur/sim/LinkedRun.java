@@ -44,6 +44,7 @@ final class LinkedRun {
     private final Verdicts verdicts = new Verdicts();
     private final LinkedClients clients;
     private final @Nullable LinkedCollections collections;
+    private final MovingClients movers;
     private final ScriptedCluster.Shape shape;
     private final int partitions;
     private final boolean evicts;
@@ -55,6 +56,7 @@ final class LinkedRun {
         this.world = new World(seed);
         this.random = world.stream();
         this.clients = new LinkedClients(world, safeguards, violations, verdicts);
+        this.movers = new MovingClients(world, seed, regions, violations, verdicts);
         this.partitions = 1 << random.nextInt(3);
         this.evicts = random.nextInt(4) == 0;
         this.shape = new ScriptedCluster.Shape(
@@ -85,7 +87,7 @@ final class LinkedRun {
         if (seed % 3 == 0) {
             during(this::addRegionWhenSettled);
         } else if (seed % 3 == 1) {
-            during(this::replaceRegion);
+            during(movesValues() ? this::loseRegionAfterCut : this::replaceRegion);
         } else if (!shape.moves()) {
             after(FAULTS_MILLIS / 4, () -> whenSettled(this::resetRegionLater));
         }
@@ -105,6 +107,7 @@ final class LinkedRun {
         // The nodes of a new region learn a little later that its copy is complete.
         pass(500);
         kept().forEach(clients::checkAll);
+        movers.finish();
         pass(3_000);
         if (violations.isEmpty() && kept().size() > 1) {
             checkHalfConnected();
@@ -190,17 +193,35 @@ final class LinkedRun {
     }
 
     private void replaceRegion() {
+        whenSettled(() -> replace(any(regions), random.nextBoolean()));
+    }
+
+    private void replace(SimRegion lost, boolean stopsNodes) {
+        note(lost.name() + " is lost");
+        verdicts.add("links.losses", 1);
+        lost.lose();
+        if (stopsNodes) {
+            IntStream.range(0, lost.cluster().size())
+                    .forEach(node -> lost.cluster().stop(node, false));
+        }
+        kept().forEach(region -> after(1_000, () -> region.unlink(lost)));
+        addRegionWhenSettled();
+    }
+
+    private boolean movesValues() {
+        return seed % 4 == 0;
+    }
+
+    /// Loses a region at some message of the catch-up after a cut.
+    private void loseRegionAfterCut() {
         whenSettled(() -> {
             SimRegion lost = any(regions);
-            note(lost.name() + " is lost");
-            verdicts.add("links.losses", 1);
-            lost.lose();
-            if (random.nextBoolean()) {
-                IntStream.range(0, lost.cluster().size())
-                        .forEach(node -> lost.cluster().stop(node, false));
-            }
-            kept().forEach(region -> after(1_000, () -> region.unlink(lost)));
-            addRegionWhenSettled();
+            regions.forEach(region -> region.cutTo(lost));
+            regions.forEach(lost::cutTo);
+            after(2_000, () -> {
+                regions.forEach(SimRegion::heal);
+                after(800, () -> whenSettled(() -> replace(lost, true)));
+            });
         });
     }
 
@@ -304,6 +325,9 @@ final class LinkedRun {
                 clients.act(any(open), any(open));
                 if (collections != null) {
                     collections.act(any(open));
+                }
+                if (movesValues()) {
+                    movers.act(open);
                 }
             }
             after(60, this::actRepeatedly);

@@ -53,6 +53,7 @@ class LinkedSimulationTest {
         Verdicts verdicts = new Verdicts();
         results.forEach(result -> verdicts.addAll(result.verdicts()));
         Map<String, Long> minimums = new TreeMap<>(MINIMUMS);
+        minimums.put("links.movedValues", 3_000L);
         minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
 
         assertEquals(
@@ -72,7 +73,8 @@ class LinkedSimulationTest {
         "REBUILD_FENCES_OLD_DATA, 8",
         "REBUILD_RENEWS_INCARNATION, 8",
         "CONVERT_UNLINKED, 1451",
-        "SPOOL_UNTIL_WHOLE, 8"
+        "SPOOL_UNTIL_WHOLE, 8",
+        "MOVE_WAITS_FOR_TARGET, 8"
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {

@@ -1,5 +1,6 @@
 package io.murmur.sim;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.namespace.Namespaces;
 import io.murmur.cluster.plan.Steps;
 import io.murmur.cluster.ring.ClusterId;
@@ -125,7 +126,8 @@ final class SimExchange implements Holdings {
         this.shell = shell;
         this.partitions = cluster.partitionMap().partitions();
         // Few simulated clients would outrun a catch-up, so every third process starts with a sweep.
-        var sweep = new SweepSettings(Math.floorMod(boot, 3), feature -> cluster.batchesPurges());
+        var sweep = new SweepSettings(
+                Math.floorMod(boot, 3), feature -> feature == Feature.HELD_MOVES || cluster.batchesPurges());
         ExchangeSettings settings = new ExchangeSettings(
                 500,
                 150,
@@ -309,6 +311,7 @@ final class SimExchange implements Holdings {
             case SyncMessage.Offered offered ->
                 link(new LinkInput.Offered(from, offered, Deltas.expand(offered.deltas(), this)));
             case SyncMessage.PullEnded ended -> link(new LinkInput.Confirmed(from, ended));
+            case SyncMessage.OfMoves moves -> link(new LinkInput.AboutMoves(from, moves));
             case SyncMessage.Pulled pulled -> pull(new PullInput.Confirmed(from, pulled));
             case SyncReply reply -> {
                 pull(new PullInput.Answered(from, reply));

@@ -183,6 +183,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             }
             case SyncMessage.Offered offered -> jobs.links().onOffered(from, offered);
             case SyncMessage.PullEnded ended -> jobs.links().onPullEnded(from, ended);
+            case SyncMessage.OfMoves moves -> jobs.links().onMoves(from, moves);
             case SyncMessage.Pulled pulled -> jobs.pulls().onPulled(from, pulled);
             case SyncReply reply -> {
                 jobs.exchanges().onSyncReply(from, reply);

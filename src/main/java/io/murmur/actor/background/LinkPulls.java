@@ -74,6 +74,10 @@ public final class LinkPulls {
         protocol.on(new LinkInput.Confirmed(from, ended));
     }
 
+    void onMoves(NodeId from, SyncMessage.OfMoves message) {
+        protocol.on(new LinkInput.AboutMoves(from, message));
+    }
+
     void onSyncReply(NodeId from, SyncReply reply) {
         if (!(reply instanceof SyncReply.DeltasSent deltas)) {
             protocol.on(new LinkInput.Answered(from, reply));

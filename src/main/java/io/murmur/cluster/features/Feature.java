@@ -168,6 +168,9 @@ public enum Feature {
     /// An announcement to a linked cluster can carry its first page.
     STANDING_FETCHES(20),
 
+    /// The gateways of a cluster tell each other whether the targets of moves have arrived over a link.
+    HELD_MOVES(20),
+
     /// The nodes of linked clusters exchange heartbeats, and their messages name the sending process.
     LINK_HEARTBEATS(20),
 

@@ -368,6 +368,11 @@ final class WriteDraft implements RowEdit.Draft {
             replica.hybridTime(hybridTime);
             replica.markSeen(operation);
         }
+        if (objectsBefore.size() > 1 && !context.batch().cluster().linked().isEmpty()) {
+            var moves = new ProgramMoves();
+            changedObjects.forEach((key, after) -> moves.onChanged(key, before(key), after));
+            moves.mark(replica.state().partition(), changedObjects, newDots);
+        }
         Set<Key> large = new TreeSet<>();
         // The rows are recorded in the order of their dots, so that the clock has few gaps on the way.
         for (Key key : newDots.keySet()) {

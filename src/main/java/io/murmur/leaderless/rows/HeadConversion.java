@@ -6,6 +6,7 @@ import io.murmur.leaderless.value.Element;
 import io.murmur.leaderless.value.ElementTotals;
 import io.murmur.leaderless.value.Expiry;
 import io.murmur.leaderless.value.FieldLifetime;
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.RowNote;
 import io.murmur.leaderless.value.RowSpan;
 import io.murmur.leaderless.value.RowStage;
@@ -95,7 +96,10 @@ public final class HeadConversion {
         }
         List<Sibling> marks = ConversionMark.allIn(head);
         boolean isUnfinished = !marks.isEmpty()
-                && (head.superseded().ofElements().entries().size() > headElements
+                && (head.superseded().ofElements().entries().stream()
+                                        .filter(entry -> !MoveMark.isMark(entry))
+                                        .count()
+                                > headElements
                         || marks.stream().map(ConversionMark::of).anyMatch(ConversionMark::hasCopies));
         return marks.stream().allMatch(mark -> mark.sinceMillis() < abandonedBeforeMillis)
                 && (isUnfinished || isOversized(head, headElements));

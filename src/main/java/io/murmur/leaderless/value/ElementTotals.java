@@ -30,6 +30,8 @@ import org.jspecify.annotations.Nullable;
 /// been removed. A writer removes its own entry once its count has ended, because no other writer could continue that
 /// count.
 ///
+/// The entries of sets are no totals. They record superseded spans ([RowSpan]) and moves ([MoveMark]).
+///
 /// @param entries the entries in canonical order
 public record ElementTotals(List<Entry> entries) {
 
@@ -172,6 +174,9 @@ public record ElementTotals(List<Entry> entries) {
             latest.merge(entry, entry, ElementTotals::later);
         }
         for (Entry entry : supersededIncrements) {
+            if (MoveMark.isMark(entry)) {
+                continue;
+            }
             Entry superseded = new Entry(entry.element, entry.event, entry.total, by, entry.fraction);
             latest.merge(superseded, superseded, ElementTotals::later);
         }
@@ -179,9 +184,11 @@ public record ElementTotals(List<Entry> entries) {
         List<Entry> remaining = new ArrayList<>(latest.values());
         remaining.removeIf(entry -> {
             Long since = countStarts.get(entry.element);
-            return entry.event.actor().equals(by.actor()) && (since == null || since > entry.event.counter());
+            return !MoveMark.isMark(entry)
+                    && entry.event.actor().equals(by.actor())
+                    && (since == null || since > entry.event.counter());
         });
-        return new ElementTotals(remaining);
+        return MoveMark.addTo(new ElementTotals(remaining), MoveMark.among(supersededIncrements), by);
     }
 
     /// Returns, for each element, the counter at which the writer's earliest count among `siblings` began.

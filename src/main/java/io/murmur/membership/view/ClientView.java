@@ -134,6 +134,11 @@ public final class ClientView implements ClusterView {
     }
 
     @Override
+    public boolean hasLinks() {
+        return !known.get().linked().isEmpty();
+    }
+
+    @Override
     public boolean hasStagedCopies() {
         return known.features().has(Feature.STAGED_COPIES);
     }

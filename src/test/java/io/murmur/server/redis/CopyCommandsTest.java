@@ -15,9 +15,15 @@ import io.murmur.encoding.rdb.StreamContent.StreamId;
 import io.murmur.leaderless.operation.message.AttemptCount;
 import io.murmur.leaderless.operation.message.ClientOperation;
 import io.murmur.leaderless.operation.message.Failure;
+import io.murmur.leaderless.operation.message.Outcome;
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.OperationId;
+import io.murmur.leaderless.value.StoredObject;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.version.Dot;
+import io.murmur.leaderless.version.PartitionClock;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.server.redis.fixture.MemoryOperations;
@@ -28,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -92,6 +99,32 @@ class CopyCommandsTest {
 
     private void fail(Failure with, Predicate<ClientOperation.Put> which) {
         store.fail(with, operation -> operation instanceof ClientOperation.Put put && which.test(put));
+    }
+
+    @Test
+    void renameMarksItsSourceOnlyInALinkedCluster() {
+        jedis.rename("text", "unlinked");
+        assertEquals(List.of(), MoveMark.newIn(objectOf(Key.of("text")), new PartitionClock()));
+        jedis.rename("unlinked", "text");
+
+        fixture.links(true);
+        for (String key : TYPES) {
+            jedis.rename(key, "new " + key);
+            jedis.set(key, "later");
+            Key target = Key.of("new " + key);
+            VersionVector written = objectOf(target).context();
+            var mark = new MoveMark(
+                    ServerFixture.PARTITIONS.of(target),
+                    target.hash(),
+                    new Dot(written.actorAt(0), written.counterAt(0)));
+            assertEquals(List.of(mark), MoveMark.newIn(objectOf(Key.of(key)), new PartitionClock()), key);
+        }
+    }
+
+    private StoredObject objectOf(Key key) {
+        var read = new CompletableFuture<Outcome>();
+        store.submit(new ClientOperation.Get(key, 0), 1_000, (outcome, _) -> read.complete(outcome));
+        return ((Outcome.Read) read.join()).object();
     }
 
     @Test

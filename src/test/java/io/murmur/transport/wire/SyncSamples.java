@@ -8,11 +8,13 @@ import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.message.TargetState;
 import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.merkle.Sketch;
 import io.murmur.leaderless.operation.message.Envelope;
 import io.murmur.leaderless.replica.event.Provenance;
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -118,6 +120,10 @@ final class SyncSamples {
                         List.of(3, 255), List.of(new ReplicaClock(255, 7, 0, 0, other)), (SyncReply.DeltasSent)
                                 Objects.requireNonNull(named.get("link-deltas-sent"))));
         named.put("link-pull-ended", new SyncMessage.PullEnded(CORRELATION, List.of(3, 255)));
+        var mark = new MoveMark(255, 0xD1, new Dot(new ActorId(new NodeId(0xA1), 0xA2), 300));
+        named.put("link-ask-targets", new SyncMessage.AskTargets(CORRELATION, List.of(mark)));
+        var held = new TargetState(TargetState.Arrival.MISSING, 1_500, true, List.of(mark));
+        named.put("link-targets-shown", new SyncMessage.TargetsShown(CORRELATION, List.of(TargetState.PENDING, held)));
         named.put(
                 "link-relayed",
                 new Relayed(new NodeId(0xC1), new Envelope.Peer(new NodeId(0xB1), 0xB2, 0xB3), Value.of("body")));

@@ -35,6 +35,9 @@ public sealed interface LinkInput {
     /// A node, which may be this node, has replied to a request. Deltas have been expanded.
     record Answered(NodeId from, SyncReply reply) implements LinkInput {}
 
+    /// A gateway of this cluster, which may be this node, asks or replies about the targets of moves.
+    record AboutMoves(NodeId from, SyncMessage.OfMoves message) implements LinkInput {}
+
     /// A replica of this node has stored or refused a fetched object.
     record Stored(ReplicaReply reply) implements LinkInput {}
 

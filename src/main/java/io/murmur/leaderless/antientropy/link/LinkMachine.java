@@ -13,9 +13,11 @@ import io.murmur.leaderless.antientropy.message.ReplicaClock;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
+import io.murmur.leaderless.antientropy.moves.MoveGate;
 import io.murmur.leaderless.antientropy.pull.Fetch;
 import io.murmur.leaderless.antientropy.pull.FetchQueue;
 import io.murmur.leaderless.antientropy.pull.Offer;
+import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.Budget;
 import io.murmur.machine.Message;
 import io.murmur.machine.NodeId;
@@ -86,6 +88,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
     private final Correlations correlations;
     private final BooleanSupplier hasCompleteData;
     private final Budget budget;
+    private final MoveGate moves;
     private final Map<ClusterId, Link> links = new LinkedHashMap<>();
     private final FetchQueue fetches = new FetchQueue(FETCHES_MAX, this::newContext);
     /// The partitions whose gateway this node is.
@@ -101,6 +104,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         this.correlations = dialogues.openPermanent();
         this.hasCompleteData = hasCompleteData;
         this.budget = new Budget(settings.pulls().rate());
+        this.moves = new MoveGate(settings.moves(), dialogues);
     }
 
     @Override
@@ -111,10 +115,62 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         follow(cluster, now);
         if (!hasCompleteData.getAsBoolean() && settings.pulls().safeguards().has(Safeguard.LINK_NEEDS_COMPLETE_DATA)) {
             fetches.removeIf(_ -> true);
+            moves.discardAll();
             return;
         }
+        Outputs<LinkNotice> guarded = moves.guard(out, cluster);
+        handle(throughGate(input, cluster, now, out), cluster, now, guarded);
+        moves.advance(new MoveOwner(cluster, now, guarded), cluster, now, out);
+    }
+
+    /// Passes an input to the [MoveGate], and returns it as the pulls must see it.
+    private LinkInput throughGate(LinkInput input, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
+        moves.follow(cluster);
+        if (input instanceof LinkInput.Stored(var reply)) {
+            moves.onStored(reply, now);
+        } else if (input instanceof LinkInput.AboutMoves(var from, var message)) {
+            moves.onMessage(from, message, cluster, now, out);
+        }
+        if (moves.takeDiscarded()) {
+            fetches.stream().forEach(Fetch::abandon);
+        }
+        return input instanceof LinkInput.Answered(var from, var reply)
+                ? new LinkInput.Answered(from, moves.onReply(from, reply, cluster, now))
+                : input;
+    }
+
+    private final class MoveOwner implements MoveGate.Owner {
+        private final ClusterState cluster;
+        private final Now now;
+        private final Outputs<LinkNotice> out;
+
+        MoveOwner(ClusterState cluster, Now now, Outputs<LinkNotice> out) {
+            this.cluster = cluster;
+            this.now = now;
+            this.out = out;
+        }
+
+        @Override
+        public void onStored(ReplicaReply reply) {
+            handle(new LinkInput.Stored(reply), cluster, now, out);
+        }
+
+        @Override
+        public void spread(List<Integer> partitions) {
+            out.publish(new LinkNotice.Arrived(partitions));
+        }
+
+        @Override
+        public void fetch(List<Integer> partitions) {
+            links.values()
+                    .forEach(link -> partitions.stream().filter(gateways::get).forEach(link.unfetched::add));
+        }
+    }
+
+    private void handle(LinkInput input, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
         var step = new FetchStep(cluster, now, out);
         switch (input) {
+            case LinkInput.AboutMoves _ -> {}
             case LinkInput.Changed(var partitions) -> onChanged(partitions, now);
             case LinkInput.Notified(var from, var unpushed) -> onNotified(from, unpushed, null, cluster);
             case LinkInput.Offered(var from, var offered, var page) -> onOffered(from, offered, page, cluster);

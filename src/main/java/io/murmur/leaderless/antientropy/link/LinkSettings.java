@@ -1,6 +1,7 @@
 package io.murmur.leaderless.antientropy.link;
 
 import io.murmur.leaderless.antientropy.ExchangeSettings;
+import io.murmur.leaderless.antientropy.moves.MoveSettings;
 
 /// The settings of the pulls between clusters.
 ///
@@ -18,6 +19,11 @@ public record LinkSettings(long resendMillis, long compareMillis, ExchangeSettin
     /// Returns how long the nodes of both clusters may take to connect after a cut.
     long settleMillis() {
         return 3 * resendMillis;
+    }
+
+    MoveSettings moves() {
+        return new MoveSettings(
+                resendMillis, MoveSettings.HELD_BYTES_MAX, pulls.sweep().features(), pulls.safeguards());
     }
 
     /// Derives the settings from those of anti-entropy.

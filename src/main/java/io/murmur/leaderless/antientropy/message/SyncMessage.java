@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy.message;
 
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.machine.Message;
 import java.util.List;
 
@@ -10,6 +11,7 @@ public sealed interface SyncMessage extends Message
                 SyncMessage.Offered,
                 SyncMessage.Pulled,
                 SyncMessage.PullEnded,
+                SyncMessage.OfMoves,
                 SyncRequest,
                 SyncReply {
 
@@ -47,6 +49,25 @@ public sealed interface SyncMessage extends Message
         @Override
         public long correlation() {
             return deltas.correlation();
+        }
+    }
+
+    /// The messages between the gateways of one cluster that hold back the sources of moves.
+    sealed interface OfMoves extends SyncMessage {}
+
+    /// Asks the gateway of the marks' partitions how far their targets have arrived from linked clusters.
+    record AskTargets(long correlation, List<MoveMark> marks) implements OfMoves {
+        public AskTargets {
+            marks = List.copyOf(marks);
+        }
+    }
+
+    /// The reply to [AskTargets].
+    ///
+    /// @param states the states of the first targets, in the order of the request
+    record TargetsShown(long correlation, List<TargetState> states) implements OfMoves {
+        public TargetsShown {
+            states = List.copyOf(states);
         }
     }
 

@@ -47,6 +47,9 @@ public interface ClusterView {
     /// Returns whether all members can hide a copy of a leaderless collection until its last page.
     boolean hasStagedCopies();
 
+    /// Returns whether the cluster is linked with another region.
+    boolean hasLinks();
+
     /// Returns whether all members can execute commands, transactions and scripts as the first replica of a
     /// leaderless key. Once true, it stays true.
     boolean hasLeaderlessCommands();

@@ -127,6 +127,9 @@ public enum MessageKind {
     PULL_ENDED(135, MEMBER, SyncMessage.PullEnded.class, SyncBodies::writePullEnded, SyncBodies::readPullEnded),
     OFFERED(150, MEMBER, SyncMessage.Offered.class, SyncBodies::writeOffered, SyncBodies::readOffered),
     RELAYED(136, MEMBER, Relayed.class, Relayed::writeTo, Relayed::readFrom),
+    ASK_TARGETS(155, MEMBER, SyncMessage.AskTargets.class, MoveBodies::writeAskTargets, MoveBodies::readAskTargets),
+    TARGETS_SHOWN(
+            156, MEMBER, SyncMessage.TargetsShown.class, MoveBodies::writeTargetsShown, MoveBodies::readTargetsShown),
     FORWARD(32, MEMBER, PeerMessage.Forward.class, PeerBodies::writeForward, PeerBodies::readForward),
     FORWARDED(33, MEMBER, PeerMessage.Forwarded.class, PeerBodies::writeForwarded, PeerBodies::readForwarded),
 

@@ -15,6 +15,7 @@ import io.murmur.leaderless.value.change.Lifetime;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.leaderless.value.type.collection.PutElements;
+import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Value;
 import io.murmur.resp.Replies;
@@ -28,6 +29,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /// Replaces the value of a leaderless key with a [KeyContent], in one write or with the last of several pages. If a
@@ -58,6 +60,7 @@ final class ContentWriter {
     private @Nullable CausalPast past;
 
     private Value progress = Value.EMPTY;
+    private VersionVector written = VersionVector.EMPTY;
 
     /// The reply if the next step fails, or null if nothing was written yet.
     private @Nullable Reply unfinishedReply;
@@ -104,10 +107,20 @@ final class ContentWriter {
                     if (reply instanceof Reply.Failure || reply.equals(Replies.ZERO)) {
                         call.answer(reply instanceof Reply.Failure ? reply : ifExists);
                     } else {
+                        onWritten(outcome);
                         progress = reply instanceof Reply.Bulk next ? Value.ofOwned(next.bytes()) : Value.EMPTY;
                         onDone.run();
                     }
                 });
+    }
+
+    private void onWritten(Outcome outcome) {
+        written = written.merge(Objects.requireNonNullElse(outcome.writtenContext(), VersionVector.EMPTY));
+    }
+
+    /// Returns the context of the key after the writes so far.
+    VersionVector written() {
+        return written;
     }
 
     /// Writes the whole content.
@@ -179,6 +192,7 @@ final class ContentWriter {
 
     private void onStepFinished(Mutation step, Outcome outcome, Runnable onDone) {
         if (outcome instanceof Outcome.Written) {
+            onWritten(outcome);
             unfinishedReply = step instanceof WriteContent ? EXPIRY_UNKNOWN : PARTLY_WRITTEN;
             submitNextStep(onDone);
         } else {

@@ -5,11 +5,13 @@ import io.murmur.leaderless.execution.KeyContent;
 import io.murmur.leaderless.operation.message.Failure;
 import io.murmur.leaderless.operation.message.Outcome;
 import io.murmur.leaderless.value.CausalPast;
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.ContentReader;
@@ -119,6 +121,15 @@ final class KeyCopy {
         call.answer(isStaged ? reason : PARTLY_COPIED);
     }
 
+    /// Returns the history that the delete of the source supersedes. It also tells linked regions to await the target.
+    private CausalPast deletedPast(ContentPage first) {
+        ClusterView cluster = dependencies.expiryOptions().cluster();
+        return cluster.hasLinks()
+                ? MoveMark.afterCopy(
+                        first.past(), cluster.current().partitions().of(target), target, writer.written())
+                : first.past();
+    }
+
     private void finish(ContentPage first) {
         Reply done = kind == Kind.RENAME ? Replies.OK : Reply.number(1);
         if (!deletesSource()) {
@@ -126,7 +137,7 @@ final class KeyCopy {
             return;
         }
         boolean _ = call.renewTimeout();
-        call.submit(dependencies.newWrite(source, new Mutation.Delete(), first.past()), outcome -> {
+        call.submit(dependencies.newWrite(source, new Mutation.Delete(), deletedPast(first)), outcome -> {
             if (!(outcome instanceof Outcome.Written) || first.identity() == 0) {
                 call.answer(outcome instanceof Outcome.Written ? done : OLD_KEY_MAY_REMAIN);
             } else {

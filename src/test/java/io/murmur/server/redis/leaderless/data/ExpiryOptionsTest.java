@@ -59,6 +59,11 @@ class ExpiryOptionsTest {
         }
 
         @Override
+        public boolean hasLinks() {
+            return false;
+        }
+
+        @Override
         public boolean hasStagedCopies() {
             return hasContentWrites() && hasLeaderlessCommands();
         }
