@@ -34,7 +34,8 @@ final class OpenSpools {
         if (request.index() == 0 && !request.page().hasMore()) {
             return page;
         }
-        var route = new Route(request.spool().source(), request.key());
+        var route = new Route(
+                new ClusterId(request.spool().sourceHigh(), request.spool().sourceLow()), request.key());
         Pages earlier = open.remove(route);
         Pages pages = earlier != null && earlier.spool.equals(request.spool()) ? earlier : new Pages(request.spool());
         pages.marks.addAll(page.marks());
