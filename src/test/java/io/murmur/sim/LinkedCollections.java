@@ -195,7 +195,8 @@ final class LinkedCollections {
     }
 
     private void checkReadable(SimRegion region, Key key, int attempts) {
-        read(region, random.nextInt(region.cluster().size()), key, groups -> {
+        List<SimNode> members = region.members();
+        read(region, region.cluster().nodes().indexOf(members.get(random.nextInt(members.size()))), key, groups -> {
             if (groups != null) {
                 verdicts.add("links.readsDuringCut", 1);
             } else if (attempts > 1) {
