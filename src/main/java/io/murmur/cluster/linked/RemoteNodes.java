@@ -47,8 +47,7 @@ final class RemoteNodes {
     /// @param hasGoneBack whether a member says that its region has lost writes
     record Admission(SortedMap<NodeId, RegionHeartbeat> admitted, List<Greeting.Node> refused, boolean hasGoneBack) {}
 
-    /// @param first when the first of this process's heartbeats has arrived
-    private record Arrival(RegionHeartbeat heartbeat, Now first, Now last) {}
+    private record Arrival(RegionHeartbeat heartbeat, Now last) {}
 
     private final Safeguards safeguards;
 
@@ -58,15 +57,16 @@ final class RemoteNodes {
     /// The processes that are not silent, by boot number.
     private final Map<Long, Arrival> arrivals = new LinkedHashMap<>();
 
+    /// Since when each process that waits for its admission has been serving, by boot number.
+    private final Map<Long, Now> waitingSince = new TreeMap<>();
+
     RemoteNodes(Safeguards safeguards) {
         this.safeguards = safeguards;
     }
 
     void onHeartbeat(RegionHeartbeat heartbeat, Now now) {
-        Arrival earlier = arrivals.get(heartbeat.sender().boot());
-        if (earlier != null || arrivals.size() < PROCESSES_MAX) {
-            arrivals.put(
-                    heartbeat.sender().boot(), new Arrival(heartbeat, earlier == null ? now : earlier.first(), now));
+        if (arrivals.size() < PROCESSES_MAX || arrivals.containsKey(heartbeat.sender().boot())) {
+            arrivals.put(heartbeat.sender().boot(), new Arrival(heartbeat, now));
         }
     }
 
@@ -90,6 +90,7 @@ final class RemoteNodes {
     /// Returns the latest heartbeats of all processes that are not silent, including those that are not admitted.
     List<RegionHeartbeat> heartbeats(Now now) {
         arrivals.values().removeIf(arrival -> now.hasReached(arrival.last().nanosAfterMillis(SILENCE_MILLIS)));
+        waitingSince.keySet().retainAll(arrivals.keySet());
         return arrivals.values().stream().map(Arrival::heartbeat).toList();
     }
 
@@ -112,7 +113,7 @@ final class RemoteNodes {
             Arrival arrival = arrivalOf(node);
             if (arrival == null) {
                 rememberSoleCopy(node, peer);
-            } else if (!isRolledBack(node) && !(awaitsOthers && mustWait(arrival, now))) {
+            } else if (!isRolledBack(node) && !mustWait(node, arrival.heartbeat(), awaitsOthers, now)) {
                 RegionHeartbeat heartbeat = arrival.heartbeat();
                 seen.put(node.id(), seenOf(node).updatedWith(heartbeat.sender(), heartbeat.progress()));
                 admitted.put(node.id(), heartbeat);
@@ -181,12 +182,18 @@ final class RemoteNodes {
                 && known.boot() != node.state().processId();
     }
 
-    /// A new process may have copied from an unchecked one, so it waits for that check. The wait is limited, because
-    /// the link of the other process may be broken.
-    private boolean mustWait(Arrival arrival, Now now) {
-        Introduction sender = arrival.heartbeat().sender();
-        return seen.getOrDefault(sender.node(), PeerProgress.NOTHING).boot() != sender.boot()
-                && !now.hasReached(arrival.first().nanosAfterMillis(SILENCE_MILLIS));
+    /// Returns whether a new process must wait for a check that this node cannot make yet. It may have copied from an
+    /// unchecked process. Or this node does not know its data directory, which other members may know and refuse. The
+    /// wait is limited, because that check may never come.
+    private boolean mustWait(Greeting.Node node, RegionHeartbeat heartbeat, boolean awaitsOthers, Now now) {
+        long boot = heartbeat.sender().boot();
+        boolean hasUnknownPast = seenOf(node).incarnation() != heartbeat.sender().incarnation()
+                && heartbeat.progress().starts().all().size() > 1;
+        if (seenOf(node).boot() == boot || !(awaitsOthers || hasUnknownPast)) {
+            return false;
+        }
+        return !node.state().isReachable()
+                || !now.hasReached(waitingSince.computeIfAbsent(boot, _ -> now).nanosAfterMillis(SILENCE_MILLIS));
     }
 
     void writeTo(BytesWriter out) {

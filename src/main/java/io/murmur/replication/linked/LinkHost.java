@@ -189,7 +189,7 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
             }
         }
         if (ticker == null && !links.isEmpty()) {
-            ticker = Thread.ofPlatform().daemon().name("murmur-links").start(this::tickUntilClosed);
+            ticker = Thread.ofPlatform().daemon().name("murmur-regions").start(this::tickUntilClosed);
         }
     }
 
@@ -242,7 +242,8 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
 
         @Override
         public @Nullable RegionHeartbeat heartbeat(LinkConnection source) {
-            return heartbeatFor(source.link().cluster());
+            LinkHealth link = health.get(source.link().cluster());
+            return link != null && link.usesHeartbeats() ? link.heartbeat(node.progress()) : null;
         }
 
         @Override
@@ -270,7 +271,7 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
 
     private @Nullable RegionHeartbeat heartbeatFor(ClusterId linked) {
         LinkHealth link = health.get(linked);
-        return link == null || !link.usesHeartbeats() ? null : link.heartbeat(node.progress());
+        return link == null ? null : link.heartbeat(node.progress());
     }
 
     private boolean usesHeartbeats(@Nullable LinkedCluster linked) {

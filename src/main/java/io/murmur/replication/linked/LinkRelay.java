@@ -56,13 +56,12 @@ final class LinkRelay implements IncomingLink {
     @Override
     public byte[] onHeartbeat(byte[] bytes) {
         RegionHeartbeat heartbeat = RegionHeartbeat.decode(bytes);
-        RegionHeartbeat own = ownHeartbeats.apply(heartbeat.cluster());
-        if (own == null) {
-            return new byte[0];
+        if (!cluster.get().linked().isEmpty()) {
+            spread(heartbeat);
+            outbox.flush();
         }
-        spread(heartbeat);
-        outbox.flush();
-        return own.encode();
+        RegionHeartbeat own = ownHeartbeats.apply(heartbeat.cluster());
+        return own == null ? new byte[0] : own.encode();
     }
 
     private void spread(RegionHeartbeat heartbeat) {

@@ -363,6 +363,25 @@ final class LinkViewTest {
         assertFalse(east.nodes.getFirst().state.isConnected(new NodeId(21)));
     }
 
+    @Test
+    void nodeWithoutMemoryLeavesTheOthersTimeToRefuse() {
+        Region east = new Region(1, 3);
+        Region west = new Region(2, 3);
+        settle(east, west);
+        Region restored = west.copy();
+        west.write();
+        step(east, west);
+        Node refilled = east.nodes.getFirst();
+        refilled.view = new LinkView(Safeguards.ALL);
+
+        for (int step = 0; step < 20; step++) {
+            boolean othersConnect = step > 2;
+            east.nodes.stream().skip(1).forEach(node -> node.connects = othersConnect);
+            step(east, restored);
+            assertFalse(refilled.state.isConnected(new NodeId(21)));
+        }
+    }
+
     @ParameterizedTest
     @ValueSource(ints = {19, 20})
     void regionWithoutFurtherReplicasIsRefusedAfterALoss(int level) {
