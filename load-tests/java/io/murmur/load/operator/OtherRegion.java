@@ -1,26 +1,26 @@
 package io.murmur.load.operator;
 
-import io.murmur.load.scene.Commands;
-import io.murmur.server.http.status.LinkStatus;
-import io.murmur.load.drill.Region;
-import java.util.concurrent.TimeUnit;
-import java.util.ArrayList;
-import java.nio.file.Files;
 import io.murmur.load.drill.AdminClient;
 import io.murmur.load.drill.Folders;
+import io.murmur.load.drill.Region;
+import io.murmur.load.scene.Commands;
 import io.murmur.load.target.MurmurFleet;
 import io.murmur.load.target.Ports;
 import io.murmur.load.target.Site;
+import io.murmur.server.http.status.LinkStatus;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/// Links a second region to the cluster under load, and then cuts, restores, loses and rebuilds it. After each return, it
-/// must serve all data.
+/// Links a second region to the cluster under load, and then cuts, restores, loses and rebuilds it. After each return,
+/// it must serve all data.
 record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection inspection, String settings) {
 
     private static final String NAME = "west";
@@ -42,9 +42,13 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
                 + ports.getLast() + "\n";
         AdminClient first = cluster.questions();
         try (MurmurFleet fleet =
-                new MurmurFleet(besideFounder(ports), first.program(), folder, MurmurFleet.SHORT_LIVED, all);
+                        new MurmurFleet(besideFounder(ports), first.program(), folder, MurmurFleet.SHORT_LIVED, all);
                 Region east = new Region("east", first, cluster.members());
-                Region west = new Region(NAME, new AdminClient(fleet, first.program(), List.of(ports.getLast()), List.of(), first.limitMillis()), List.of(0))) {
+                Region west = new Region(
+                        NAME,
+                        new AdminClient(
+                                fleet, first.program(), List.of(ports.getLast()), List.of(), first.limitMillis()),
+                        List.of(0))) {
             link(east, west, random);
             judge(west, random);
             cutOneWay(east, west, random);
@@ -80,9 +84,11 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
     private void awaitLinks(Region east, Region west, String state) throws IOException {
         long beganNanos = System.nanoTime();
         for (Region region : List.of(east, west)) {
-            cluster.await(region.name() + " shows the link as " + state, () -> region.hasLink(state) ? "" : "it does not");
+            cluster.await(
+                    region.name() + " shows the link as " + state, () -> region.hasLink(state) ? "" : "it does not");
         }
-        cluster.say("the link is " + state + " in both regions after " + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) + " ms");
+        cluster.say("the link is " + state + " in both regions after "
+                + TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - beganNanos) + " ms");
     }
 
     private void cutOneWay(Region east, Region west, RandomGenerator random) throws IOException {
@@ -119,7 +125,8 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
         }
         writers.use(List.of());
         cluster.retryUntilSuccess(Cluster.FOUNDER, "verify");
-        cluster.await("both regions purge", () -> east.hasPurgedAll() && west.hasPurgedAll() ? "" : "deleted keys remain");
+        cluster.await(
+                "both regions purge", () -> east.hasPurgedAll() && west.hasPurgedAll() ? "" : "deleted keys remain");
         writers.use(Kind.all());
 
         cluster.say("put an earlier copy in place of the disk of " + NAME);
@@ -155,9 +162,11 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
         rebuild(east, west, arrived, List.of(), "--from", east.name() + "=" + east.url());
     }
 
-    /// Runs `rebuild-region`. When it ends, the links must be up, and both regions must have exactly the `present` keys.
-    private void rebuild(Region east, Region west, List<String> present, List<String> deleted, String... options) throws IOException {
-        String[] words = Stream.concat(Stream.of("rebuild-region"), Stream.of(options)).toArray(String[]::new);
+    /// Runs `rebuild-region`. Then the links must be up, and both regions must have exactly the `present` keys.
+    private void rebuild(Region east, Region west, List<String> present, List<String> deleted, String... options)
+            throws IOException {
+        String[] words =
+                Stream.concat(Stream.of("rebuild-region"), Stream.of(options)).toArray(String[]::new);
         Commands.Ended ended = cluster.commandAt(west.admin(), words);
         if (ended.exit() != 0) {
             throw new IOException("murmur rebuild-region has failed: " + ended.output());
@@ -174,7 +183,9 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
     /// Returns a new key in each leaderless namespace. The value of such a key is its name.
     private static List<String> newKeys(RandomGenerator random) {
         long number = random.nextLong();
-        return Kind.where(kind -> !kind.hasLog()).stream().map(kind -> kind.key("region-" + number)).toList();
+        return Kind.where(kind -> !kind.hasLog()).stream()
+                .map(kind -> kind.key("region-" + number))
+                .toList();
     }
 
     private static String unless(String pattern, String answer) {
@@ -188,7 +199,8 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
     }
 
     private void awaitValues(Region region, List<String> keys) throws IOException {
-        cluster.await(region.name() + " has the new keys", () -> String.join("; ", wrongValues(region, keys, List.of())));
+        cluster.await(
+                region.name() + " has the new keys", () -> String.join("; ", wrongValues(region, keys, List.of())));
     }
 
     private static List<String> wrongValues(Region region, List<String> present, List<String> deleted) {
@@ -249,9 +261,9 @@ record OtherRegion(Cluster cluster, Ledgers ledgers, Writers writers, Inspection
 
     /// Once `verify` has found the regions equal, each must serve all writes that the other has acknowledged.
     private void judge(Region region, RandomGenerator random) throws IOException {
- AdminClient west = region.admin();
- String counter = Kind.ACTIVE.key("from-" + NAME + "-" + random.nextLong());
- inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
+        AdminClient west = region.admin();
+        String counter = Kind.ACTIVE.key("from-" + NAME + "-" + random.nextLong());
+        inspection.awaitWrites(Kind.all(), WRITES_BEFORE);
         writers.use(List.of());
         long beganNanos = System.nanoTime();
         cluster.await(NAME + " has its first copy", () -> {

@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// A client of one region. It uses all nodes in turn, and sets keys, deletes some of them, and counts in a hash that the
-/// other region counts in too. Only [#close] may be called while it runs.
+/// A client of one region. It uses all nodes in turn, and sets keys, deletes some of them, and counts in a hash that
+/// the other region counts in too. Only [#close] may be called while it runs.
 final class RegionWriter implements AutoCloseable {
 
     private static final long PAUSE_MILLIS = 40;
@@ -48,10 +48,12 @@ final class RegionWriter implements AutoCloseable {
             } else if (isSet && region.admin().ask(node, "DEL", key).equals("1")) {
                 expected.put(key, ABSENT);
             }
-            boolean isCounted = region.admin().ask(node, "HINCRBY", stage, "count", "1").matches("[0-9]+");
+            boolean isCounted =
+                    region.admin().ask(node, "HINCRBY", stage, "count", "1").matches("[0-9]+");
             counted += isCounted ? 1 : 0;
             unknownCounts += isCounted ? 0 : 1;
-            longestGapMillis = Math.max(longestGapMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acknowledgedNanos));
+            longestGapMillis =
+                    Math.max(longestGapMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acknowledgedNanos));
             acknowledgedNanos = isSet ? System.nanoTime() : acknowledgedNanos;
             Pause.millis(PAUSE_MILLIS);
         }
@@ -85,7 +87,8 @@ final class RegionWriter implements AutoCloseable {
         int least = counted + other.counted;
         int most = least + unknownCounts + other.unknownCounts;
         if (!count.matches("[0-9]+") || Integer.parseInt(count) < least || Integer.parseInt(count) > most) {
-            faults.add(reader.name() + " reads the count of " + stage + " as " + count + " instead of " + least + " to " + most);
+            faults.add(reader.name() + " reads the count of " + stage + " as " + count + " instead of " + least + " to "
+                    + most);
         }
         return faults;
     }

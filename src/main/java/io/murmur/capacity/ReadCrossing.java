@@ -15,9 +15,9 @@ import org.jspecify.annotations.Nullable;
 /// Carries the reads of one leaderless namespace to the linked regions. An eviction deletes a key in all regions, so
 /// each region must know the uses of all. Writes count as uses where they arrive. Not thread-safe.
 ///
-/// The client's node passes a read to the gateway of its partition. The gateway drops it unless it is the key's first in
-/// the current [ReadRound], and sends it to the gateway of each linked region. During a cut it keeps the latest reads,
-/// because the other region would otherwise take the keys in use for the coldest ones when the link returns.
+/// The client's node passes a read to the gateway of its partition. The gateway drops it unless it is the key's first
+/// in the current [ReadRound], and sends it to the gateway of each linked region. During a cut it keeps the latest
+/// reads, because the other region would otherwise take the keys in use for the coldest ones when the link returns.
 final class ReadCrossing {
 
     /// The number of reads that wait for one region. Beyond it, the oldest are dropped.
@@ -97,7 +97,9 @@ final class ReadCrossing {
                 reads.removeIf(read -> {
                     NodeId gateway = remote.get(UnsentReads.partitionOf(read));
                     return gateway != null
-                            && byGateway.computeIfAbsent(gateway, _ -> new ArrayList<>()).add(read);
+                            && byGateway
+                                    .computeIfAbsent(gateway, _ -> new ArrayList<>())
+                                    .add(read);
                 });
                 sendAll(byGateway, true, send);
             }
