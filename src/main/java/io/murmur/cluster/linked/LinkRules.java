@@ -234,15 +234,16 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
                 return false;
             }
             for (Link link : next.greeting().links().current()) {
-                if (!isInGroupOf(other, link.cluster()) && seen.add(link.cluster())) {
-                    // Without a named source, a region could take its first copy from an empty one.
-                    boolean mayAsk = canNameSource(next.greeting()) && seen.size() <= Links.COUNT_MAX;
-                    Probe third = mayAsk ? probeOf(link, prober) : null;
-                    if (third == null) {
-                        return false;
-                    }
-                    unchecked.add(third);
+                if (isInGroupOf(other, link.cluster()) || !seen.add(link.cluster())) {
+                    continue;
                 }
+                // Without a named source, a region could take its first copy from an empty one.
+                boolean mayAsk = canNameSource(next.greeting()) && seen.size() <= Links.COUNT_MAX;
+                Probe third = mayAsk ? probeOf(link, prober) : null;
+                if (third == null) {
+                    return false;
+                }
+                unchecked.add(third);
             }
         }
         return true;
