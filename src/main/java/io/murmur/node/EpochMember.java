@@ -80,7 +80,8 @@ final class EpochMember implements EpochHost.Member {
 
     @Override
     public boolean restartsFor(FormedCluster nextEpoch) throws IOException {
-        return nextEpoch.nameOf(context.self()) != null && context.renewal().beginIfDue(nextEpoch);
+        return nextEpoch.nameOf(context.self()) != null
+                && context.renewal().beginIfDue(nextEpoch, !known.isConfirmed());
     }
 
     @Override

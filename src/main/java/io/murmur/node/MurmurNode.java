@@ -374,7 +374,8 @@ public final class MurmurNode implements AutoCloseable {
             // A restarted member knows its cluster before it listens for other nodes, so wait for open() to finish.
             openFinished.await();
             RegionRenewal renewal = new RegionRenewal(openDirectory.dataDirectory(), this::restart);
-            if (renewal.beginIfDue(formed)) {
+            // An earlier process has stored this epoch, and has stopped before it could begin the renewal.
+            if (renewal.beginIfDue(formed, false)) {
                 return;
             }
             actors.epochs().fence().require(formed.links().origin().epoch());

@@ -264,7 +264,7 @@ final class SimRegion {
             }
             RebuildRules.Plan plan = new RebuildRules(
                             own.greeting(), address -> probe(address).greeting())
-                    .plan(source.name(), source.name(), false, new ClusterId(random.nextLong(), id.low()));
+                    .plan(source.name(), source.name(), new ClusterId(random.nextLong(), id.low()));
             if (plan.discards()) {
                 begin(plan.links());
             }

@@ -17,6 +17,7 @@ import java.io.PrintWriter;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -129,7 +130,9 @@ public final class RebuildRegionCommand implements Callable<Integer> {
                 out.flush();
             }
         }
-        return report.after(watch.await(epoch, waitTime, out));
+        List<String> reasons = watch.await(epoch, waitTime, out);
+        watch.missingNodes().forEach(node -> out.println(node + " has not returned from its restart; see its log."));
+        return report.after(reasons);
     }
 
     private RebuildDocument post(NodeClient client, String mode) throws CommandFailed, InterruptedException {

@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Waits until the nodes of a region that is being rebuilt serve, and their links are up.
@@ -30,6 +31,7 @@ final class RegionWatch {
     private final Map<String, Address> nodes = new TreeMap<>();
 
     private final Map<String, Long> lastAnswerNanos = new TreeMap<>();
+    private final List<String> missing = new ArrayList<>();
 
     RegionWatch(NodeAddressOptions options, NodeClient client) throws InterruptedException {
         this.options = options;
@@ -75,6 +77,7 @@ final class RegionWatch {
     }
 
     private List<String> waitReasons(long epoch) throws InterruptedException {
+        missing.clear();
         List<String> restarting = new ArrayList<>();
         List<NodeStatus> serving = new ArrayList<>();
         for (Map.Entry<String, Address> node : nodes.entrySet()) {
@@ -87,6 +90,8 @@ final class RegionWatch {
                 serving.add(status);
             } else if (nowNanos - lastAnswerNanos.getOrDefault(node.getKey(), nowNanos) < RESTART_TIMEOUT.toNanos()) {
                 restarting.add(node.getKey());
+            } else {
+                missing.add(node.getKey());
             }
         }
         if (!restarting.isEmpty() || serving.isEmpty()) {
@@ -95,13 +100,23 @@ final class RegionWatch {
         List<LinkStatus> links = LinkStatus.combine(serving);
         return links.isEmpty()
                 ? List.of("a link, because the region has been unlinked")
-                : links.stream()
-                        .filter(link -> !link.state().equals(LinkStatus.UP))
-                        .map(link -> link.problem() == null
-                                ? "the first copy"
-                                : "the link " + link.name() + ": " + link.problem())
-                        .distinct()
-                        .toList();
+                : links.stream().flatMap(RegionWatch::reasonsOf).distinct().toList();
+    }
+
+    private static Stream<String> reasonsOf(LinkStatus link) {
+        if (link.problem() != null) {
+            return Stream.of("the link " + link.name() + ": " + link.problem());
+        }
+        return link.state().equals(LinkStatus.COPYING)
+                ? Stream.of("the first copy")
+                : link.faults().stream()
+                        .filter(LinkStatus.Fault::namesUnlinkedRegion)
+                        .map(fault -> "a missing link: " + fault.text());
+    }
+
+    /// Returns the nodes that have not returned from their restart.
+    List<String> missingNodes() {
+        return List.copyOf(missing);
     }
 
     private static boolean serves(NodeStatus status, long epoch) {

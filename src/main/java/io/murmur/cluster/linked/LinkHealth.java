@@ -114,7 +114,8 @@ public record LinkHealth(
         if (isUp()) {
             return null;
         } else if (objection != null && failure == null) {
-            return LinkFault.ofRegions(Cause.SETTINGS, objection);
+            boolean hasRecovered = LinkRules.hasGoneBack(own) || (peer != null && LinkRules.hasGoneBack(peer));
+            return LinkFault.ofRegions(hasRecovered ? Cause.WENT_BACK : Cause.SETTINGS, objection);
         } else if (own.hasGoneBack()
                 || heartbeats.stream()
                         .anyMatch(heartbeat -> !heartbeat.refused().isEmpty())) {

@@ -32,10 +32,9 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
     public record Plan(Links links, boolean discards, List<String> notes) {}
 
     /// @param url the address of the source, or null for that of the existing link
-    /// @param isUp whether this region's link of that name is up
     /// @param newId an id that no cluster has had
     /// @throws PlanRefused if the region cannot be refilled from that source
-    public Plan plan(String name, @Nullable String url, boolean isUp, ClusterId newId) {
+    public Plan plan(String name, @Nullable String url, ClusterId newId) {
         Link existing = own.links().named(name);
         String address = url != null ? url : existing == null ? null : existing.address();
         if (address == null) {
@@ -57,7 +56,7 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
         source.links().current().forEach(group::add);
         group.finish();
 
-        if (existing != null && isRebuiltFrom(source, existing, isUp)) {
+        if (existing != null && isRebuiltFrom(source, existing)) {
             Links links = own.links();
             for (Link link : group.links) {
                 Link sameName = links.named(link.name());
@@ -110,14 +109,14 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
     }
 
     /// Returns whether an earlier run of the command is under way or has succeeded, and nothing has undone it.
-    private boolean isRebuiltFrom(Greeting source, Link link, boolean isUp) {
+    private boolean isRebuiltFrom(Greeting source, Link link) {
         Links links = own.links();
         return links.isRebuilt()
                 && link.cluster().equals(source.cluster())
                 && link.peerRecovery() == source.recovery()
                 && !LinkRules.hasGoneBack(own)
                 && !source.links().ended().contains(own.cluster())
-                && (links.isCopying() ? links.origin().source().equals(source.cluster()) : isUp);
+                && (!links.isCopying() || links.origin().source().equals(source.cluster()));
     }
 
     /// The region's former ids count as unlinked. So a node that has missed this rebuild cannot pass for the region.

@@ -93,11 +93,9 @@ public final class RegionRebuilds {
         String name = parts[0];
         String url =
                 parts.length == 1 ? null : LinkPlans.parseLink(name, parts[1]).value();
-        boolean isUp = regions.status().stream()
-                .anyMatch(link -> link.name().equals(name) && link.state().equals(LinkStatus.UP));
         // A data directory stores the low half of the id, and 0 stands for no rebuild.
         ClusterId newId = new ClusterId(random.nextLong(), random.nextLong() | 1);
-        return new RebuildRules(regions.rules().own(), regions::greet).plan(name, url, isUp, newId);
+        return new RebuildRules(regions.rules().own(), regions::greet).plan(name, url, newId);
     }
 
     /// Refuses a rebuild that could not finish.

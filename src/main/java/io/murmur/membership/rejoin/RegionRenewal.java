@@ -26,9 +26,10 @@ public final class RegionRenewal {
 
     /// Begins the renewal if the stored epoch has a rebuild that the data directory has not followed.
     ///
+    /// @param mayBeOldCopy whether no member has confirmed that this data directory is current
     /// @return whether the node restarts. This process must then neither apply the epoch nor report it, because the
     ///     other members take that as proof that the old data is gone
-    public synchronized boolean beginIfDue(FormedCluster epoch) throws IOException {
+    public synchronized boolean beginIfDue(FormedCluster epoch, boolean mayBeOldCopy) throws IOException {
         Links links = epoch.links();
         long rebuild = links.origin().id().low();
         if (hasBegun || !links.isRebuilt() || data.followedRebuild() == rebuild) {
@@ -37,9 +38,9 @@ public final class RegionRenewal {
             data.skipRebuild(rebuild);
             return false;
         }
-        // Once the region serves, an empty replica must not. The directory may also be an old copy, which the others
-        // cannot tell after it has changed its incarnation.
-        data.discardLeaderlessData(rebuild, !links.isCopying());
+        // Once the region serves, an empty replica must not. Nor may an old copy vote in consensus, and the others
+        // cannot detect one after it has changed its incarnation.
+        data.discardLeaderlessData(rebuild, !links.isCopying() || mayBeOldCopy);
         hasBegun = true;
         LOG.warn("An operator has run murmur rebuild-region, so this node restarts without its leaderless data");
         restart.run();

@@ -91,8 +91,7 @@ final class Regions {
 
     RebuildRules.Plan planRebuild(String own, String source) {
         var rules = new RebuildRules(greeting(own), this::greeting);
-        boolean isUp = links(own).named(source) != null && isUp(own, source);
-        return rules.plan(source, source, isUp, new ClusterId(1, ++rebuilds));
+        return rules.plan(source, source, new ClusterId(1, ++rebuilds));
     }
 
     Regions rebuild(String own, String source) {
