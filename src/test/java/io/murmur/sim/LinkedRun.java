@@ -49,6 +49,7 @@ final class LinkedRun {
     private final int partitions;
     private final boolean evicts;
     private boolean hasFaults = true;
+    private boolean movesValues;
 
     private LinkedRun(long seed, Safeguards safeguards) {
         this.seed = seed;
@@ -72,6 +73,13 @@ final class LinkedRun {
         return new LinkedRun(seed, safeguards).run();
     }
 
+    /// Runs with [MovingClients] too. Their traffic would leave too few `WAIT`s and sessions that succeed.
+    static Result runWithMoves(long seed, Safeguards safeguards) {
+        var run = new LinkedRun(seed, safeguards);
+        run.movesValues = true;
+        return run.run();
+    }
+
     private Result run() {
         SimRegion first = newRegion();
         pass(ScriptedCluster.DETECTION_MILLIS);
@@ -84,10 +92,14 @@ final class LinkedRun {
         }
         scheduleFaults(first);
         addRegion();
+        // Under load, the first copy often takes most of the run, and the new region would hold no value that moves.
+        for (int poll = 0; movesValues && poll < 20 && !kept().stream().allMatch(SimRegion::isSettled); poll++) {
+            pass(POLL_MILLIS);
+        }
         if (seed % 3 == 0) {
             during(this::addRegionWhenSettled);
         } else if (seed % 3 == 1) {
-            during(movesValues() ? this::loseRegionAfterCut : this::replaceRegion);
+            during(movesValues ? this::loseRegionAfterCut : this::replaceRegion);
         } else if (!shape.moves()) {
             after(FAULTS_MILLIS / 4, () -> whenSettled(this::resetRegionLater));
         }
@@ -208,10 +220,6 @@ final class LinkedRun {
         addRegionWhenSettled();
     }
 
-    private boolean movesValues() {
-        return seed % 4 == 0;
-    }
-
     /// Loses a region at some message of the catch-up after a cut.
     private void loseRegionAfterCut() {
         whenSettled(() -> {
@@ -326,7 +334,7 @@ final class LinkedRun {
                 if (collections != null) {
                     collections.act(any(open));
                 }
-                if (movesValues()) {
+                if (movesValues) {
                     movers.act(open);
                 }
             }

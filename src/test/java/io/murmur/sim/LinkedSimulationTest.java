@@ -53,7 +53,6 @@ class LinkedSimulationTest {
         Verdicts verdicts = new Verdicts();
         results.forEach(result -> verdicts.addAll(result.verdicts()));
         Map<String, Long> minimums = new TreeMap<>(MINIMUMS);
-        minimums.put("links.movedValues", 3_000L);
         minimums.replaceAll((_, minimum) -> seeds.minimum(minimum));
 
         assertEquals(
@@ -65,6 +64,28 @@ class LinkedSimulationTest {
         assertEquals(List.of(), verdicts.tooFew(minimums), verdicts::toString);
     }
 
+    @Test
+    void regionsKeepValuesThatMove() {
+        Seeds seeds = Seeds.of(3, 60);
+        List<LinkedRun.Result> results = SeedPool.get(() -> seeds.stream()
+                .parallel()
+                .mapToObj(seed -> LinkedRun.runWithMoves(seed, Safeguards.ALL))
+                .toList());
+        Verdicts verdicts = new Verdicts();
+        results.forEach(result -> verdicts.addAll(result.verdicts()));
+        results.forEach(result -> assertEquals(List.of(), result.violations(), result::report));
+        assertEquals(List.of(), verdicts.tooFew(Map.of("links.movedValues", seeds.minimum(3_000))));
+    }
+
+    @Test
+    @Full
+    void detectsSourceOfMoveThatOvertakesItsTarget() {
+        Safeguards without = Safeguards.without(Safeguard.MOVE_WAITS_FOR_TARGET);
+        assertNotEquals(
+                List.of(),
+                SeedPool.get(() -> LinkedRun.runWithMoves(8, without)).violations());
+    }
+
     @ParameterizedTest
     @CsvSource({
         "PURGE_ASKS_LINKED, 3",
@@ -73,8 +94,7 @@ class LinkedSimulationTest {
         "REBUILD_FENCES_OLD_DATA, 8",
         "REBUILD_RENEWS_INCARNATION, 8",
         "CONVERT_UNLINKED, 1451",
-        "SPOOL_UNTIL_WHOLE, 8",
-        "MOVE_WAITS_FOR_TARGET, 8"
+        "SPOOL_UNTIL_WHOLE, 8"
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
