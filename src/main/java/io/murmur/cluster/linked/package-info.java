@@ -11,7 +11,8 @@
 ///    links it with the source and with the source's other regions. Its former ids count as unlinked.
 /// 2. Each node stores that epoch and restarts with an empty database and a new incarnation
 ///    (`membership.rejoin.RegionRenewal`, `storage.StoreRenewal`). A node that learns of it only after the first copy
-///    is refilled like one that has lost its disk. [RebuildFence] isolates the nodes that have not restarted yet.
+///    is refilled like one that has lost its disk. `membership.peers.RebuildFence` isolates the nodes that have not
+///    restarted yet.
 /// 3. Each other region finds the new id at the address of its link, and replaces the link
 ///    ([LinkRules#isSuccessor]). Only that address counts, so a copy elsewhere cannot take the link over.
 /// 4. The region takes its first copy from the source, like any new region. The events of the old incarnations stay in

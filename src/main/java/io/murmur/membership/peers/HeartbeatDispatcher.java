@@ -17,7 +17,6 @@ import io.murmur.cluster.bootstrap.message.EpochFrame;
 import io.murmur.cluster.bootstrap.recovery.Recovery;
 import io.murmur.cluster.features.LevelAnnouncement;
 import io.murmur.cluster.features.LevelSupported;
-import io.murmur.cluster.linked.RebuildFence;
 import io.murmur.leaderless.operation.message.Envelope.Peer;
 import io.murmur.leaderless.version.HybridTime;
 import io.murmur.machine.Message;

@@ -1,4 +1,4 @@
-package io.murmur.cluster.linked;
+package io.murmur.membership.peers;
 
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguard;
