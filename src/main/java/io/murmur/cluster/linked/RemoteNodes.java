@@ -182,9 +182,9 @@ final class RemoteNodes {
                 && known.boot() != node.state().processId();
     }
 
-    /// Returns whether a new process must wait for a check that this node cannot make yet. It may have copied from an
-    /// unchecked process. Or this node does not know its data directory, which other members may know and refuse. The
-    /// wait is limited, because that check may never come.
+    /// Returns whether a new process must wait for a check that this node cannot make yet. It may have copied from
+    /// an unchecked process. Or this node does not know its data directory, which other members may know and refuse.
+    /// The wait is limited, because that check may never come.
     private boolean mustWait(Greeting.Node node, RegionHeartbeat heartbeat, boolean awaitsOthers, Now now) {
         long boot = heartbeat.sender().boot();
         boolean hasUnknownPast = seenOf(node).incarnation() != heartbeat.sender().incarnation()
