@@ -150,7 +150,8 @@ public record LinkHealth(
             return LinkFault.ofRegions(
                     Cause.SECOND_COPY,
                     link.name() + " is connected to another process of the node " + self.name()
-                            + ". If this cluster is a copy, run murmur plan unlink " + link.name() + " here");
+                            + ". If this cluster is a copy, run murmur plan unlink " + link.name()
+                            + " and murmur plan commit here");
         } else if (!heartbeats.isEmpty()) {
             return new LinkFault(
                     Direction.OUTGOING, Cause.NETWORK, self.name(), link.name() + " has not admitted this node yet");

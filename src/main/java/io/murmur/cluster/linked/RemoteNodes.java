@@ -5,7 +5,6 @@ import io.murmur.bytes.BytesWriter;
 import io.murmur.cluster.bootstrap.durable.ClusterFormat;
 import io.murmur.cluster.bootstrap.heartbeat.Contact;
 import io.murmur.cluster.bootstrap.heartbeat.PeerProgress;
-import io.murmur.cluster.bootstrap.message.Introduction;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.Now;
@@ -65,7 +64,8 @@ final class RemoteNodes {
     }
 
     void onHeartbeat(RegionHeartbeat heartbeat, Now now) {
-        if (arrivals.size() < PROCESSES_MAX || arrivals.containsKey(heartbeat.sender().boot())) {
+        if (arrivals.size() < PROCESSES_MAX
+                || arrivals.containsKey(heartbeat.sender().boot())) {
             arrivals.put(heartbeat.sender().boot(), new Arrival(heartbeat, now));
         }
     }
@@ -183,12 +183,13 @@ final class RemoteNodes {
     }
 
     /// Returns whether a new process must wait for a check that this node cannot make yet. It may have copied from
-    /// an unchecked process. Or this node does not know its data directory, which other members may know and refuse.
-    /// The wait is limited, because that check may never come.
+    /// an unchecked process. Or this node does not know its data directory, which other members may know and
+    /// refuse. The wait is limited, because that check may never come.
     private boolean mustWait(Greeting.Node node, RegionHeartbeat heartbeat, boolean awaitsOthers, Now now) {
         long boot = heartbeat.sender().boot();
-        boolean hasUnknownPast = seenOf(node).incarnation() != heartbeat.sender().incarnation()
-                && heartbeat.progress().starts().all().size() > 1;
+        boolean hasUnknownPast =
+                seenOf(node).incarnation() != heartbeat.sender().incarnation()
+                        && heartbeat.progress().starts().all().size() > 1;
         if (seenOf(node).boot() == boot || !(awaitsOthers || hasUnknownPast)) {
             return false;
         }
