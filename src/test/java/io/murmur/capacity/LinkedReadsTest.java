@@ -125,7 +125,7 @@ class LinkedReadsTest {
         run(1, List.of());
         run(10, List.of(), reader);
         // These were 40,000 reads.
-        assertTrue(caches.nodes.linkBytes < 8 * reader.keys().size(), caches.nodes.linkBytes + " bytes");
+        assertTrue(caches.nodes.linkBytes < 8L * reader.keys().size(), caches.nodes.linkBytes + " bytes");
     }
 
     @Test

@@ -31,6 +31,8 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
     /// @param notes what the operator must do elsewhere, or should know
     public record Plan(Links links, boolean discards, List<String> notes) {}
 
+    /// Decides what the command does with the source `name`.
+    ///
     /// @param url the address of the source, or null for that of the existing link
     /// @param newId an id that no cluster has had
     /// @throws PlanRefused if the region cannot be refilled from that source
