@@ -118,7 +118,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             moves.discardAll();
             return;
         }
-        Outputs<LinkNotice> guarded = moves.guard(out, cluster);
+        Outputs<LinkNotice> guarded = moves.guard(out, now);
         handle(throughGate(input, cluster, now, out), cluster, now, guarded);
         moves.advance(new MoveOwner(cluster, now, guarded), cluster, now, out);
     }

@@ -124,13 +124,13 @@ public final class MoveGate {
     }
 
     /// Returns the outputs through which the pulls must send their messages.
-    public <A> Outputs<A> guard(Outputs<A> out, ClusterState cluster) {
+    public <A> Outputs<A> guard(Outputs<A> out, Now now) {
         return new Outputs<>() {
             @Override
             public void send(NodeId to, Message message, int timeoutMillis) {
                 if (message instanceof SyncRequest.SendObjects request && !held.isEmpty()) {
                     out.send(to, withoutHeld(request), timeoutMillis);
-                } else if (!(message instanceof ReplicaRequest request && holds(request, cluster))) {
+                } else if (!(message instanceof ReplicaRequest request && holds(request, now))) {
                     out.send(to, message, timeoutMillis);
                 }
             }
@@ -143,7 +143,7 @@ public final class MoveGate {
     }
 
     /// Keeps a request of a pull from the replica and returns true, unless it may pass.
-    private boolean holds(ReplicaRequest request, ClusterState cluster) {
+    private boolean holds(ReplicaRequest request, Now now) {
         Routing routing = request.routing();
         HeldPartition partition = held.get(routing.partition());
         if (partition != null && request instanceof ReplicaRequest.FillVoid adoption) {
@@ -161,7 +161,7 @@ public final class MoveGate {
                 ? partition.stored()
                 : Objects.requireNonNullElseGet(clocks.get(routing.partition()), PartitionClock::new);
         Arrival carried = Arrival.of(change, stored);
-        Arrival arrival = request instanceof ReplicaRequest.SpoolRows page ? spools.add(page, carried) : carried;
+        Arrival arrival = request instanceof ReplicaRequest.SpoolRows page ? spools.add(page, carried, now) : carried;
         boolean mustWait = !arrival.marks().isEmpty() || (partition != null && partition.holds(change.key()));
         if (!mustWait || !settings.holdsSources()) {
             return false;
@@ -270,11 +270,12 @@ public final class MoveGate {
         while (!acknowledgements.isEmpty()) {
             owner.onStored(acknowledgements.remove());
         }
+        spools.expire(now);
         for (Iterator<TargetInquiry> all = inquiries.values().iterator(); all.hasNext(); ) {
             TargetInquiry inquiry = all.next();
             if (inquiry.isReady(now)) {
                 all.remove();
-                inquiry.finish(held, completePulls, cluster, now, out);
+                inquiry.finish(held, spools, completePulls, cluster, now, out);
             }
         }
         List<Integer> wanted = completePulls.takeWanted();

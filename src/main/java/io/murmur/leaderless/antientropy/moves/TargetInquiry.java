@@ -72,19 +72,30 @@ final class TargetInquiry {
     }
 
     /// Sends the reply.
-    void finish(Map<Integer, HeldPartition> held, CompletePulls pulls, ClusterState cluster, Now now, Outputs<?> out) {
+    void finish(
+            Map<Integer, HeldPartition> held,
+            OpenSpools spools,
+            CompletePulls pulls,
+            ClusterState cluster,
+            Now now,
+            Outputs<?> out) {
         List<TargetState> states = new ArrayList<>();
         int marks = 0;
         for (Iterator<MoveMark> all = request.marks().iterator(); all.hasNext() && marks < REPLY_MARKS_MAX; ) {
             MoveMark mark = all.next();
-            states.add(stateOf(mark, held.get(mark.partition()), pulls, cluster, now));
+            states.add(stateOf(mark, held.get(mark.partition()), spools, pulls, cluster, now));
             marks += states.getLast().waitsFor().size();
         }
         out.send(asker, new SyncMessage.TargetsShown(request.correlation(), states));
     }
 
     private TargetState stateOf(
-            MoveMark mark, @Nullable HeldPartition held, CompletePulls pulls, ClusterState cluster, Now now) {
+            MoveMark mark,
+            @Nullable HeldPartition held,
+            OpenSpools spools,
+            CompletePulls pulls,
+            ClusterState cluster,
+            Now now) {
         PartitionClock shown =
                 clocks.getOrDefault(mark.partition(), Collections.emptyMap()).get(cluster.self());
         List<HeldObject> targets = held == null ? List.of() : held.targetsOf(mark);
@@ -96,9 +107,11 @@ final class TargetInquiry {
         PartitionClock received = held == null ? shown : held.received();
         boolean isMissing = arrival != TargetState.Arrival.PENDING
                 && received.appliedOf(written.actor()).contiguousTo() < written.counter();
+        long fetchedAgoMillis = isMissing ? pulls.onTargetMissing(mark.partition(), cluster, now) : TargetState.NEVER;
+        // Pulls also complete while a spool waits for rows that the sender lacks. That target is late, and not lost.
         return new TargetState(
                 isMissing ? TargetState.Arrival.MISSING : arrival,
-                isMissing ? pulls.onTargetMissing(mark.partition(), cluster, now) : TargetState.NEVER,
+                isMissing && spools.mayHoldTargetOf(mark) ? TargetState.NEVER : fetchedAgoMillis,
                 targets.stream().anyMatch(HeldObject::holdsValue),
                 targets.stream()
                         .flatMap(target -> target.marks().stream())

@@ -137,8 +137,10 @@ final class TargetWatch {
     /// Returns whether no linked cluster will ever send the missing events. One complete pull does not show that,
     /// because the other gateway may be behind the replicas of its own region.
     private boolean isLost(TargetState state, Wait wait, Now now) {
-        if (state.fetchedAgoMillis() == TargetState.NEVER
-                || state.fetchedAgoMillis() >= millisSince(wait.sinceNanos, now)) {
+        if (state.fetchedAgoMillis() == TargetState.NEVER) {
+            wait.firstLackedNanos = null;
+            return false;
+        } else if (state.fetchedAgoMillis() >= millisSince(wait.sinceNanos, now)) {
             return false;
         } else if (wait.firstLackedNanos == null) {
             wait.firstLackedNanos = now.nanos();

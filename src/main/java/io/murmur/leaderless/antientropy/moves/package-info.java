@@ -21,7 +21,8 @@
 /// - Keys that wait for each other are stored together once all have arrived ([WaitGraph]). Their gateways cannot do
 ///   that atomically. If one fails in that moment, a value is missing until the link brings its key again.
 /// - The target's write may have been lost with a disk or a region. The source is therefore stored once all linked
-///   clusters have lacked that write for 30 s ([TargetWatch]). A cut does not count.
+///   clusters have lacked that write for 30 s ([TargetWatch]). A cut does not count, nor does the time for which the
+///   target waits in a spool.
 /// - Held objects are only in memory, and in no replica's clock. After a restart they are fetched again, and after an
 ///   unlink they are gone.
 /// - If too much is held, further sources are refused, and a later pull fetches them again. Their partitions then have

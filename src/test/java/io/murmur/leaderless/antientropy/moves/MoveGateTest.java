@@ -21,6 +21,8 @@ import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
+import io.murmur.leaderless.rows.RowDelta;
+import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
@@ -42,6 +44,7 @@ import io.murmur.machine.Value;
 import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -114,6 +117,20 @@ final class MoveGateTest implements MoveGate.Owner {
                 routing(partition), Key.of(key), objectOf(counter, value, marks), List.of(), 0));
     }
 
+    private void spool(String key, int partition, int index, boolean hasMore, StoredObject head) {
+        var page = new RowDelta(head, Map.of(), List.of(), VersionVector.EMPTY, VersionVector.EMPTY, hasMore);
+        var id = new Spool.Id(0, 2, SELF, 1);
+        request(new ReplicaRequest.SpoolRows(routing(partition), Key.of(key), id, index, page, 0));
+    }
+
+    /// Lets pulls complete for twice the time after which a target counts as lost.
+    private void keepPulling(int partition) {
+        for (int pull = 0; pull < 12; pull++) {
+            completePull(partition);
+            pass(5 * RESEND_MILLIS);
+        }
+    }
+
     private void adopt(int partition, long from, long to) {
         request(new ReplicaRequest.FillVoid(routing(partition), WRITER, from, to));
     }
@@ -124,7 +141,7 @@ final class MoveGateTest implements MoveGate.Owner {
 
     private void request(ReplicaRequest request) {
         gate.follow(cluster);
-        gate.guard(out, cluster).send(SELF, request);
+        gate.guard(out, now()).send(SELF, request);
         pass(RESEND_MILLIS);
     }
 
@@ -193,7 +210,7 @@ final class MoveGateTest implements MoveGate.Owner {
         differing.add(MerkleTree.itemOf(Key.of("a").hash(), ObjectDigest.contentOf(objectOf(2, null, to("b", 1, 1)))));
         var compared = new RecordedOutputs<>();
         List<Scope.Segment> segments = List.of(new Scope.Segment(0, 0));
-        gate.guard(compared, cluster).send(REMOTE, new SyncRequest.SendObjects(1, segments, differing, 100));
+        gate.guard(compared, now()).send(REMOTE, new SyncRequest.SendObjects(1, segments, differing, 100));
         assertEquals(
                 new SyncRequest.SendObjects(1, segments, new ItemList(), 100),
                 ((Output.Send<Object>) compared.drain().getFirst()).message());
@@ -258,6 +275,36 @@ final class MoveGateTest implements MoveGate.Owner {
         assertEquals(Set.of(1), refetched);
         completePull(1);
         pass(RESEND_MILLIS);
+        assertEquals(List.of("a"), stored);
+    }
+
+    @Test
+    void targetInASpoolIsNotLost() {
+        arrive("a", 0, 1, null, to("b", 1, 2));
+        arrive("c", 0, 2, null, to("lost", 1, 1));
+        completePull(1);
+        pass(RESEND_MILLIS);
+        spool("b", 1, 0, true, objectOf(2, "head"));
+        keepPulling(1);
+        assertEquals(List.of("c"), stored);
+
+        // The replica needs some time to merge the spool.
+        spool("b", 1, 1, false, StoredObject.ABSENT);
+        completePull(1);
+        pass(RESEND_MILLIS);
+        assertEquals(List.of("c"), stored);
+
+        adopt(1, 1, 2);
+        pass(RESEND_MILLIS);
+        assertEquals(List.of("c", "a"), stored);
+    }
+
+    @Test
+    void discardedSpoolNoLongerHoldsItsSource() {
+        arrive("a", 0, 1, null, to("b", 1, 2));
+        spool("b", 1, 0, true, objectOf(2, "head"));
+        millis += Spool.IDLE_MILLIS_MAX;
+        keepPulling(1);
         assertEquals(List.of("a"), stored);
     }
 
