@@ -8,12 +8,14 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Value;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -44,7 +46,7 @@ public record MoveMark(int partition, long keyHash, Dot written) implements Comp
     /// Returns the history with which a delete removes what it has read, after that was written to `target`.
     ///
     /// @param read the history of the source, which must have had a value
-    /// @param written the context of the target after the write
+    /// @param written the context of the target after the write, reduced by [#ofMembers]
     public static CausalPast afterCopy(CausalPast read, int partition, Key target, VersionVector written) {
         // The delete replaces this dot with its own.
         Dot placeholder = new Dot(read.context().actorAt(0), read.context().counterAt(0));
@@ -54,6 +56,15 @@ public record MoveMark(int partition, long keyHash, Dot written) implements Comp
                 .toList();
         Totals totals = read.totals();
         return new CausalPast(read.context(), totals.with(totals.ofElements().withLiveIncrements(marks)));
+    }
+
+    /// Returns the part of a target's context that can include the events of a copy in this cluster. The other writers
+    /// belong to the overwritten value. If their region is down, their counters may have gaps that nobody can fill.
+    public static VersionVector ofMembers(VersionVector written, Set<NodeId> members) {
+        return IntStream.range(0, written.size())
+                .filter(i -> members.contains(written.actorAt(i).node()))
+                .mapToObj(i -> VersionVector.of(new Dot(written.actorAt(i), written.counterAt(i))))
+                .reduce(VersionVector.EMPTY, VersionVector::merge);
     }
 
     /// Returns `source` with further marks.

@@ -13,6 +13,7 @@ import io.murmur.machine.NodeId;
 import io.murmur.machine.Safeguards;
 import io.murmur.machine.Value;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -67,6 +68,17 @@ final class MoveMarkTest {
         PartitionClock known = new PartitionClock();
         known.addRange(WRITER, 1, counter);
         assertEquals(List.of(mark(4, "c", 2)), MoveMark.newIn(rename(set(renamed), 4, "c", 2), known));
+    }
+
+    @Test
+    void writersOfOtherRegionsGetNoMark() {
+        StoredObject source = set(StoredObject.ABSENT);
+        VersionVector target = VersionVector.of(new Dot(OTHER, 7)).with(new Dot(new ActorId(new NodeId(3), 1), 5));
+        VersionVector written = MoveMark.ofMembers(target, Set.of(WRITER.node(), OTHER.node()));
+
+        CausalPast past = MoveMark.afterCopy(source.past(), 3, Key.of("b"), written);
+
+        assertEquals(List.of(mark(3, "b", 7)), marksOf(merge.write(source, past, event(null))));
     }
 
     @Test
