@@ -224,6 +224,14 @@ public final class ClockCatchUp implements ExchangePhase {
         }
     }
 
+    /// Gives up the unfinished partitions. The others still get their adoptions, which need only this node.
+    void stopFetching() {
+        context.requests().cancel();
+        remaining.clear();
+        pendingPage = null;
+        phase = Phase.ENDING;
+    }
+
     private void requestLocalClocks(List<Integer> partitionsToRead, Now now, Outputs<ExchangeNotice> out) {
         phase = Phase.ASKING_SELF;
         var request = new SyncRequest.ShowClocks(context.requests().nextCorrelation(), partitionsToRead);

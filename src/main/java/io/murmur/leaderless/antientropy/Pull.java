@@ -19,6 +19,7 @@ public final class Pull {
     private final boolean comparesKeys;
     private @Nullable KeyCatchUp keys;
     private boolean failed;
+    private boolean hasLostPeer;
 
     public Pull(ExchangePhase.Context context, List<Integer> partitions, boolean comparesKeys) {
         this.context = context;
@@ -61,7 +62,7 @@ public final class Pull {
             // Advancing may itself have failed.
             failed = context.failure(now) != null;
         }
-        if (!failed && comparesKeys && keys == null && catchUp.isDone()) {
+        if (!hasFailed() && comparesKeys && keys == null && catchUp.isDone()) {
             compareKeys(now, out);
         }
     }
@@ -76,13 +77,21 @@ public final class Pull {
         }
     }
 
+    /// Requests nothing more, but stores what has arrived. Without its adoptions, the replica would keep gaps at the
+    /// peer's superseded events, and no other cluster could complete a [Spooler]'s collection from it.
+    /// Allowed only while the pull [#fetchesEvents].
+    public void onPeerLost() {
+        hasLostPeer = true;
+        catchUp.stopFetching();
+    }
+
     public boolean isDone() {
         return failed || phase().isDone();
     }
 
-    /// Returns whether a request has timed out, or this node has refused the data.
+    /// Returns whether a request has timed out, the peer is lost, or this node has refused the data.
     public boolean hasFailed() {
-        return failed;
+        return failed || hasLostPeer;
     }
 
     /// Returns whether the first phase is still running.
@@ -92,6 +101,6 @@ public final class Pull {
 
     /// Returns the partitions in which this node has stored all writes that the peer held when the pull began.
     public List<Integer> fetchedPartitions() {
-        return !failed && catchUp.isDone() ? catchUp.caughtUp() : List.of();
+        return !hasFailed() && catchUp.isDone() ? catchUp.caughtUp() : List.of();
     }
 }

@@ -121,6 +121,11 @@ public final class RequestSender {
         return probe == null && poll.tick(now);
     }
 
+    /// Gives up the pending request. Its reply is ignored.
+    void cancel() {
+        pending = null;
+    }
+
     /// Marks the exchange as failed.
     ///
     /// @param message the reason, for the log

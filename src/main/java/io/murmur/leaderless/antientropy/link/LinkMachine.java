@@ -216,7 +216,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         cluster.partitions().stream()
                 .filter(partition -> cluster.self().equals(cluster.gatewayOf(partition)))
                 .forEach(gateways::set);
-        links.keySet().retainAll(cluster.linked().ids());
+        boolean hasUnlinked = links.keySet().retainAll(cluster.linked().ids());
         for (LinkedCluster linked : cluster.linked().all()) {
             boolean isNew = !links.containsKey(linked.id());
             Link link = links.computeIfAbsent(
@@ -243,7 +243,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
                 }
             });
         }
-        fetches.stream().forEach(fetch -> fetch.checkPeer(cluster));
+        fetches.stream().forEach(fetch -> fetch.checkPeer(cluster, !hasUnlinked));
         // The next gateway fetches these partitions too.
         before.andNot(gateways);
         fetches.stream()

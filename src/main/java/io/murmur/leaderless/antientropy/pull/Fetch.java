@@ -203,8 +203,16 @@ public final class Fetch {
     }
 
     /// Gives up if the peer's process is no longer there to reply.
-    public void checkPeer(ClusterState cluster) {
-        if (!cluster.isReachable(peer) || cluster.processIdOf(peer) != peerProcess) {
+    ///
+    /// @param mayStore whether the pages that have arrived may still be stored
+    public void checkPeer(ClusterState cluster, boolean mayStore) {
+        if (cluster.isReachable(peer) && cluster.processIdOf(peer) == peerProcess) {
+            return;
+        }
+        if (mayStore && pull != null && pull.fetchesEvents()) {
+            waiting.clear();
+            pull.onPeerLost();
+        } else {
             abandon();
         }
     }

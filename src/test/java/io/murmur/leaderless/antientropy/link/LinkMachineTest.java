@@ -218,10 +218,7 @@ final class LinkMachineTest {
     /// Receives an offer of event 6 that assumes the events up to 5, and returns what follows the own clock.
     private List<Message> offerTo(PartitionClock own) {
         catchUp();
-        Dot dot = new Dot(WRITER, 6);
-        var object = StoredObject.of(
-                VersionVector.of(dot), List.of(new Sibling(dot, 9, new OperationId(9, 3), Value.of("v"))));
-        SyncReply.MissingSent page = lastPage(44, clock(6, 6), new KeyedObject(0, Key.of("k"), object));
+        SyncReply.MissingSent page = lastPage(44, clock(6, 6), new KeyedObject(0, Key.of("k"), objectOf(6)));
         var offered = new SyncMessage.Offered(
                 List.of(0),
                 List.of(new ReplicaClock(0, 1, 0, 0, clock(1, 5))),
@@ -268,5 +265,39 @@ final class LinkMachineTest {
         assertEquals(
                 List.of(new SyncMessage.PullEnded(44, List.of(0))),
                 step(new LinkInput.Stored(new ReplicaReply.Refused(correlation, Refusal.BEHIND))));
+    }
+
+    /// Loses the link while the replica stores event 6, which has superseded the earlier ones.
+    private long cutWhileStoring() {
+        List<Message> first = tickAfter(0);
+        var request = one(SyncRequest.SendDeltas.class, showClock(first, new PartitionClock()));
+        var page = lastPage(request.correlation(), clock(1, 6), new KeyedObject(0, Key.of("k"), objectOf(6)));
+        var merge = one(ReplicaRequest.Merge.class, step(new LinkInput.Answered(REMOTE, page)));
+        cluster = linked(false, Feature.ownLevel(), now.wallMillis());
+        assertEquals(List.of(), tickAfter(100));
+        return merge.routing().correlation();
+    }
+
+    private static StoredObject objectOf(long counter) {
+        Dot dot = new Dot(WRITER, counter);
+        return StoredObject.of(
+                VersionVector.of(dot), List.of(new Sibling(dot, 9, new OperationId(9, 3), Value.of("v"))));
+    }
+
+    @Test
+    void adoptsSupersededEventsAlthoughThePeerIsLost() {
+        var stored = new ReplicaReply.Stored(cutWhileStoring());
+
+        var adoption = one(ReplicaRequest.FillVoid.class, step(new LinkInput.Stored(stored)));
+
+        assertEquals(clock(1, 5), clock(adoption.from(), adoption.to()));
+    }
+
+    @Test
+    void adoptsNothingAfterAnUnlink() {
+        var stored = new ReplicaReply.Stored(cutWhileStoring());
+        cluster = cluster.withLinked(LinkedClusters.NONE);
+
+        assertEquals(List.of(), step(new LinkInput.Stored(stored)));
     }
 }
