@@ -8,6 +8,7 @@ import io.murmur.machine.Outputs;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /// Fetches the writes that a peer has in some partitions. A pull is an exchange that begins with [ClockCatchUp]. It may
@@ -16,12 +17,13 @@ public final class Pull {
 
     private final ExchangePhase.Context context;
     private final ClockCatchUp catchUp;
-    private final boolean comparesKeys;
+    private final IntPredicate comparesKeys;
     private @Nullable KeyCatchUp keys;
     private boolean failed;
     private boolean hasLostPeer;
 
-    public Pull(ExchangePhase.Context context, List<Integer> partitions, boolean comparesKeys) {
+    /// @param comparesKeys selects the partitions for the [KeyCatchUp], once their events are fetched
+    public Pull(ExchangePhase.Context context, List<Integer> partitions, IntPredicate comparesKeys) {
         this.context = context;
         this.catchUp = new ClockCatchUp(context, partitions);
         this.comparesKeys = comparesKeys;
@@ -62,7 +64,7 @@ public final class Pull {
             // Advancing may itself have failed.
             failed = context.failure(now) != null;
         }
-        if (!hasFailed() && comparesKeys && keys == null && catchUp.isDone()) {
+        if (!hasFailed() && keys == null && catchUp.isDone()) {
             compareKeys(now, out);
         }
     }
@@ -70,6 +72,7 @@ public final class Pull {
     private void compareKeys(Now now, Outputs<ExchangeNotice> out) {
         NavigableMap<Integer, FetchedObjects.ReplicaEpochs> suspects = new TreeMap<>(catchUp.replicaEpochs());
         suspects.keySet().retainAll(catchUp.caughtUp());
+        suspects.keySet().removeIf(partition -> !comparesKeys.test(partition));
         catchUp.inSync().forEach(suspects::remove);
         if (!suspects.isEmpty()) {
             keys = new KeyCatchUp(context, suspects);

@@ -90,7 +90,7 @@ final class SpoolerTest {
         spooler = spools.newSpooler(cluster);
         var context = ExchangePhase.Context.forSinglePhase(
                 SELF, PEER, settings, new RequestSender(500, 4, dialogues.open()), budget);
-        var pull = new Pull(context.spooling(spooler), List.of(0), false);
+        var pull = new Pull(context.spooling(spooler), List.of(0), _ -> false);
         var unsent = new ArrayDeque<>(List.of(pages));
         sent.clear();
         pull.begin(new Now(0, millis), out);

@@ -437,6 +437,11 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         }
 
         @Override
+        public boolean mayCompare(int partition) {
+            return moves.mayCompare(partition);
+        }
+
+        @Override
         public boolean onIdle(Fetch fetch) {
             if (fetch.announcement() != Fetch.UNANNOUNCED) {
                 out.send(fetch.peer(), new SyncMessage.PullEnded(fetch.announcement(), fetch.unfetched()));

@@ -1,15 +1,12 @@
 package io.murmur.leaderless.antientropy.moves;
 
-import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.value.MoveMark;
-import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import java.util.List;
-import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /// A fetched object, or a head with rows, that is not stored yet. Mutable, owned by one [HeldPartition].
@@ -31,11 +28,13 @@ final class HeldObject {
     private final boolean holdsValue;
     private final VersionVector receivedBefore;
     private final long bytes;
+    private final long sinceNanos;
     private State state = State.WAITING;
 
     /// @param number counts the arrivals in the partition
     /// @param receivedBefore the events of the partition that had arrived before this object
-    HeldObject(long number, Arrival arrival, VersionVector receivedBefore) {
+    HeldObject(long number, Arrival arrival, VersionVector receivedBefore, long sinceNanos) {
+        this.sinceNanos = sinceNanos;
         this.number = number;
         this.request = arrival.request();
         this.marks = arrival.marks();
@@ -77,11 +76,13 @@ final class HeldObject {
         return mark.mayName(owner().hash()) && !receivedBefore.covers(mark.written());
     }
 
-    /// Returns the items by which a comparison of keys would ask for this object.
-    LongStream merkleItems() {
-        return Arrival.objectsOf(request)
-                .limit(1)
-                .mapToLong(head -> MerkleTree.itemOf(request.key().hash(), ObjectDigest.contentOf(head)));
+    long sinceNanos() {
+        return sinceNanos;
+    }
+
+    /// Returns whether this is the last of several pages of a large collection.
+    boolean endsSpool() {
+        return request instanceof ReplicaRequest.SpoolRows rows && rows.index() > 0;
     }
 
     /// Returns `later` in the place of this object, or null if it does not include this one.
@@ -92,7 +93,7 @@ final class HeldObject {
                         && later.request() instanceof ReplicaRequest.Merge next
                         && old.key().equals(next.key())
                         && next.object().context().dominates(old.object().context())
-                ? new HeldObject(number, later, receivedBefore)
+                ? new HeldObject(number, later, receivedBefore, sinceNanos)
                 : null;
     }
 

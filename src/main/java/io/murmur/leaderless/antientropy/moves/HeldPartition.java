@@ -4,6 +4,7 @@ import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.version.PartitionClock;
 import io.murmur.machine.Key;
+import io.murmur.machine.Now;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -37,6 +38,7 @@ final class HeldPartition {
 
     private long nextNumber;
     private long bytes;
+    private boolean isOverdue;
 
     HeldPartition(int partition, long epoch, PartitionClock stored) {
         this.partition = partition;
@@ -75,6 +77,17 @@ final class HeldPartition {
         return byNumber.isEmpty() && adoptions.isEmpty();
     }
 
+    void checkAge(long millisMax, Now now) {
+        isOverdue = !byNumber.isEmpty()
+                && now.nanos() - byNumber.firstEntry().getValue().sinceNanos()
+                        >= millisMax * MoveSettings.NANOS_PER_MILLI;
+    }
+
+    /// Returns whether the last [#checkAge] has found an object that is held for longer than usual.
+    boolean isOverdue() {
+        return isOverdue;
+    }
+
     boolean holds(Key key) {
         return byHash.containsKey(key.owner().hash());
     }
@@ -84,8 +97,8 @@ final class HeldPartition {
         received.addAll(clock);
     }
 
-    void hold(Arrival arrival) {
-        var arrived = new HeldObject(nextNumber++, arrival, received.withoutGaps());
+    void hold(Arrival arrival, Now now) {
+        var arrived = new HeldObject(nextNumber++, arrival, received.withoutGaps(), now.nanos());
         List<HeldObject> states = byHash.computeIfAbsent(arrived.owner().hash(), _ -> new ArrayList<>(1));
         HeldObject replacement =
                 states.size() < STATES_MAX ? null : states.getLast().replacedBy(arrival);

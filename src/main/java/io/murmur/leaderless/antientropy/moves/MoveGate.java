@@ -4,11 +4,8 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterState;
 import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
-import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
-import io.murmur.leaderless.antientropy.message.SyncRequest;
-import io.murmur.leaderless.merkle.ItemList;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
@@ -22,7 +19,6 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.DialogueTable;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
@@ -30,7 +26,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /// Stands between the pulls of a link and the replicas of this node, and holds back the sources of moves until their
@@ -128,9 +123,7 @@ public final class MoveGate {
         return new Outputs<>() {
             @Override
             public void send(NodeId to, Message message, int timeoutMillis) {
-                if (message instanceof SyncRequest.SendObjects request && !held.isEmpty()) {
-                    out.send(to, withoutHeld(request), timeoutMillis);
-                } else if (!(message instanceof ReplicaRequest request && holds(request, now))) {
+                if (!(message instanceof ReplicaRequest request && holds(request, now))) {
                     out.send(to, message, timeoutMillis);
                 }
             }
@@ -171,27 +164,18 @@ public final class MoveGate {
             return true;
         }
         held.computeIfAbsent(routing.partition(), number -> new HeldPartition(number, routing.epoch(), stored))
-                .hold(arrival);
+                .hold(arrival, now);
         acknowledgements.add(new ReplicaReply.Stored(routing.correlation()));
         watch.hurry();
         return true;
     }
 
-    /// A comparison of keys finds that the held objects differ, but need not fetch them.
-    private SyncRequest withoutHeld(SyncRequest.SendObjects request) {
-        Set<Long> heldItems = new TreeSet<>();
-        request.segments().stream()
-                .map(Scope.Segment::partition)
-                .distinct()
-                .flatMap(partition -> Stream.ofNullable(held.get(partition)))
-                .forEach(partition -> partition
-                        .objects()
-                        .forEach(object -> object.merkleItems().forEach(heldItems::add)));
-        ItemList items = new ItemList();
-        Arrays.stream(request.items().toArray())
-                .filter(item -> !heldItems.contains(item))
-                .forEach(items::add);
-        return new SyncRequest.SendObjects(request.correlation(), request.segments(), items, request.bytesMax());
+    /// Returns whether the keys of a partition may be compared. A comparison would fetch the held objects again. That
+    /// is accepted for small ones that have just arrived, because under constant moves there always are some.
+    public boolean mayCompare(int number) {
+        HeldPartition partition = held.get(number);
+        return partition == null
+                || !(partition.isOverdue() || partition.objects().stream().anyMatch(HeldObject::endsSpool));
     }
 
     /// Takes note of a reply, and returns it as the pulls must see it.
@@ -271,6 +255,7 @@ public final class MoveGate {
             owner.onStored(acknowledgements.remove());
         }
         spools.expire(now);
+        held.values().forEach(partition -> partition.checkAge(settings.resendMillis(), now));
         for (Iterator<TargetInquiry> all = inquiries.values().iterator(); all.hasNext(); ) {
             TargetInquiry inquiry = all.next();
             if (inquiry.isReady(now)) {

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.NavigableSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -109,7 +110,13 @@ public final class Fetch {
     }
 
     /// Starts a pull of the waiting partitions that are not in `held`, if there are any.
-    void start(BitSet held, Supplier<ExchangePhase.Context> context, ClusterState cluster, Now now, Outputs<?> out) {
+    void start(
+            BitSet held,
+            Supplier<ExchangePhase.Context> context,
+            IntPredicate mayCompare,
+            ClusterState cluster,
+            Now now,
+            Outputs<?> out) {
         waiting.removeIf(partition -> !cluster.isReplica(partition));
         List<Integer> free =
                 waiting.stream().filter(partition -> !held.get(partition)).toList();
@@ -117,7 +124,7 @@ public final class Fetch {
             free.forEach(waiting::remove);
             free.forEach(pulled::set);
             stalledNanos = now.nanosAfterMillis(STALLED_MILLIS);
-            pull = new Pull(context.get(), free, kind == Kind.COMPARISON);
+            pull = new Pull(context.get(), free, kind == Kind.COMPARISON ? mayCompare : _ -> false);
             pull.begin(now, new Requests(out));
         }
     }

@@ -27,6 +27,11 @@ public final class FetchQueue {
         boolean onIdle(Fetch fetch);
 
         default void onPulled(Fetch fetch, Fetch.Ended ended) {}
+
+        /// Returns whether a comparison may compare the keys of a partition. It may be called in a later step.
+        default boolean mayCompare(int partition) {
+            return true;
+        }
     }
 
     private final int pullsMax;
@@ -105,7 +110,7 @@ public final class FetchQueue {
                     && stream().filter(Fetch::isRunning).count() < pullsMax) {
                 BitSet held = new BitSet();
                 fetches.forEach(other -> other.addHeld(held, fetch.peer(), now));
-                fetch.start(held, () -> contexts.apply(fetch.peer()), cluster, now, out);
+                fetch.start(held, () -> contexts.apply(fetch.peer()), listener::mayCompare, cluster, now, out);
             }
         }
         isStartDue = false;

@@ -19,6 +19,7 @@ import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
+import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -299,5 +300,39 @@ final class LinkMachineTest {
         cluster = cluster.withLinked(LinkedClusters.NONE);
 
         assertEquals(List.of(), step(new LinkInput.Stored(stored)));
+    }
+
+    /// Fetches event 1, which is the source of a move whose target does not arrive.
+    private List<Message> holdSource() {
+        catchUp();
+        var request = one(SyncRequest.SendDeltas.class, showClock(announce(44), new PartitionClock()));
+        var mark = new MoveMark(0, Key.of("target").hash(), new Dot(WRITER, 9));
+        StoredObject source = MoveMark.addTo(objectOf(1), List.of(mark), new Dot(WRITER, 1));
+        var page = lastPage(request.correlation(), clock(1, 1), new KeyedObject(0, Key.of("source"), source));
+        return step(new LinkInput.Answered(REMOTE, page));
+    }
+
+    private List<Message> announce(long id) {
+        return step(new LinkInput.Notified(REMOTE, new SyncMessage.Unpushed(id, List.of(0))));
+    }
+
+    /// Returns whether the next comparison, which finds different roots, goes on to the keys.
+    private boolean comparesKeys() {
+        List<Message> sent = tickAfter(ExchangeSettings.DEFAULT.compareAllMillis());
+        var request = one(SyncRequest.SendMissing.class, showClock(sent, new PartitionClock()));
+        return step(new LinkInput.Answered(REMOTE, lastPage(request.correlation(), new PartitionClock()))).stream()
+                .anyMatch(SyncRequest.class::isInstance);
+    }
+
+    @Test
+    void comparisonGoesOnToTheKeys() {
+        catchUp();
+        assertTrue(comparesKeys());
+    }
+
+    @Test
+    void comparisonSkipsAPartitionWithAHeldObject() {
+        holdSource();
+        assertFalse(comparesKeys());
     }
 }

@@ -12,19 +12,15 @@ import io.murmur.cluster.ring.LinkedCluster;
 import io.murmur.cluster.ring.LinkedClusters;
 import io.murmur.cluster.ring.TestCluster;
 import io.murmur.leaderless.antientropy.message.ReplicaClock;
-import io.murmur.leaderless.antientropy.message.Scope;
 import io.murmur.leaderless.antientropy.message.SyncMessage;
 import io.murmur.leaderless.antientropy.message.SyncReply;
 import io.murmur.leaderless.antientropy.message.SyncRequest;
-import io.murmur.leaderless.merkle.ItemList;
-import io.murmur.leaderless.merkle.MerkleTree;
 import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.leaderless.replica.message.ReplicaRequest;
 import io.murmur.leaderless.replica.message.Routing;
 import io.murmur.leaderless.rows.RowDelta;
 import io.murmur.leaderless.rows.Spool;
 import io.murmur.leaderless.value.MoveMark;
-import io.murmur.leaderless.value.ObjectDigest;
 import io.murmur.leaderless.value.OperationId;
 import io.murmur.leaderless.value.Sibling;
 import io.murmur.leaderless.value.StoredObject;
@@ -206,15 +202,6 @@ final class MoveGateTest implements MoveGate.Owner {
         assertEquals(1, clocks.getFirst().size());
         assertEquals(3, clockForPull(0).size());
 
-        ItemList differing = new ItemList();
-        differing.add(MerkleTree.itemOf(Key.of("a").hash(), ObjectDigest.contentOf(objectOf(2, null, to("b", 1, 1)))));
-        var compared = new RecordedOutputs<>();
-        List<Scope.Segment> segments = List.of(new Scope.Segment(0, 0));
-        gate.guard(compared, now()).send(REMOTE, new SyncRequest.SendObjects(1, segments, differing, 100));
-        assertEquals(
-                new SyncRequest.SendObjects(1, segments, new ItemList(), 100),
-                ((Output.Send<Object>) compared.drain().getFirst()).message());
-
         arrive("b", 1, 1, "v");
         pass(RESEND_MILLIS);
         assertEquals(List.of("other", "b", "a"), stored);
@@ -306,6 +293,21 @@ final class MoveGateTest implements MoveGate.Owner {
         millis += Spool.IDLE_MILLIS_MAX;
         keepPulling(1);
         assertEquals(List.of("a"), stored);
+    }
+
+    @Test
+    void heldSpoolPreventsAComparisonAtOnceAndASmallObjectLater() {
+        spool("large", 0, 0, true, objectOf(1, "head", to("b", 1, 9)));
+        var last =
+                new RowDelta(StoredObject.ABSENT, Map.of(), List.of(), VersionVector.EMPTY, VersionVector.EMPTY, false);
+        var id = new Spool.Id(0, 2, SELF, 1);
+        gate.guard(out, now()).send(SELF, new ReplicaRequest.SpoolRows(routing(0), Key.of("large"), id, 1, last, 0));
+        assertFalse(gate.mayCompare(0));
+
+        arrive("small", 1, 1, null, to("b", 1, 9));
+        assertTrue(gate.mayCompare(1));
+        pass(RESEND_MILLIS);
+        assertFalse(gate.mayCompare(1));
     }
 
     @Test
