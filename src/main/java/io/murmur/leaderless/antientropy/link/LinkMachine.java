@@ -1,5 +1,6 @@
 package io.murmur.leaderless.antientropy.link;
 
+import io.murmur.cluster.features.Feature;
 import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.ClusterMachine;
 import io.murmur.cluster.ring.ClusterState;
@@ -26,6 +27,7 @@ import io.murmur.machine.Outputs;
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.dialogue.Correlations;
 import io.murmur.machine.dialogue.DialogueTable;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,6 +35,7 @@ import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -61,6 +64,10 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         private final NavigableSet<Integer> unfetched = new TreeSet<>();
 
         private final NavigableSet<Integer> uncompared = new TreeSet<>();
+        /// The partitions in which the [MoveGate] has held writes of this link for long, as of the last tick.
+        private List<Integer> overdue = List.of();
+
+        private long nextRevocationNanos;
         private boolean isUp;
         /// Until this time, no exchange begins while the link works for only some nodes.
         private long settledNanos;
@@ -74,6 +81,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             this.outbound = outbound;
             this.pageSize = new PageSize(settings.pulls().pageBytes());
             this.nextFetchNanos = now.nanos();
+            this.nextRevocationNanos = now.nanos();
             this.nextComparisonNanos = now.nanosAfterMillis(settings.compareMillis());
         }
 
@@ -164,7 +172,24 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         public void fetch(List<Integer> partitions) {
             links.values()
                     .forEach(link -> partitions.stream().filter(gateways::get).forEach(link.unfetched::add));
+            List<Integer> ofOthers = partitions.stream()
+                    .filter(partition -> !gateways.get(partition))
+                    .toList();
+            cluster.linked().all().forEach(linked -> revoke(ofOthers, linked, out));
         }
+    }
+
+    /// Takes back the confirmations of partitions, so that a linked cluster announces them again.
+    private static void revoke(List<Integer> partitions, LinkedCluster linked, Outputs<?> out) {
+        Map<NodeId, List<Integer>> byGateway = new TreeMap<>();
+        for (int partition : partitions) {
+            NodeId gateway = linked.gatewayOf(partition);
+            if (gateway != null && Feature.HELD_MOVES.isAvailableAt(linked.level())) {
+                byGateway.computeIfAbsent(gateway, _ -> new ArrayList<>()).add(partition);
+            }
+        }
+        byGateway.forEach(
+                (gateway, revoked) -> out.send(gateway, new SyncMessage.PullEnded(Fetch.UNANNOUNCED, revoked)));
     }
 
     private void handle(LinkInput input, ClusterState cluster, Now now, Outputs<LinkNotice> out) {
@@ -174,8 +199,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
             case LinkInput.Changed(var partitions) -> onChanged(partitions, now);
             case LinkInput.Notified(var from, var unpushed) -> onNotified(from, unpushed, null, cluster);
             case LinkInput.Offered(var from, var offered, var page) -> onOffered(from, offered, page, cluster);
-            case LinkInput.Confirmed(var from, var ended) ->
-                links.values().forEach(link -> link.outbound.onEnded(from, ended, now));
+            case LinkInput.Confirmed(var from, var ended) -> onConfirmed(from, ended, cluster, now);
             case LinkInput.Answered(var from, var reply) -> onAnswered(from, reply, step);
             case LinkInput.Served(var to, var request, var reply) -> onServed(to, request, reply, cluster, out);
             case LinkInput.Stored(var reply) -> fetches.onStored(reply, now, step);
@@ -264,6 +288,17 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         }
     }
 
+    private void onConfirmed(NodeId from, SyncMessage.PullEnded ended, ClusterState cluster, Now now) {
+        Link source = linkOf(from, cluster);
+        if (ended.correlation() != Fetch.UNANNOUNCED) {
+            links.values().forEach(link -> link.outbound.onEnded(from, ended, now));
+        } else if (source != null) {
+            ended.failed().stream()
+                    .filter(gateways::get)
+                    .forEach(partition -> source.outbound.add(partition, now.nanos()));
+        }
+    }
+
     private void onNotified(NodeId from, SyncMessage.Unpushed unpushed, @Nullable Offer offer, ClusterState cluster) {
         if (fetches.find(from, unpushed.correlation()) == null
                 && unpushed.partitions().stream().allMatch(partition -> cluster.epochOf(partition) != 0)
@@ -311,8 +346,13 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         for (LinkedCluster linked : cluster.linked().all()) {
             Link link = Objects.requireNonNull(links.get(linked.id()));
             link.outbound.tick(now, out);
+            link.overdue = moves.overdueOf(linked);
             if (!link.isSettled(now)) {
                 continue;
+            }
+            if (now.hasReached(link.nextRevocationNanos) && !link.overdue.isEmpty()) {
+                link.nextRevocationNanos = now.nanosAfterMillis(settings.resendMillis());
+                revoke(link.overdue, linked, out);
             }
             if (now.hasReached(link.nextFetchNanos) && !link.unfetched.isEmpty()) {
                 link.nextFetchNanos = now.nanosAfterMillis(settings.resendMillis());
@@ -444,7 +484,13 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         @Override
         public boolean onIdle(Fetch fetch) {
             if (fetch.announcement() != Fetch.UNANNOUNCED) {
-                out.send(fetch.peer(), new SyncMessage.PullEnded(fetch.announcement(), fetch.unfetched()));
+                // Nearly every move is held for a moment. Reporting that would pause the partition's next writes.
+                Set<Integer> failed = new TreeSet<>(fetch.unfetched());
+                Link link = linkOf(fetch.peer(), cluster);
+                if (link != null) {
+                    link.overdue.stream().filter(fetch.partitions()::contains).forEach(failed::add);
+                }
+                out.send(fetch.peer(), new SyncMessage.PullEnded(fetch.announcement(), List.copyOf(failed)));
             }
             return true;
         }

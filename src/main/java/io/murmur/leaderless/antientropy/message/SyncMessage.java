@@ -78,6 +78,7 @@ public sealed interface SyncMessage extends Message
 
     /// A node of a linked cluster has finished the pull for an [Unpushed] message.
     ///
+    /// @param correlation the id of that message, or -1 to take back earlier confirmations of the partitions
     /// @param failed the partitions in which it may still lack the announced writes
     record PullEnded(long correlation, List<Integer> failed) implements SyncMessage {
         public PullEnded {

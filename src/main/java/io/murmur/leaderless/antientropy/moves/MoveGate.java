@@ -178,6 +178,16 @@ public final class MoveGate {
                 || !(partition.isOverdue() || partition.objects().stream().anyMatch(HeldObject::endsSpool));
     }
 
+    /// Returns the partitions in which writes of a linked cluster are held for longer than usual.
+    public List<Integer> overdueOf(LinkedCluster linked) {
+        return held.values().stream()
+                .filter(HeldPartition::isOverdue)
+                .filter(partition -> partition.received().minus(partition.stored()).byActor().keySet().stream()
+                        .anyMatch(writer -> linked.knows(writer.node())))
+                .map(HeldPartition::partition)
+                .toList();
+    }
+
     /// Takes note of a reply, and returns it as the pulls must see it.
     public SyncReply onReply(NodeId from, SyncReply reply, ClusterState cluster, Now now) {
         if (!dialogues.isOwn(reply.correlation())) {

@@ -23,6 +23,8 @@
 /// - The target's write may have been lost with a disk or a region. The source is therefore stored once all linked
 ///   clusters have lacked that write for 30 s ([TargetWatch]). A cut does not count, nor does the time for which the
 ///   target waits in a spool.
+/// - After a hold of 1 s, the gateway takes back its confirmation of the partition. The sender then counts it as lag,
+///   and announces it again every 250 ms. Comparisons skip the partition meanwhile.
 /// - Held objects are only in memory, and in no replica's clock. After a restart they are fetched again, and after an
 ///   unlink they are gone.
 /// - If too much is held, further sources are refused, and a later pull fetches them again. Their partitions then have

@@ -45,6 +45,7 @@ public final class Fetch {
     private final long announcement;
     private Kind kind;
     private final @Nullable Offer offer;
+    private final List<Integer> partitions;
     private final NavigableSet<Integer> unfetched;
     private final NavigableSet<Integer> waiting;
     private final BitSet pulled = new BitSet();
@@ -64,6 +65,7 @@ public final class Fetch {
         this.announcement = announced.correlation();
         this.kind = kind;
         this.offer = offer;
+        this.partitions = announced.partitions();
         this.unfetched = new TreeSet<>(announced.partitions());
         this.waiting = new TreeSet<>(unfetched);
     }
@@ -78,6 +80,11 @@ public final class Fetch {
 
     public Kind kind() {
         return kind;
+    }
+
+    /// Returns the partitions with which the task was created.
+    public List<Integer> partitions() {
+        return partitions;
     }
 
     /// Returns the partitions that no pull of this task has fetched so far.

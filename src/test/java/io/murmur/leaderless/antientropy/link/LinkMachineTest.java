@@ -335,4 +335,40 @@ final class LinkMachineTest {
         holdSource();
         assertFalse(comparesKeys());
     }
+
+    @Test
+    void confirmsAShortHoldButNotALongOne() {
+        assertEquals(List.of(), one(SyncMessage.PullEnded.class, holdSource()).failed());
+        tickAfter(1_000);
+
+        assertEquals(new SyncMessage.PullEnded(-1, List.of(0)), one(SyncMessage.PullEnded.class, tickAfter(10)));
+
+        var request = one(SyncRequest.SendDeltas.class, showClock(announce(45), new PartitionClock()));
+        assertEquals(clock(1, 1), request.missing().known().getFirst().clock());
+        List<Message> sent =
+                step(new LinkInput.Answered(REMOTE, lastPage(request.correlation(), new PartitionClock())));
+        assertEquals(new SyncMessage.PullEnded(45, List.of(0)), one(SyncMessage.PullEnded.class, sent));
+    }
+
+    @Test
+    void revokedConfirmationCountsAsLagAndIsAnnouncedAgain() {
+        catchUp();
+
+        one(
+                SyncRequest.SendDeltas.class,
+                step(new LinkInput.Confirmed(REMOTE, new SyncMessage.PullEnded(-1, List.of(0)))));
+
+        one(SyncMessage.Unpushed.class, tickAfter(1_000));
+        assertEquals(1_000, machine.behindMillis(OTHER, now));
+    }
+
+    @Test
+    void formerGatewayRevokesWhatItDiscards() {
+        holdSource();
+        var other = new NodeId(0xC);
+        cluster = TestCluster.of(OWN, TestCluster.map(2, List.of(other)), _ -> true)
+                .withLinked(cluster.linked());
+
+        assertEquals(new SyncMessage.PullEnded(-1, List.of(0)), one(SyncMessage.PullEnded.class, tickAfter(10)));
+    }
 }
