@@ -15,6 +15,9 @@ import io.murmur.leaderless.replica.message.ReplicaReply;
 import io.murmur.machine.Key;
 import io.murmur.machine.NodeId;
 import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
 import org.apache.pekko.actor.typed.Behavior;
@@ -34,6 +37,10 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private static final Duration TICK = Duration.ofMillis(50);
     /// Time between two ticks while there is nothing to do.
     private static final Duration QUIET_TICK = Duration.ofSeconds(1);
+
+    /// How long a write waits before it is offered to linked clusters. Reading and compressing it at once would compete
+    /// with the other replicas and with the reply to its client.
+    private static final Duration LINK_DELAY = Duration.ofMillis(3);
 
     public sealed interface Command {
         /// A message from another node, or from this one.
@@ -67,6 +74,8 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
 
     private record TickDue() implements InternalCommand {}
 
+    private record ChangesDue() implements InternalCommand {}
+
     private sealed interface InternalCommand extends Command {}
 
     /// The background jobs. Only this actor uses them.
@@ -89,6 +98,10 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private final NodeId self;
     private final BooleanSupplier hasCompleteData;
     private final Outbox outbox;
+
+    /// The partitions with writes that wait for `LINK_DELAY`.
+    private final Set<Integer> changed = new TreeSet<>();
+
     private boolean isIdleSinceTick;
     private boolean ticksSlowly;
 
@@ -169,6 +182,10 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
                 timers.startSingleTimer(new TickDue(), ticksSlowly ? QUIET_TICK : TICK);
                 tick();
             }
+            case ChangesDue _ -> {
+                jobs.links().onChanged(List.copyOf(changed));
+                changed.clear();
+            }
             case Command.EpochChanged _ -> tick();
             case Command.Drain _ -> {}
         }
@@ -213,7 +230,12 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
             case ReplicaNotice.EventsMissed missed -> jobs.purging().onEventsMissed(missed);
             case ReplicaNotice.KeyWillExpire expiring -> jobs.purging().onKeyWillExpire(expiring);
             case ReplicaNotice.Unpushed(var partitions) -> jobs.pulls().onWritten(partitions);
-            case ReplicaNotice.Changed(var partitions) -> jobs.links().onChanged(partitions);
+            case ReplicaNotice.Changed(var partitions) -> {
+                if (changed.isEmpty()) {
+                    timers.startSingleTimer(new ChangesDue(), LINK_DELAY);
+                }
+                changed.addAll(partitions);
+            }
             case ReplicaNotice.RowDamaged(var partition, var key) ->
                 jobs.restoring().onRowDamaged(partition, key);
             case ReplicaNotice.EventsLost lost -> jobs.restoring().onEventsLost(lost);
