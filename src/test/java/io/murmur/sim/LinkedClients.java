@@ -184,7 +184,7 @@ final class LinkedClients {
         submit(region, put, outcome -> {
             VersionVector context = outcome.writtenContext();
             item.creation.isAcknowledged = context != null;
-            if (context != null && random.nextInt(3) == 0) {
+            if (context != null && random.nextInt(3) != 0) {
                 awaitOtherRegions(item.creation, key, context);
             }
             if (context != null && kind == Kind.STRING && !other.equals(region)) {

@@ -330,7 +330,10 @@ final class LinkedRun {
                 .toList();
         if (hasFaults) {
             if (!open.isEmpty()) {
-                clients.act(any(open), any(open));
+                int index = random.nextInt(open.size());
+                clients.act(
+                        open.get(index),
+                        open.get((index + 1 + random.nextInt(Math.max(1, open.size() - 1))) % open.size()));
                 if (collections != null) {
                     collections.act(any(open));
                 }

@@ -21,27 +21,21 @@ import org.junit.jupiter.params.provider.CsvSource;
 @Execution(ExecutionMode.CONCURRENT)
 class LinkedSimulationTest {
 
-    private static final Map<String, Long> MINIMUMS = Map.of(
-            "links.reads",
-            1_000L,
-            "links.removals",
-            4_000L,
-            "links.survivals",
-            8_000L,
-            "links.sums",
-            400L,
-            "links.sessions",
-            200L,
-            "links.waits",
-            400L,
-            "links.losses",
-            20L,
-            "links.rebuilds",
-            15L,
-            "links.PurgeBatch",
-            2_000L,
-            "links.DeltasSent",
-            10_000L);
+    private static final Map<String, Long> MINIMUMS = Map.ofEntries(
+            Map.entry("links.reads", 1_000L),
+            Map.entry("links.removals", 4_000L),
+            Map.entry("links.survivals", 8_000L),
+            Map.entry("links.sums", 400L),
+            Map.entry("links.sessions", 200L),
+            Map.entry("links.waits", 400L),
+            Map.entry("links.losses", 20L),
+            Map.entry("links.rebuilds", 15L),
+            Map.entry("links.resets", 10L),
+            Map.entry("links.oneWayCuts", 10L),
+            Map.entry("links.brokenNodes", 10L),
+            Map.entry("links.refusals", 10L),
+            Map.entry("links.PurgeBatch", 2_000L),
+            Map.entry("links.DeltasSent", 10_000L));
 
     @Test
     void regionsAgreeAndKeepTheirWrites() {
