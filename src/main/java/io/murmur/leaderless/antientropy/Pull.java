@@ -20,7 +20,7 @@ public final class Pull {
     private final IntPredicate comparesKeys;
     private @Nullable KeyCatchUp keys;
     private boolean failed;
-    private boolean hasLostPeer;
+    private boolean isStopped;
 
     /// @param comparesKeys selects the partitions for the [KeyCatchUp], once their events are fetched
     public Pull(ExchangePhase.Context context, List<Integer> partitions, IntPredicate comparesKeys) {
@@ -83,8 +83,8 @@ public final class Pull {
     /// Requests nothing more, but stores what has arrived. Without its adoptions, the replica would keep gaps at the
     /// peer's superseded events, and no other cluster could complete a [Spooler]'s collection from it.
     /// Allowed only while the pull [#fetchesEvents].
-    public void onPeerLost() {
-        hasLostPeer = true;
+    public void stopFetching() {
+        isStopped = true;
         catchUp.stopFetching();
     }
 
@@ -92,9 +92,9 @@ public final class Pull {
         return failed || phase().isDone();
     }
 
-    /// Returns whether a request has timed out, the peer is lost, or this node has refused the data.
+    /// Returns whether a request has timed out, the pull was stopped, or this node has refused the data.
     public boolean hasFailed() {
-        return failed || hasLostPeer;
+        return failed || isStopped;
     }
 
     /// Returns whether the first phase is still running.

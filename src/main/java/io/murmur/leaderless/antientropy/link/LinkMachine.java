@@ -272,7 +272,7 @@ public final class LinkMachine implements ClusterMachine<LinkInput, LinkNotice> 
         before.andNot(gateways);
         fetches.stream()
                 .filter(fetch -> fetch.unfetched().stream().anyMatch(before::get))
-                .forEach(Fetch::abandon);
+                .forEach(Fetch::stopFetching);
     }
 
     private @Nullable Link linkOf(NodeId node, ClusterState cluster) {

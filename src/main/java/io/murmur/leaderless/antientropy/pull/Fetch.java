@@ -223,9 +223,18 @@ public final class Fetch {
         if (cluster.isReachable(peer) && cluster.processIdOf(peer) == peerProcess) {
             return;
         }
-        if (mayStore && pull != null && pull.fetchesEvents()) {
+        if (mayStore) {
+            stopFetching();
+        } else {
+            abandon();
+        }
+    }
+
+    /// Gives up, but lets the pull store what has arrived.
+    public void stopFetching() {
+        if (pull != null && pull.fetchesEvents()) {
             waiting.clear();
-            pull.onPeerLost();
+            pull.stopFetching();
         } else {
             abandon();
         }

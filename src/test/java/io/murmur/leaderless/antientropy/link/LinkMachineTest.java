@@ -294,6 +294,17 @@ final class LinkMachineTest {
         assertEquals(clock(1, 5), clock(adoption.from(), adoption.to()));
     }
 
+    /// The loss of a region can also change the gateway.
+    @Test
+    void formerGatewayAdoptsSupersededEvents() {
+        var stored = new ReplicaReply.Stored(cutWhileStoring());
+        cluster = TestCluster.of(OWN, TestCluster.map(1, List.of(new NodeId(0xC), OWN)), _ -> true)
+                .withLinked(cluster.linked());
+        assertNotEquals(OWN, cluster.gatewayOf(0));
+
+        one(ReplicaRequest.FillVoid.class, step(new LinkInput.Stored(stored)));
+    }
+
     @Test
     void adoptsNothingAfterAnUnlink() {
         var stored = new ReplicaReply.Stored(cutWhileStoring());
