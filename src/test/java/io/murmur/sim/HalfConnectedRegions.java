@@ -23,7 +23,9 @@ final class HalfConnectedRegions {
     /// The time in which all nodes notice a change. It stands for the ten seconds of real nodes.
     private static final long NOTICE_MILLIS = 2_000;
 
-    private static final long ARRIVAL_MILLIS = 4_000;
+    /// This is too short for the regular comparison to bring all writes.
+    private static final long ARRIVAL_MILLIS = 500;
+
     private static final int WRITES = 12;
 
     private final World world;
@@ -71,7 +73,10 @@ final class HalfConnectedRegions {
         // Some of these writes wait at the broken node when the others take over.
         List<Key> outgoing = write(region);
         List<Key> incoming = write(other);
-        region.cluster().pass(NOTICE_MILLIS + ARRIVAL_MILLIS);
+        region.cluster().pass(NOTICE_MILLIS);
+        List<Key> later = write(region);
+        region.cluster().pass(ARRIVAL_MILLIS);
+        requireArrival(later, other);
         requireArrival(outgoing, other);
         requireArrival(incoming, region);
         for (LinkHealth link : Stream.concat(linksOf(region, other).stream(), linksOf(other, region).stream())

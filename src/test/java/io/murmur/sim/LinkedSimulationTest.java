@@ -82,13 +82,16 @@ class LinkedSimulationTest {
 
     @ParameterizedTest
     @CsvSource({
-        "PURGE_ASKS_LINKED, 3",
+        "PURGE_ASKS_LINKED, 4",
         "COPY_BEFORE_SERVING, 1",
-        "SESSION_WAITS_FOR_LINK, 2",
+        "SESSION_WAITS_FOR_LINK, 6",
         "REBUILD_FENCES_OLD_DATA, 8",
         "REBUILD_RENEWS_INCARNATION, 8",
         "CONVERT_UNLINKED, 1451",
-        "SPOOL_UNTIL_WHOLE, 8"
+        "SPOOL_UNTIL_WHOLE, 8",
+        "REFUSE_REGION_THAT_WENT_BACK, 2",
+        "LINK_MESSAGES_SHOW_PROGRESS, 8",
+        "GATEWAY_NEEDS_LINK, 3"
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
