@@ -9,8 +9,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 
-/// A client of one region. It uses all nodes in turn, and sets keys, deletes some of them, and counts in a hash that
-/// the other region counts in too. Only [#close] may be called while it runs.
+/// A client of one region. It uses all nodes in turn, and sets keys, deletes or renames some of them, and counts in a
+/// hash that the other region counts in too. Only [#close] may be called while it runs.
 final class RegionWriter implements AutoCloseable {
 
     private static final long PAUSE_MILLIS = 40;
@@ -43,8 +43,10 @@ final class RegionWriter implements AutoCloseable {
             int node = region.nodes().get(turn % region.nodes().size());
             String key = (turn % 2 == 0 ? "" : "passive:") + stage + ":" + region.name() + ":" + turn;
             boolean isSet = region.admin().ask(node, "SET", key, "v" + turn).equals("OK");
-            if (isSet && turn % 5 > 1) {
+            if (isSet && turn % 5 > 2) {
                 expected.put(key, "v" + turn);
+            } else if (isSet && turn % 5 == 2) {
+                rename(node, key, "v" + turn);
             } else if (isSet && region.admin().ask(node, "DEL", key).equals("1")) {
                 expected.put(key, ABSENT);
             }
@@ -56,6 +58,13 @@ final class RegionWriter implements AutoCloseable {
                     Math.max(longestGapMillis, TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - acknowledgedNanos));
             acknowledgedNanos = isSet ? System.nanoTime() : acknowledgedNanos;
             Pause.millis(PAUSE_MILLIS);
+        }
+    }
+
+    private void rename(int node, String key, String value) {
+        if (region.admin().ask(node, "RENAME", key, key + ":renamed").equals("OK")) {
+            expected.put(key, ABSENT);
+            expected.put(key + ":renamed", value);
         }
     }
 
