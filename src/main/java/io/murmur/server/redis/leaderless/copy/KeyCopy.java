@@ -9,13 +9,17 @@ import io.murmur.leaderless.value.MoveMark;
 import io.murmur.leaderless.value.change.Mutation;
 import io.murmur.leaderless.value.change.WriteContent;
 import io.murmur.machine.Key;
+import io.murmur.machine.NodeId;
 import io.murmur.resp.Replies;
 import io.murmur.resp.Reply;
+import io.murmur.server.redis.cluster.ClusterNode;
 import io.murmur.server.redis.cluster.ClusterView;
 import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.FailureReplies;
 import io.murmur.server.redis.leaderless.data.ContentReader;
 import io.murmur.server.redis.leaderless.data.DataDependencies;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /// One `COPY`, `RENAME` or `MOVE`. It reads the source and writes the target, page by page if the source is a very
 /// large collection. It then deletes what it has read, so a concurrent write to the source survives.
@@ -124,9 +128,14 @@ final class KeyCopy {
     /// Returns the history that the delete of the source supersedes. It also tells linked regions to await the target.
     private CausalPast deletedPast(ContentPage first) {
         ClusterView cluster = dependencies.expiryOptions().cluster();
+        Set<NodeId> members =
+                cluster.current().nodes().stream().map(ClusterNode::id).collect(Collectors.toSet());
         return cluster.hasLinks()
                 ? MoveMark.afterCopy(
-                        first.past(), cluster.current().partitions().of(target), target, writer.written())
+                        first.past(),
+                        cluster.current().partitions().of(target),
+                        target,
+                        MoveMark.ofMembers(writer.written(), members))
                 : first.past();
     }
 
