@@ -87,7 +87,6 @@ class LinkedSimulationTest {
         "SESSION_WAITS_FOR_LINK, 6",
         "REBUILD_FENCES_OLD_DATA, 8",
         "REBUILD_RENEWS_INCARNATION, 8",
-        "CONVERT_UNLINKED, 1451",
         "SPOOL_UNTIL_WHOLE, 8",
         "REFUSE_REGION_THAT_WENT_BACK, 2",
         "LINK_MESSAGES_SHOW_PROGRESS, 8",

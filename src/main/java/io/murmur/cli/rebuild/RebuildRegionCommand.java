@@ -115,6 +115,7 @@ public final class RebuildRegionCommand implements Callable<Integer> {
                 return report;
             }
             if (saveTarget != null && check.discards()) {
+                out.println("Saving a backup first. If that fails, nothing is discarded.");
                 new BackupActions(new CommandLine(CommandSpec.create())
                                 .setOut(out)
                                 .setErr(out))
