@@ -62,16 +62,6 @@ public record LinkHealth(
         return peer != null && peer.nodes().stream().anyMatch(node -> isConnected(node.id()));
     }
 
-    /// Returns whether the link is down only because its first greeting or heartbeats are still under way.
-    public boolean isConnecting() {
-        return failure == null
-                ? isUsable()
-                        && (reply == null || !heartbeats.isEmpty())
-                        && heartbeats.stream()
-                                .allMatch(heartbeat -> heartbeat.refused().isEmpty())
-                : failure.equals(LinkView.NOT_CONNECTED);
-    }
-
     /// Returns the members of the own cluster whose link does not work, although that of another member does.
     Set<NodeId> cutOff() {
         Set<NodeId> connected = heartbeats.stream()

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 /// declared lost.
 public final class LinkView {
 
-    static final RegionHeartbeat.Failure NOT_CONNECTED =
+    private static final RegionHeartbeat.Failure NOT_CONNECTED =
             new RegionHeartbeat.Failure(LinkFault.Cause.NETWORK, "this node has not connected yet");
 
     /// A heartbeat that arrives this soon after a failure may have been sent before it.

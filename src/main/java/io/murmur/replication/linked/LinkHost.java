@@ -94,7 +94,7 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
     private final LinkView view;
     private final DiskTrend disk = new DiskTrend();
     private final Map<ClusterId, LinkConnection> connections = new ConcurrentHashMap<>();
-    private final Map<ClusterId, String> loggedProblems = new HashMap<>();
+    private final LinkLog log = new LinkLog();
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Thread ticker;
     private boolean isOpen;
@@ -154,7 +154,7 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
         judgedRecovery = own.recovery();
         if (isOpen) {
             connect(own.links().current());
-            judged.values().forEach(this::log);
+            judged.values().forEach(link -> log.record(link, node.now()));
         }
     }
 
@@ -212,22 +212,6 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
             disk.clear();
         } else {
             disk.record(System.nanoTime(), node.spareDiskBytes());
-        }
-    }
-
-    /// Logs a change of a link. The steps by which a new process connects are left out.
-    private void log(LinkHealth link) {
-        LinkFault fault = link.fault();
-        String problem = fault == null ? "" : fault.text();
-        String logged = loggedProblems.get(link.link().cluster());
-        if (problem.equals(logged) || (fault != null && !"".equals(logged) && link.isConnecting())) {
-            return;
-        }
-        loggedProblems.put(link.link().cluster(), problem);
-        if (fault == null) {
-            LOG.info("The link {} is up", link.link().name());
-        } else {
-            LOG.warn("The link {} is down: {}", link.link().name(), problem);
         }
     }
 
