@@ -62,7 +62,8 @@ public record LinkHealth(
         return peer != null && peer.nodes().stream().anyMatch(node -> isConnected(node.id()));
     }
 
-    /// Returns the members of the own cluster whose link does not work, although that of another member does.
+    /// Returns the members of the own cluster whose link does not work, although that of another member does. The other
+    /// cluster's heartbeats decide that. If each member went by its own failure, a cut would leave no gateway.
     Set<NodeId> cutOff() {
         Set<NodeId> connected = heartbeats.stream()
                 .flatMap(heartbeat -> heartbeat.admitted().stream())
@@ -71,8 +72,6 @@ public record LinkHealth(
                 .collect(Collectors.toCollection(TreeSet::new));
         if (isUp() && usesHeartbeats) {
             connected.add(self.node());
-        } else {
-            connected.remove(self.node());
         }
         return own.nodes().stream()
                 .map(Greeting.Node::id)

@@ -240,6 +240,19 @@ final class LinkViewTest {
     }
 
     @Test
+    void gatewaysStayDuringACutOfAllNodes() {
+        Region east = new Region(1, 3);
+        Region west = new Region(2, 3);
+        settle(east, west);
+        Stream.concat(east.nodes.stream(), west.nodes.stream()).forEach(node -> node.connects = false);
+
+        for (int step = 0; step < 10; step++) {
+            step(east, west);
+            east.nodes.forEach(node -> assertEquals(Set.of(), node.state.cutOff()));
+        }
+    }
+
+    @Test
     void missingLinkIsReportedOnBothSides() {
         Region east = new Region(1, 1);
         Region west = new Region(2, 1);
