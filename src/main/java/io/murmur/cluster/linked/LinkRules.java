@@ -48,7 +48,7 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         Link back = peer.links().to(own.cluster());
         if (!peer.cluster().equals(link.cluster())) {
             return "another cluster answers at " + link.address() + ": its id is " + peer.cluster() + ", not "
-                    + link.cluster();
+                    + link.cluster() + ". If it replaces " + link.name() + ", run murmur rebuild-region there";
         } else if (safeguards.has(Safeguard.UNLINKED_NEVER_RETURNS)
                 && (own.recovery() != link.ownRecovery() || peer.recovery() != link.peerRecovery())) {
             return (own.recovery() == link.ownRecovery() ? link.name() : "this cluster")

@@ -40,8 +40,10 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
         Link existing = own.links().named(name);
         String address = url != null ? url : existing == null ? null : existing.address();
         if (address == null) {
-            throw new PlanRefused("this region has no link " + name + "; give its address too: --from " + name
-                    + "=rediss://HOST:PORT");
+            List<String> names = own.links().current().stream().map(Link::name).toList();
+            throw new PlanRefused("this region has no link " + name + "; its links are " + names
+                    + ". Check the name, and that this is the region to rebuild. For a new source, give its address"
+                    + " too: --from " + name + "=rediss://HOST:PORT, or redis:// without TLS");
         }
         Greeting source = greeter.apply(address);
         if (url == null

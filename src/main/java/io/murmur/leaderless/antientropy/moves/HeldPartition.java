@@ -153,7 +153,7 @@ final class HeldPartition {
         return sendable;
     }
 
-    /// @return the objects to send to the replica now
+    /// Forgets a stored object, and returns those to send to the replica now.
     List<HeldObject> onStored(HeldObject held) {
         byNumber.remove(held.number());
         List<HeldObject> states = Objects.requireNonNull(byHash.get(held.owner().hash()));
