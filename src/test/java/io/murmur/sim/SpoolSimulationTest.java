@@ -232,6 +232,7 @@ class SpoolSimulationTest {
         regions.pass(500);
         assertTrue(regions.hasSpools());
 
+        regions.east.lose();
         regions.west.unlink(regions.east);
         regions.pass(2_000);
 
@@ -321,6 +322,7 @@ class SpoolSimulationTest {
         regions.pass(2_000);
         assertNull(regions.tryRead(regions.west, 0));
 
+        regions.east.lose();
         regions.west.unlink(regions.east);
         regions.pass(2_000);
 

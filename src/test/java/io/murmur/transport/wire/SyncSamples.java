@@ -170,7 +170,7 @@ final class SyncSamples {
     /// @param object creates random objects
     Message next(Supplier<StoredObject> object) {
         long correlation = random.nextLong();
-        return switch (random.nextInt(28)) {
+        return switch (random.nextInt(30)) {
             case 0 -> new SyncMessage.Announced(correlation, random.nextLong(), random.nextLong());
             case 1 -> new SyncRequest.DescribeHoldings(correlation, scope(), random.nextInt(100));
             case 2 -> new SyncRequest.ShowClocks(correlation, partitions());
@@ -202,6 +202,13 @@ final class SyncSamples {
             case 24 -> deltas(correlation, objects(object));
             case 25 -> new SyncMessage.PullEnded(correlation, partitions());
             case 27 -> new SyncMessage.Offered(partitions(), known(), deltas(correlation, objects(object)));
+            case 28 -> new SyncMessage.AskTargets(correlation, marks());
+            case 29 ->
+                new SyncMessage.TargetsShown(
+                        correlation,
+                        List.of(
+                                TargetState.PENDING,
+                                new TargetState(TargetState.Arrival.ON_ALL, amount(), random.nextBoolean(), marks())));
             case 26 ->
                 new Relayed(
                         new NodeId(random.nextLong()),
@@ -339,5 +346,13 @@ final class SyncSamples {
             objects.add(new KeyedObject(partition(), Key.of("key" + random.nextInt(100)), object.get()));
         }
         return objects;
+    }
+
+    private List<MoveMark> marks() {
+        var writer = new ActorId(new NodeId(random.nextLong()), random.nextLong());
+        return partitions().stream()
+                .map(partition ->
+                        new MoveMark(partition, random.nextLong(), new Dot(writer, 1 + random.nextInt(1_000))))
+                .toList();
     }
 }
