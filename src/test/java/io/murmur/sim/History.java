@@ -27,6 +27,7 @@ import io.murmur.machine.Message;
 import io.murmur.machine.Output;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
@@ -236,6 +237,16 @@ public final class History {
     /// Returns all facts of one kind, in the order in which they were recorded.
     public <F extends Fact> List<F> all(Class<F> kind) {
         return facts.stream().filter(kind::isInstance).map(kind::cast).toList();
+    }
+
+    /// Returns the action that forgets the dots after this moment, as a cluster does whose machines are all reset.
+    Runnable snapshotDots() {
+        Map<Integer, Set<Dot>> earlier = new TreeMap<>();
+        creations.forEach((partition, dots) -> earlier.put(partition, new TreeSet<>(dots.keySet())));
+        return () -> {
+            creations.forEach((partition, dots) -> dots.keySet().retainAll(earlier.getOrDefault(partition, Set.of())));
+            creationsByKey.clear();
+        };
     }
 
     /// Records a dot. A dot that identifies two writes of one partition is itself a violation.

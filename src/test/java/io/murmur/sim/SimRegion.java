@@ -150,9 +150,11 @@ final class SimRegion {
     Runnable snapshot() {
         List<Runnable> machines =
                 cluster.nodes().stream().map(SimNode::snapshotMachine).toList();
+        Runnable dots = cluster.shared().history().snapshotDots();
         return () -> {
             IntStream.range(0, cluster.size()).forEach(node -> cluster.stop(node, false));
             machines.forEach(Runnable::run);
+            dots.run();
             world.after(RESET_NANOS, () -> IntStream.range(0, cluster.size()).forEach(cluster::start));
         };
     }
