@@ -14,6 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -46,7 +47,16 @@ public final class LinkCosts implements Callable<Integer> {
     /// The interval of the greetings, so that each window has equally many.
     private static final long WINDOW_MILLIS = 500;
 
+    /// The mean time between two commands. With a fixed time, each command would meet the same work of earlier ones,
+    /// because the delay between the regions is a multiple of it.
     private static final long COMMAND_NANOS = 10_000_000;
+
+    /// After the load has ended, the JVMs still compile for about a minute, which triples the latency.
+    private static final int COMPILE_SECONDS = 90;
+
+    /// The time for the work that follows a cut or an unlink.
+    private static final int TRANSITION_SECONDS = 5;
+
     private static final double NANOS_PER_MILLI = 1e6;
     private static final List<String> COMMANDS = List.of("SET", "GET", "INCR", "SADD");
     private static final List<String> WRITES = List.of("SET", "INCR", "SADD");
@@ -75,7 +85,7 @@ public final class LinkCosts implements Callable<Integer> {
     @Option(
             names = "--short",
             description = "Measures only the slow link, the one-way cut, the lag and the latency of writes, in about"
-                    + " three minutes. Overrides --seconds, --warm-up and --parts.")
+                    + " five minutes. Overrides --seconds, --warm-up and --parts.")
     private boolean isShort;
 
     @Mixin
@@ -270,15 +280,15 @@ public final class LinkCosts implements Callable<Integer> {
     private void measureLatency(LinkedFleet fleet) throws IOException, InterruptedException {
         fleet.awaitAgreement();
         fleet.separateCores();
-        Map<String, Double> linked = latencies(fleet, seconds);
+        Map<String, Double> linked = latenciesAfter(COMPILE_SECONDS, fleet);
         Map<String, Double> cut = Map.of();
         if (!isShort) {
             fleet.regions().cut();
-            cut = latencies(fleet, seconds);
+            cut = latenciesAfter(TRANSITION_SECONDS, fleet);
         }
         fleet.unlink(LinkedFleet.EAST);
         fleet.unlink(LinkedFleet.WEST);
-        Map<String, Double> unlinked = latencies(fleet, seconds);
+        Map<String, Double> unlinked = latenciesAfter(TRANSITION_SECONDS, fleet);
         double worst = 0;
         for (String command : WRITES) {
             worst = Math.max(worst, linked.get(command) / unlinked.get(command));
@@ -291,16 +301,25 @@ public final class LinkCosts implements Callable<Integer> {
         }
     }
 
+    private Map<String, Double> latenciesAfter(int unmeasuredSeconds, LinkedFleet fleet)
+            throws IOException, InterruptedException {
+        var _ = latencies(fleet, unmeasuredSeconds);
+        return latencies(fleet, seconds);
+    }
+
     /// Returns the median of each command, in milliseconds.
     private static Map<String, Double> latencies(LinkedFleet fleet, int seconds)
             throws IOException, InterruptedException {
         Map<String, List<Double>> samples = new TreeMap<>();
+        var random = new SplittableRandom(1);
         long startNanos = System.nanoTime();
+        long dueNanos = startNanos;
         try (RedisConnection east = fleet.connect(LinkedFleet.EAST, 0)) {
             for (int sent = 0; System.nanoTime() - startNanos < TimeUnit.SECONDS.toNanos(seconds); sent++) {
                 String command = COMMANDS.get(sent % COMMANDS.size());
                 String key = (command.equals("GET") ? "SET" : command) + sent / COMMANDS.size() % 100;
-                Pause.until(startNanos + sent * COMMAND_NANOS);
+                dueNanos += (long) (random.nextExponential() * COMMAND_NANOS);
+                Pause.until(dueNanos);
                 long sentNanos = System.nanoTime();
                 Reply reply = command.equals("GET") || command.equals("INCR")
                         ? east.call(command, key)

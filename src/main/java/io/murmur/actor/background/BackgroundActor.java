@@ -39,7 +39,7 @@ public final class BackgroundActor extends AbstractMatchingBehavior<BackgroundAc
     private static final Duration QUIET_TICK = Duration.ofSeconds(1);
 
     /// How long a write waits before it is offered to linked clusters. Reading and compressing it at once would compete
-    /// with the other replicas and with the reply to its client.
+    /// with the other replicas and with the reply to its client, which then takes a sixth longer on a shared core.
     private static final Duration LINK_DELAY = Duration.ofMillis(3);
 
     public sealed interface Command {
