@@ -24,6 +24,7 @@ import io.murmur.leaderless.version.Dot;
 import io.murmur.leaderless.version.VersionVector;
 import io.murmur.machine.Key;
 import io.murmur.machine.Message;
+import io.murmur.machine.NodeId;
 import io.murmur.machine.Output;
 import java.util.ArrayList;
 import java.util.List;
@@ -422,6 +423,7 @@ public final class History {
 
         private final World world;
         private final History history;
+        private final List<NodeId> members;
         private final TreeMap<Long, ReplicaRequest.CreateEvent> creates = new TreeMap<>();
         private final TreeMap<Long, OperationId> programs = new TreeMap<>();
         private final TreeMap<Long, Long> triesNanos = new TreeMap<>();
@@ -434,7 +436,9 @@ public final class History {
 
         private final TreeMap<OperationId, Long> lastTriesNanos = new TreeMap<>();
 
-        Witness(World world, History history) {
+        /// @param members the nodes of the cluster, without those of linked regions
+        Witness(World world, History history, List<NodeId> members) {
+            this.members = members;
             this.world = world;
             this.history = history;
         }
@@ -553,7 +557,8 @@ public final class History {
         private void noteOwnDelete(RowChange row, Sibling delete) {
             history.created(new Creating(
                     delete.dot(), row.key(), delete.operation(), row.after(), Attempt.FIRST, world.nanos()));
-            if (!delete.isEviction()) {
+            // The delete of another region has replaced the object there, and its history has checked that.
+            if (!delete.isEviction() && members.contains(delete.dot().actor().node())) {
                 history.purged(new Purge(row.key(), row.before(), world.nanos()));
             }
         }

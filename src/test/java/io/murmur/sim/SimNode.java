@@ -129,7 +129,7 @@ final class SimNode implements SimExchange.Shell, SimSteward.Shell {
         this.random = cluster.world().stream();
         this.others =
                 new SimPeers(cluster.world(), ClusterState.of(cluster.ids().get(index), cluster.partitionMap()));
-        this.witness = new History.Witness(cluster.world(), cluster.history());
+        this.witness = new History.Witness(cluster.world(), cluster.history(), cluster.ids());
         this.self = new Peer(cluster.ids().get(index), random.nextLong(), 0);
         this.check = new EnvelopeCheck(self, cluster.safeguards());
         this.namespaces = cluster.namespaces();

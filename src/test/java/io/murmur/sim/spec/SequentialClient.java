@@ -9,12 +9,12 @@ import org.jspecify.annotations.Nullable;
 
 /// Sends the commands of one key one after the other, and checks G11 for each.
 final class SequentialClient {
-    private final ScriptedCluster cluster;
-    private final Connection connection;
     private final Findings findings;
     private final SplittableRandom random;
     private final TestedKey key;
     private final SequentialKey specification;
+    private ScriptedCluster cluster;
+    private Connection connection;
     private Verb.@Nullable Group lastWrite;
 
     /// @param first what the key shows before the first command
@@ -29,6 +29,12 @@ final class SequentialClient {
 
     TestedKey key() {
         return key;
+    }
+
+    /// Sends further commands to another region.
+    void moveTo(ScriptedCluster region, Connection next) {
+        cluster = region;
+        connection = next;
     }
 
     /// Sends a command, or sometimes a transaction.
@@ -107,6 +113,24 @@ final class SequentialClient {
             key.log(startMillis, "n" + node + " reads " + view);
             findings.check("G11", key, specification.read(startMillis, now(), view));
         }
+    }
+
+    /// Reads the key in another region, which may lack the latest commands. Returns null if the read has failed.
+    @Nullable
+    View readCopy(Connection other) {
+        long startMillis = now();
+        View view = key.isRetired() ? null : other.read(random.nextInt(cluster.size()), key);
+        if (view != null) {
+            key.log(startMillis, "the other region reads " + view);
+            findings.check("regions", key, specification.readCopy(startMillis, now(), view));
+            findings.count(specification.showsLatest(startMillis, now(), view) ? "regions.current" : "regions.behind");
+        }
+        return view;
+    }
+
+    /// Records that the other region has all commands so far.
+    void forgetEarlierStates() {
+        specification.forgetEarlierStates();
     }
 
     private long now() {

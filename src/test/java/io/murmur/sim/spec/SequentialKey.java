@@ -1,5 +1,6 @@
 package io.murmur.sim.spec;
 
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
 final class SequentialKey {
     private List<OneRedis> states;
 
+    /// The states before the latest one that another region may still show.
+    private final List<OneRedis> earlier = new ArrayList<>();
+
     /// @param first the converged state of the key
     SequentialKey(View first) {
         this.states = List.of(OneRedis.showing(first));
@@ -22,6 +26,7 @@ final class SequentialKey {
     /// @param isAllowed tests whether the actual replies fit those of one Redis
     @Nullable
     Mismatch write(List<Command> commands, long startMillis, long endMillis, Predicate<List<String>> isAllowed) {
+        earlier.addAll(states);
         List<OneRedis.Result> results = states.stream()
                 .flatMap(state -> Stream.of(state.run(commands, startMillis), state.run(commands, endMillis)))
                 .toList();
@@ -43,14 +48,35 @@ final class SequentialKey {
     @Nullable
     Mismatch read(long startMillis, long endMillis, View actual) {
         OneRedis first = states.getFirst();
-        states = states.stream()
-                .filter(state -> state.viewAt(startMillis).equals(actual)
-                        || state.viewAt(endMillis).equals(actual))
-                .toList();
+        states = states.stream().filter(showing(startMillis, endMillis, actual)).toList();
         if (!states.isEmpty()) {
             return null;
         }
         View expected = first.viewAt(endMillis);
         return new Mismatch(actual.differenceFrom(expected), expected.toString());
+    }
+
+    /// Checks a read in another region, which may show the state after any command.
+    @Nullable
+    Mismatch readCopy(long startMillis, long endMillis, View actual) {
+        return showsLatest(startMillis, endMillis, actual)
+                        || earlier.stream().anyMatch(showing(startMillis, endMillis, actual))
+                ? null
+                : new Mismatch(
+                        "a state that the key has not had",
+                        "a state up to " + states.getFirst().viewAt(endMillis));
+    }
+
+    boolean showsLatest(long startMillis, long endMillis, View actual) {
+        return states.stream().anyMatch(showing(startMillis, endMillis, actual));
+    }
+
+    void forgetEarlierStates() {
+        earlier.clear();
+    }
+
+    private static Predicate<OneRedis> showing(long startMillis, long endMillis, View actual) {
+        return state -> state.viewAt(startMillis).equals(actual)
+                || state.viewAt(endMillis).equals(actual);
     }
 }

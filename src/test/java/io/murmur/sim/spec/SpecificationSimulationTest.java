@@ -102,6 +102,22 @@ class SpecificationSimulationTest {
     }
 
     @Test
+    void anotherRegionShowsOnlyStatesThatAKeyHasHad() {
+        check(
+                Seeds.of(4, FULL_SEEDS),
+                RegionRun::run,
+                Map.of("G11", 25_000L, "regions.current", 25_000L, "regions.behind", 15_000L),
+                List.of());
+    }
+
+    @Test
+    void findsPartsOfWritesInAnotherRegionIfNoSpoolHoldsThem() {
+        var off = Safeguards.without(Safeguard.SPOOL_UNTIL_WHOLE);
+        assertTrue(LongStream.range(0, 100)
+                .anyMatch(seed -> !RegionRun.run(seed, off).kinds().isEmpty()));
+    }
+
+    @Test
     void runsSeedTheSameWayTwice() {
         assertEquals(
                 SequentialRun.run(1, Safeguards.ALL).report(),
