@@ -23,7 +23,13 @@ function row(link) {
 }
 
 function faultRows(link) {
-  return (link.faults ?? []).map((fault) => [link.name, fault.direction, fault.node ?? "all", fault.cause, fault.text]);
+  return (link.faults ?? []).map((fault) => [
+    link.name,
+    fault.direction,
+    fault.node ?? "all",
+    fault.cause,
+    html("span", { class: "sentence" }, fault.text),
+  ]);
 }
 
 /** Returns the card for the links in a node's status, or nothing if its cluster has none. */
