@@ -1,7 +1,6 @@
 package io.murmur.sim;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
 import io.murmur.machine.Safeguard;
 import io.murmur.machine.Safeguards;
@@ -10,7 +9,9 @@ import io.murmur.testing.Seeds;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
@@ -20,6 +21,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 /// Runs two and three linked regions under faults ([LinkedRun]).
 @Execution(ExecutionMode.CONCURRENT)
 class LinkedSimulationTest {
+
+    private static final int DETECTION_SEEDS = 40;
 
     private static final Map<String, Long> MINIMUMS = Map.ofEntries(
             Map.entry("links.reads", 1_000L),
@@ -74,10 +77,7 @@ class LinkedSimulationTest {
     @Test
     @Full
     void detectsSourceOfMoveThatOvertakesItsTarget() {
-        Safeguards without = Safeguards.without(Safeguard.MOVE_WAITS_FOR_TARGET);
-        assertNotEquals(
-                List.of(),
-                SeedPool.get(() -> LinkedRun.runWithMoves(8, without)).violations());
+        assertDetected(Safeguard.MOVE_WAITS_FOR_TARGET, 8, LinkedRun::runWithMoves);
     }
 
     @ParameterizedTest
@@ -94,12 +94,20 @@ class LinkedSimulationTest {
     })
     @Full
     void detectsMissingSafeguard(Safeguard safeguard, long seed) {
+        assertDetected(safeguard, seed, LinkedRun::run);
+    }
+
+    /// A change of the protocols changes the schedule of each seed, so the following seeds are tried too.
+    private static void assertDetected(
+            Safeguard safeguard, long firstSeed, BiFunction<Long, Safeguards, LinkedRun.Result> run) {
+        Safeguards without = Safeguards.without(safeguard);
+        long seed = LongStream.range(firstSeed, firstSeed + DETECTION_SEEDS)
+                .filter(next -> !SeedPool.get(() -> run.apply(next, without))
+                        .violations()
+                        .isEmpty())
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("no seed needs " + safeguard));
         assertEquals(
-                List.of(),
-                SeedPool.get(() -> LinkedRun.run(seed, Safeguards.ALL)).violations());
-        assertNotEquals(
-                List.of(),
-                SeedPool.get(() -> LinkedRun.run(seed, Safeguards.without(safeguard)))
-                        .violations());
+                List.of(), SeedPool.get(() -> run.apply(seed, Safeguards.ALL)).violations());
     }
 }
