@@ -24,6 +24,7 @@ public final class TwoRegions implements AutoCloseable {
     private final Inspector inspector;
     private final String scheme;
     private final List<WanProxy> entrances = new ArrayList<>();
+    private volatile boolean hasLinked;
 
     /// @param ports the port at which each region is reached
     /// @param http the TLS settings and the login that the nodes require
@@ -65,6 +66,7 @@ public final class TwoRegions implements AutoCloseable {
             }
         }
         awaitState(LinkStatus.UP);
+        hasLinked = true;
     }
 
     public void cut() throws IOException, InterruptedException {
@@ -81,6 +83,9 @@ public final class TwoRegions implements AutoCloseable {
     }
 
     private void requireLinks() throws IOException, InterruptedException {
+        if (!hasLinked) {
+            throw new IOException("the regions are still starting; try again when they are ready and linked");
+        }
         for (int node = 0; node < nodes.size(); node++) {
             if (inspector.isReady(node) && linksOf(node).isEmpty()) {
                 throw new IOException(nodes.get(node).name()
