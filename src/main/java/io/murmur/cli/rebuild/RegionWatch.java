@@ -103,7 +103,8 @@ final class RegionWatch {
                 : links.stream().flatMap(RegionWatch::reasonsOf).distinct().toList();
     }
 
-    private static Stream<String> reasonsOf(LinkStatus link) {
+    /// Returns what a rebuilt region must still wait for on one link.
+    static Stream<String> reasonsOf(LinkStatus link) {
         if (link.problem() != null) {
             return Stream.of("the link " + link.name() + ": " + link.problem());
         }
