@@ -47,8 +47,8 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
     public @Nullable String problemOf(Link link, Greeting peer) {
         Link back = peer.links().to(own.cluster());
         if (!peer.cluster().equals(link.cluster())) {
-            return "another cluster answers at " + link.address() + ": its id is " + peer.cluster() + ", not "
-                    + link.cluster() + ". If it replaces " + link.name() + ", run murmur rebuild-region there";
+            return "another cluster answers at " + link.address() + ". If it replaces " + link.name()
+                    + ", run murmur rebuild-region there";
         } else if (safeguards.has(Safeguard.UNLINKED_NEVER_RETURNS)
                 && (own.recovery() != link.ownRecovery() || peer.recovery() != link.peerRecovery())) {
             return (own.recovery() == link.ownRecovery() ? link.name() : "this cluster")
@@ -128,8 +128,7 @@ public record LinkRules(Greeting own, List<Greeting> known, Safeguards safeguard
         } else if (existing != null && isSuccessor(existing, peer)) {
             return replace(name, address, peer);
         } else if (existing != null) {
-            throw new PlanRefused("the link " + name + " leads to the cluster " + existing.cluster()
-                    + ", but another cluster answers at " + address
+            throw new PlanRefused("the link " + name + " exists, but another cluster answers at " + address
                     + ". If that replaces the region, run murmur rebuild-region there, or first run murmur plan unlink "
                     + name);
         } else if (sameCluster != null) {

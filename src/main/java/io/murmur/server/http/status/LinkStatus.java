@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /// One link to another region, as one node sees it.
 ///
+/// @param cluster the id under which the other region is linked: its cluster id, or the id of its last rebuild
 /// @param state `up`, `down`, or `copying` while this cluster fetches its first data over a link that is up
 /// @param problem why the link is down
 /// @param downSeconds how long it has been down
