@@ -43,6 +43,8 @@ final class LinkViewTest {
 
     private long millis = 1_000_000;
     private long boots;
+    private final Region east = new Region(1);
+    private final Region west = new Region(2);
 
     /// One node. Its region's address leads to the first one.
     private final class Node {
@@ -135,10 +137,13 @@ final class LinkViewTest {
         private int level = Feature.ownLevel();
         private long epoch = 5;
 
-        Region(int number, int size) {
+        Region(int number) {
             this.number = number;
-            IntStream.rangeClosed(1, size).forEach(node -> nodes.add(new Node(this, new NodeId(10L * number + node))));
             links.add(new Links.Link(number == 1 ? "west" : "east", "url", new ClusterId(0, 3 - number), 0, 0));
+        }
+
+        void grow(int size) {
+            IntStream.rangeClosed(1, size).forEach(node -> nodes.add(new Node(this, new NodeId(10L * number + node))));
         }
 
         Links.Link link() {
@@ -164,7 +169,7 @@ final class LinkViewTest {
 
         /// Returns the region as it would start from a snapshot of all its disks.
         Region copy() {
-            Region copy = new Region(number, 0);
+            Region copy = new Region(number);
             copy.level = level;
             nodes.forEach(node -> copy.nodes.add(node.copy(copy)));
             return copy;
@@ -202,6 +207,21 @@ final class LinkViewTest {
         IntStream.range(0, 10).forEach(_ -> step(first, second));
     }
 
+    /// Starts both regions, and lets their link come up.
+    private void link(int eastSize, int westSize) {
+        east.grow(eastSize);
+        west.grow(westSize);
+        settle(east, west);
+    }
+
+    /// Returns a snapshot of west that lacks writes of which east has heard.
+    private Region outdatedCopyOfWest() {
+        Region copy = west.copy();
+        west.write();
+        step(east, west);
+        return copy;
+    }
+
     private static void assertFault(Direction direction, Cause cause, String text, Node node) {
         assertEquals(direction, node.fault().direction(), node.fault()::toString);
         assertEquals(cause, node.fault().cause(), node.fault()::toString);
@@ -210,9 +230,7 @@ final class LinkViewTest {
 
     @Test
     void cutInOneDirectionIsDownInBothRegions() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
-        settle(east, west);
+        link(1, 1);
         assertEquals(List.of(true), east.areUp());
 
         west.nodes.getFirst().connects = false;
@@ -225,9 +243,7 @@ final class LinkViewTest {
 
     @Test
     void nodeWithoutLinkDegradesItAndIsNoGateway() {
-        Region east = new Region(1, 3);
-        Region west = new Region(2, 3);
-        settle(east, west);
+        link(3, 3);
         assertEquals(List.of(), east.impairments());
 
         east.nodes.getLast().connects = false;
@@ -241,9 +257,7 @@ final class LinkViewTest {
 
     @Test
     void gatewaysStayDuringACutOfAllNodes() {
-        Region east = new Region(1, 3);
-        Region west = new Region(2, 3);
-        settle(east, west);
+        link(3, 3);
         Stream.concat(east.nodes.stream(), west.nodes.stream()).forEach(node -> node.connects = false);
 
         for (int step = 0; step < 10; step++) {
@@ -254,8 +268,8 @@ final class LinkViewTest {
 
     @Test
     void missingLinkIsReportedOnBothSides() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
+        east.grow(1);
+        west.grow(1);
         west.links.add(new Links.Link("north", "url", new ClusterId(0, 3), 0, 0));
         settle(east, west);
 
@@ -266,12 +280,8 @@ final class LinkViewTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 3})
     void regionThatWentBackIsRefusedForGood(int size) {
-        Region east = new Region(1, 3);
-        Region west = new Region(2, size);
-        settle(east, west);
-        Region restored = west.copy();
-        west.write();
-        step(east, west);
+        link(3, size);
+        Region restored = outdatedCopyOfWest();
         east.nodes.forEach(Node::restart);
 
         // The restored region catches up with its former progress before it connects.
@@ -297,9 +307,7 @@ final class LinkViewTest {
 
     @Test
     void regionThatWentBackToAnEarlierEpochLearnsWhy() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
-        settle(east, west);
+        link(1, 1);
         Region restored = west.copy();
         west.write();
         west.epoch++;
@@ -313,9 +321,7 @@ final class LinkViewTest {
 
     @Test
     void snapshotThatHasLostNothingIsAdmitted() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
-        settle(east, west);
+        link(1, 1);
         Region restored = west.copy();
         west.nodes.getFirst().restart();
         settle(east, west);
@@ -327,9 +333,7 @@ final class LinkViewTest {
 
     @Test
     void messageShowsProgressThatNoHeartbeatHas() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
-        settle(east, west);
+        link(1, 1);
         Region restored = west.copy();
         Node sender = west.nodes.getFirst();
         east.nodes.getFirst().view.onProgress(sender.id, sender.boot, sender.progress + 1);
@@ -341,9 +345,7 @@ final class LinkViewTest {
 
     @Test
     void nodeThatItsRegionRefillsIsOnlyLeftOutMeanwhile() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 3);
-        settle(east, west);
+        link(1, 3);
         Node rolledBack = west.nodes.getLast().copy(west);
         west.write();
         step(east, west);
@@ -361,12 +363,8 @@ final class LinkViewTest {
 
     @Test
     void nodeThatWasRefilledFromOldCopiesWaitsForTheirCheck() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 3);
-        settle(east, west);
-        Region restored = west.copy();
-        west.write();
-        step(east, west);
+        link(1, 3);
+        Region restored = outdatedCopyOfWest();
         restored.nodes.getFirst().loseData();
         restored.nodes.stream().skip(1).forEach(node -> node.connects = false);
 
@@ -378,12 +376,8 @@ final class LinkViewTest {
 
     @Test
     void nodeWithoutMemoryLeavesTheOthersTimeToRefuse() {
-        Region east = new Region(1, 3);
-        Region west = new Region(2, 3);
-        settle(east, west);
-        Region restored = west.copy();
-        west.write();
-        step(east, west);
+        link(3, 3);
+        Region restored = outdatedCopyOfWest();
         Node refilled = east.nodes.getFirst();
         refilled.view = new LinkView(Safeguards.ALL);
 
@@ -398,8 +392,8 @@ final class LinkViewTest {
     @ParameterizedTest
     @ValueSource(ints = {19, 20})
     void regionWithoutFurtherReplicasIsRefusedAfterALoss(int level) {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
+        east.grow(1);
+        west.grow(1);
         west.level = level;
         settle(east, west);
         assertEquals(List.of(true), east.areUp());
@@ -416,9 +410,7 @@ final class LinkViewTest {
 
     @Test
     void copyAtAnotherAddressIsNeverAdmittedAndHarmsNobody() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
-        settle(east, west);
+        link(1, 1);
         Node copy = west.copy().nodes.getFirst();
 
         for (int step = 0; step < 10; step++) {
@@ -436,10 +428,8 @@ final class LinkViewTest {
 
     @Test
     void storedViewKeepsTheAgeOfACutAndRefusesEarlierEpochs() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
+        link(1, 1);
         Node node = east.nodes.getFirst();
-        settle(east, west);
         node.connects = false;
         step(east, west);
         long cutMillis = millis;
@@ -456,10 +446,8 @@ final class LinkViewTest {
 
     @Test
     void lagSurvivesARestartUntilTheNodeHasCaughtUp() {
-        Region east = new Region(1, 1);
-        Region west = new Region(2, 1);
+        link(1, 1);
         Node node = east.nodes.getFirst();
-        settle(east, west);
         node.view.onLag(east.link().cluster(), 40_000, true, now());
         long oldestMillis = millis - 40_000;
 
@@ -476,8 +464,7 @@ final class LinkViewTest {
 
     @Test
     void damagedHeartbeatOrFileIsReportedAsMalformed() {
-        Region east = new Region(1, 3);
-        settle(east, new Region(2, 3));
+        link(3, 3);
         Node node = east.nodes.getFirst();
         byte[] heartbeat = node.heartbeat().encode();
         byte[] file = node.view.encode();
