@@ -124,9 +124,9 @@ public final class RebuildRegionCommand implements Callable<Integer> {
             watch = new RegionWatch(nodeOptions, client);
             // If the check has found nothing to discard, nothing was saved either.
             boolean mayLose = acceptLoss && check.discards();
-            epoch = post(client, mayLose ? RebuildDocument.ACCEPT_LOSS : RebuildDocument.IF_EMPTY)
-                    .epoch();
-            if (check.discards()) {
+            RebuildDocument begun = post(client, mayLose ? RebuildDocument.ACCEPT_LOSS : RebuildDocument.IF_EMPTY);
+            epoch = begun.epoch();
+            if (begun.discards()) {
                 out.println("Discarding. The nodes restart, and copy the data of " + report.source() + ".");
                 out.flush();
             }
