@@ -150,7 +150,7 @@ final class ServingNode implements AutoCloseable {
                 member);
         this.linkPlans = new LinkPlans(epochs, links::apply);
         this.rebuilds = new RegionRebuilds(epochs, links);
-        links.whenOtherClusterAnswers(rebuilds::onOtherCluster);
+        links.setRebuilds(rebuilds);
         known.whenUpdated(view -> {
             BrokerHost.updateMembers(view, known.members(), context.self(), messaging.broker());
             context.recoveries().recordMembers(view, known.get().peers()::contains);

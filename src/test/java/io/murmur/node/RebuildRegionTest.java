@@ -22,6 +22,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /// Runs `murmur rebuild-region` against complete nodes in this process.
 @Execution(ExecutionMode.CONCURRENT)
@@ -56,6 +58,12 @@ final class RebuildRegionTest {
         awaitLinks(added, LinkStatus.UP);
     }
 
+    /// Sets a key to 1 in east, and then lets west copy it.
+    private static void linkWithKey(OperatedNodes east, OperatedNodes west, String key) {
+        awaitReply(east, 1, "OK", "SET", key, "1");
+        link(east, "east", west, "west");
+    }
+
     private static void awaitLinks(OperatedNodes region, String state) {
         awaitValue(
                 "the links are " + state,
@@ -72,9 +80,13 @@ final class RebuildRegionTest {
         return region.run(new RebuildRegionCommand(Map.of()), 1, line.contains("--wait") ? line : line + " --wait 60");
     }
 
+    private static CompletableFuture<OperatedNodes.Ended> start(OperatedNodes region, String line) {
+        return CompletableFuture.supplyAsync(() -> run(region, line), Thread::startVirtualThread);
+    }
+
     /// Runs the command, and starts the nodes again as their launchers would.
     private static OperatedNodes.Ended rebuild(OperatedNodes region, String line, int... running) throws Exception {
-        var command = CompletableFuture.supplyAsync(() -> run(region, line), Thread::startVirtualThread);
+        var command = start(region, line);
         List<CompletableFuture<Void>> restarts = new ArrayList<>();
         for (int node : running) {
             restarts.add(CompletableFuture.runAsync(() -> restart(region, node), Thread::startVirtualThread));
@@ -110,8 +122,7 @@ final class RebuildRegionTest {
     void restoredRegionReturnsWithItsConsensusDataAndWithoutItsOldKeys(@TempDir Path folder) throws Exception {
         try (OperatedNodes east = region(folder, "east", 1);
                 OperatedNodes west = region(folder, "west", 3)) {
-            awaitReply(east, 1, "OK", "SET", "deleted", "1");
-            link(east, "east", west, "west");
+            linkWithKey(east, west, "deleted");
             awaitReply(west, 1, "OK", "SET", "raft:local", "1");
             awaitReply(west, 1, "OK", "SET", "paxos:local", "1");
             assertEquals("OK", west.ask(1, "ACL", "SETUSER", "local"));
@@ -177,8 +188,7 @@ final class RebuildRegionTest {
     void recoveredRegionReturns(@TempDir Path folder) throws Exception {
         try (OperatedNodes east = region(folder, "east", 1);
                 OperatedNodes west = region(folder, "west", 2)) {
-            awaitReply(east, 1, "OK", "SET", "old", "1");
-            link(east, "east", west, "west");
+            linkWithKey(east, west, "old");
             awaitReply(west, 1, "OK", "SET", "raft:local", "1");
 
             west.stop(2);
@@ -201,6 +211,34 @@ final class RebuildRegionTest {
         }
     }
 
+    /// East has claimed west, but has not got the reply yet, when west begins to be rebuilt from east.
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Full
+    void oneOfTwoRegionsThatAreRebuiltFromEachOtherKeepsItsData(boolean isEastFirst, @TempDir Path folder)
+            throws Exception {
+        try (OperatedNodes east = region(folder, "east", 1);
+                OperatedNodes west = region(folder, "west", 1);
+                ClaimGate toEast = ClaimGate.holdingRequest(east.plainPort(1));
+                ClaimGate toWest = ClaimGate.holdingReply(west.plainPort(1))) {
+            linkWithKey(east, west, "old");
+            var inEast = start(east, "--accept-loss --wait 0 --from west=" + toWest.url());
+            toWest.awaitClaim();
+            var inWest = start(west, "--accept-loss --wait 0 --from east=" + toEast.url());
+            toEast.awaitClaim();
+
+            (isEastFirst ? toWest : toEast).open();
+            (isEastFirst ? inEast : inWest).get().assertIs(1, "Discarding.");
+            restart(isEastFirst ? east : west, 1);
+            (isEastFirst ? east : west).awaitInTouch(1);
+            (isEastFirst ? toEast : toWest).open();
+            (isEastFirst ? inWest : inEast).get().assertIs(1, "meanwhile, so nothing was discarded");
+
+            awaitReply(east, 1, "\"1\"", "GET", "old");
+            awaitReply(west, 1, "\"1\"", "GET", "old");
+        }
+    }
+
     private static void sessionMoves(OperatedNodes from, OperatedNodes to) throws Exception {
         try (RawClient origin = from.connect(1);
                 RawClient moved = to.connect(1)) {
@@ -219,8 +257,7 @@ final class RebuildRegionTest {
         try (OperatedNodes east = region(folder, "east", 1);
                 OperatedNodes north = region(folder, "north", 1);
                 OperatedNodes west = region(folder, "west", 1)) {
-            awaitReply(east, 1, "OK", "SET", "old", "1");
-            link(east, "east", west, "west");
+            linkWithKey(east, west, "old");
             link(east, "east", north, "north");
             link(west, "west", north, "north");
 

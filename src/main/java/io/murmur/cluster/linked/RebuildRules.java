@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -73,6 +74,19 @@ public record RebuildRules(Greeting own, Function<String, Greeting> greeter) {
             return new Plan(links, false, group.notes);
         }
         return new Plan(freshLinks(group.links, source, newId), true, group.notes);
+    }
+
+    /// Greets the source of a plan that discards the data once more.
+    ///
+    /// @throws PlanRefused if the source has been rebuilt since the plan was made, or is no longer healthy
+    public void confirmSource(Plan plan) {
+        Link link = Objects.requireNonNull(plan.links().to(plan.links().origin().source()));
+        Greeting source = greeter.apply(link.address());
+        if (!source.links().idOf(source.cluster()).equals(link.cluster())) {
+            throw new PlanRefused(
+                    link.name() + " has been rebuilt or replaced meanwhile, so nothing was discarded here");
+        }
+        requireHealthy(link.name(), link.address(), source);
     }
 
     private void requireHealthy(String name, String address, Greeting source) {

@@ -7,8 +7,9 @@
 ///
 /// `murmur rebuild-region` turns a region into an empty replacement of itself, and keeps its consensus data:
 ///
-/// 1. [RebuildRules] checks the source. One epoch then gives the region a new id for links, marks it as copying, and
-///    links it with the source and with the source's other regions. Its former ids count as unlinked.
+/// 1. [RebuildRules] checks the source, and `membership.epochs.RegionRebuilds` claims it. One epoch then gives the
+///    region a new id for links, marks it as copying, and links it with the source and with the source's other
+///    regions. Its former ids count as unlinked.
 /// 2. Each node stores that epoch and restarts with an empty database and a new incarnation
 ///    (`membership.rejoin.RegionRenewal`, `storage.StoreRenewal`). A node that learns of it only after the first copy
 ///    is refilled like one that has lost its disk. `membership.peers.RebuildFence` isolates the nodes that have not

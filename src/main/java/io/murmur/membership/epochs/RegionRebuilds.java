@@ -13,7 +13,6 @@ import io.murmur.cluster.ring.ClusterId;
 import io.murmur.cluster.ring.PartitionMap;
 import io.murmur.machine.NodeId;
 import io.murmur.machine.dialogue.Quorums;
-import io.murmur.server.http.status.LinkStatus;
 import io.murmur.server.http.status.RebuildDocument;
 import java.security.SecureRandom;
 import java.util.List;
@@ -26,6 +25,12 @@ import org.slf4j.LoggerFactory;
 
 /// Proposes the epochs of `murmur rebuild-region`: in the region that is rebuilt, the one that discards its data, and
 /// in each other region, the one that links the rebuilt region in place of its predecessor. Thread-safe.
+///
+/// Regions that are rebuilt from each other at the same time must not all discard their data. So a region notes its
+/// epoch, then *claims* its source, which decides an epoch of its own, and then discards its data only in the epoch
+/// that follows the noted one. A claim that comes too late to prevent a discard sees it, and is refused. In a cycle,
+/// each region would have to be claimed before it claims the next one, which is impossible. A claim leaves no state,
+/// so an interrupted rebuild needs no cleanup.
 public final class RegionRebuilds {
 
     private static final Logger LOG = LoggerFactory.getLogger(RegionRebuilds.class);
@@ -37,9 +42,10 @@ public final class RegionRebuilds {
         /// Asks the cluster at an address. Blocks, and throws [PlanRefused] if that fails.
         Greeting greet(String address);
 
-        CompletionStage<Content> content();
+        /// Like [#greet], but the other cluster replies with [RegionRebuilds#onClaim].
+        Greeting claim(String address);
 
-        List<LinkStatus> status();
+        CompletionStage<Content> content();
     }
 
     private final EpochHost host;
@@ -75,17 +81,37 @@ public final class RegionRebuilds {
         } else if (mayLoseKeys && !mode.equals(RebuildDocument.ACCEPT_LOSS)) {
             throw new PlanRefused("this region has got leaderless keys meanwhile; run the command again");
         }
+        CompletionStage<FormedCluster> decided = plan.discards()
+                ? discard(asked.links(), plan)
+                : host.propose((current, viewpoint) -> withLinks(current, viewpoint, asked.links(), plan.links()));
+        return decided.thenApply(epoch -> document.apply(epoch.epoch()));
+    }
+
+    private CompletionStage<FormedCluster> discard(Links expected, RebuildRules.Plan plan) {
+        long epochBeforeClaim = host.formed().epoch();
+        new RebuildRules(regions.rules().own(), regions::claim).confirmSource(plan);
         return host.propose((current, viewpoint) -> {
-                    FormedCluster next = withLinks(current, viewpoint, asked.links(), plan.links());
-                    if (!plan.discards()) {
-                        return next;
-                    }
-                    requireRebuildable(current, plan.links());
-                    Links.Origin origin = plan.links().origin();
-                    return next.withLinks(
-                            plan.links().withOrigin(new Links.Origin(origin.source(), origin.id(), next.epoch())));
-                })
-                .thenApply(decided -> document.apply(decided.epoch()));
+            if (current.epoch() != epochBeforeClaim) {
+                throw new PlanRefused("this region has changed meanwhile, so nothing was discarded. Check that no other"
+                        + " region is being rebuilt from this one, and run the command again");
+            }
+            FormedCluster next = withLinks(current, viewpoint, expected, plan.links());
+            requireRebuildable(current, plan.links());
+            Links.Origin origin = plan.links().origin();
+            return next.withLinks(
+                    plan.links().withOrigin(new Links.Origin(origin.source(), origin.id(), next.epoch())));
+        });
+    }
+
+    /// Decides an epoch for a region that is about to be rebuilt from this one, and returns this region's greeting.
+    public CompletionStage<Greeting> onClaim() {
+        if (!host.isStarted()) {
+            return CompletableFuture.failedFuture(new PlanRefused("the node is starting"));
+        }
+        // A node that restarts for a rebuild does not apply the decided epoch, so its own greeting has the old links.
+        return host.propose(Orders::renewStewards)
+                .thenApplyAsync(
+                        decided -> regions.rules().own().withLinks(decided.links()), Thread::startVirtualThread);
     }
 
     private RebuildRules.Plan planOf(String source) {

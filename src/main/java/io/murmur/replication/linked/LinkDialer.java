@@ -33,7 +33,7 @@ record LinkDialer(LinkLogin login) {
     /// A connection that has carried no reply for this long is given up.
     private static final Duration TIMEOUT = Duration.ofSeconds(5);
 
-    /// How long a cluster may take to search its replicas for keys.
+    /// How long a cluster may take to search its replicas for keys, or to decide an epoch.
     private static final Duration PROBE_TIMEOUT = Duration.ofSeconds(20);
 
     /// Connects and logs in. The certificates are read each time, so renewed ones apply.
@@ -68,6 +68,23 @@ record LinkDialer(LinkLogin login) {
     Greeting greet(String url) {
         try (RedisConnection connection = connect(url)) {
             return greetingOf(connection);
+        } catch (IOException | MalformedBytes failed) {
+            throw refusalOf(url, failed);
+        }
+    }
+
+    /// Claims the cluster as the source of a rebuild, and returns its greeting after that.
+    ///
+    /// @throws PlanRefused if the cluster cannot be asked, or cannot decide an epoch
+    Greeting claim(String url) {
+        try (RedisConnection connection = connect(url, PROBE_TIMEOUT)) {
+            Reply reply = connection.call("KV.LINK", "SOURCE");
+            if (reply instanceof Reply.Failure failure) {
+                throw new PlanRefused("the region at " + url + " cannot be the source now: " + failure.text());
+            } else if (reply instanceof Reply.Bulk greeting) {
+                return Greeting.decode(greeting.bytes());
+            }
+            throw new MalformedBytes("its reply is not a greeting");
         } catch (IOException | MalformedBytes failed) {
             throw refusalOf(url, failed);
         }

@@ -38,7 +38,6 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BiConsumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -98,7 +97,7 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
     private final CountDownLatch closed = new CountDownLatch(1);
     private @Nullable Thread ticker;
     private boolean isOpen;
-    private volatile BiConsumer<Link, Greeting> otherClusterListener = (_, _) -> {};
+    private volatile @Nullable RegionRebuilds rebuilds;
     private LinkedClusters published = LinkedClusters.NONE;
 
     // The threads of the protocols and of clients must not wait for the lock of this object, which is held while the
@@ -218,8 +217,9 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
     private final class Results implements LinkConnection.Listener {
         @Override
         public boolean onGreeting(LinkConnection source, Greeting greeting) {
-            if (!greeting.cluster().equals(source.link().cluster())) {
-                otherClusterListener.accept(source.link(), greeting);
+            RegionRebuilds proposer = rebuilds;
+            if (proposer != null && !greeting.cluster().equals(source.link().cluster())) {
+                proposer.onOtherCluster(source.link(), greeting);
             }
             return record(source, () -> view.onGreeting(source.link(), node.greeting(), greeting));
         }
@@ -323,6 +323,11 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
     }
 
     @Override
+    public CompletionStage<byte[]> claimAsSource() {
+        return Objects.requireNonNull(rebuilds).onClaim().thenApply(Greeting::encode);
+    }
+
+    @Override
     public CompletionStage<Content> content() {
         return node.content();
     }
@@ -358,9 +363,9 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
         return own.links();
     }
 
-    /// Registers `listener` for the greetings of other clusters than the linked ones at the links' addresses.
-    public void whenOtherClusterAnswers(BiConsumer<Link, Greeting> listener) {
-        otherClusterListener = listener;
+    /// Sets the proposer of the epochs that the rebuild of another region needs. It is set before the node serves.
+    public void setRebuilds(RegionRebuilds proposer) {
+        rebuilds = proposer;
     }
 
     @Override
@@ -371,6 +376,11 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
     @Override
     public Greeting greet(String address) {
         return dialer.greet(address);
+    }
+
+    @Override
+    public Greeting claim(String address) {
+        return dialer.claim(address);
     }
 
     @Override
@@ -393,7 +403,6 @@ public final class LinkHost implements LinkService, RegionRebuilds.Regions {
         return names;
     }
 
-    @Override
     public synchronized List<LinkStatus> status() {
         List<LinkStatus> all = new ArrayList<>();
         for (LinkedCluster linked : published.all()) {

@@ -119,6 +119,22 @@ final class RebuildRulesTest {
         assertTrue(regions.unlink("east", "west").planRebuild("west", "east").discards());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void sourceThatWasRebuiltAfterTheCheckIsNotConfirmed(boolean hasRestarted) {
+        RebuildRules.Plan plan = regions.planRebuild("west", "east");
+        var rules = new RebuildRules(regions.greeting("west"), regions::greeting);
+        rules.confirmSource(plan);
+
+        Greeting before = regions.greeting("east");
+        regions.rebuild("east", "north");
+        if (!hasRestarted) {
+            regions.set("east", before.withLinks(regions.links("east")));
+        }
+
+        assertThrows(PlanRefused.class, () -> rules.confirmSource(plan));
+    }
+
     @Test
     void copyAtOtherAddressesIsRefused() {
         regions.set("copy", regions.greeting("west"));

@@ -10,7 +10,9 @@ import io.murmur.server.redis.command.Call;
 import io.murmur.server.redis.command.CommandHandler;
 import io.murmur.server.redis.command.CommandRegistry;
 import io.murmur.server.redis.session.IncomingLink;
+import java.util.concurrent.CompletionException;
 import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
 
 /// Handles the subcommands of `KV.LINK` (`src/main/java/io/murmur/server/redis/FORMATS.md`, "Links").
 public final class LinkCommands {
@@ -29,6 +31,7 @@ public final class LinkCommands {
     public void registerIn(CommandRegistry registry) {
         registry.serve("KV.LINK HELLO", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::hello))
                 .serve("KV.LINK KEYS", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::keys))
+                .serve("KV.LINK SOURCE", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::source))
                 .serve("KV.LINK HEARTBEAT", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::heartbeat))
                 .serve("KV.LINK DATA", CommandHandler.needingAllKeys(NEEDS_ALL_KEYS, this::data));
     }
@@ -54,6 +57,15 @@ public final class LinkCommands {
             boolean hasKeys = isEver ? content != Content.UNUSED : content == Content.KEYS;
             call.answer(Reply.number(hasKeys ? 1 : 0));
         });
+    }
+
+    private void source(Call call) {
+        call.await(service.claimAsSource().thenApply(Reply::bulk).handle(LinkCommands::replyOf), call::answer);
+    }
+
+    private static Reply replyOf(@Nullable Reply greeting, @Nullable Throwable failure) {
+        Throwable cause = failure instanceof CompletionException wrapper ? wrapper.getCause() : failure;
+        return greeting != null ? greeting : Reply.error(String.valueOf(cause == null ? null : cause.getMessage()));
     }
 
     private void heartbeat(Call call) {

@@ -11,6 +11,10 @@ public interface LinkService {
     /// Returns the encoded description of this cluster.
     byte[] greeting();
 
+    /// Decides an epoch, so that a rebuild of this region that has begun earlier cannot discard its data any more.
+    /// Returns the encoded description of this cluster in that epoch.
+    CompletionStage<byte[]> claimAsSource();
+
     /// Finds out what this cluster has of leaderless data.
     CompletionStage<Content> content();
 
